@@ -38,7 +38,7 @@ test('uses only the randomness it is given', () => {
 
 test('can pick every peer', () => {
   const random = createRandom();
-  const picks = Array.from({ length: 100 }, () => selectPeers(3, [3, 2, 0, 7, 1], 1, random)).flat();
+  const picks = Array.from({ length: 100 }, () => selectPeers(3, [3, 2, 0, 7, 1], 1, random)[0]);
   const missed = [2, 0, 7, 1].filter((peer) => !picks.includes(peer));
   expect(missed).toEqual([]);
 });
@@ -84,4 +84,4 @@ property('is unbiased: every peer and every pair of peers is equally likely');
 // Picking three peers reads only a few entries of `members`, whether it has 100 or 10,000.
 property('bonus: costs the same in a small cluster and in a large one');
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

@@ -142,4 +142,4 @@ test('eventually reaches every node, even with 50% message loss', () => {
   expect(cluster.values('color')).toEqual(['red']); // The distinct values on all nodes.
 });
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

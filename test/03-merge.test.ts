@@ -111,4 +111,4 @@ test('all replicas converge after two concurrent writes', () => {
   expect(cluster.values('color')).toEqual(['blue']); // The distinct values on all nodes.
 });
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

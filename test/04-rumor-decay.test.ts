@@ -170,4 +170,4 @@ test('bonus: blind-coin: every push cools the rumor with probability 1/k', () =>
   expect(node.round()).toHaveLength(0); // With k = 1, the probability is 1.
 });
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

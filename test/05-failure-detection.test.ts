@@ -256,4 +256,4 @@ test('one broken link causes no false positives', () => {
 // The node never modifies `setup.members` or a message that it receives.
 property('leaves its inputs unchanged in all of the tests above');
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

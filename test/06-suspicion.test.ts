@@ -152,4 +152,4 @@ test('a slow node refutes suspicions in a small cluster', () => {
 // The node never modifies `setup.members` or a message that it receives.
 property('leaves its inputs unchanged in all of the tests above');
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

@@ -161,4 +161,4 @@ test('bonus: budget: sends at most `budget` updates in a message, oldest first f
 // The budget limits updates, not wanted keys: after a sync, an empty replica has each writer's oldest updates.
 property('bonus: budget: skips no version when it asks for updates');
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

@@ -238,4 +238,4 @@ test('a node that leaves gracefully is never suspected', () => {
   expect(zero.belief(1)).toBe('dead');
 });
 
-remainingChecks(); // Those in test/checks that have no title above, such as the bonus tasks.
+remainingChecks(); // Any in test/checks that have no title above.

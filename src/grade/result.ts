@@ -12,6 +12,8 @@ export interface TestResult {
   readonly baseline?: true;
   /** A required test that is not in the rubric, and has no effect on the points. */
   readonly unscored?: true;
+  /** It did not run, because of `.only`, `.skip` or `.todo`. */
+  readonly skipped?: true;
   /** What the learner would read. */
   readonly message?: string;
   /** Where in their code: `02-push/push.ts:12`. */
@@ -21,6 +23,8 @@ export interface TestResult {
 /** The tests of a step, run against one set of files. */
 export interface RunResult {
   readonly tests: readonly TestResult[];
+  /** The titles of skipped tests that the step does not require. They are not among `tests`. */
+  readonly skippedExtras?: readonly string[];
   /** Why the tests could not be run to their end. */
   readonly trouble?: { readonly message: string; readonly place?: string };
   /** Why no verdict can stand: the code interfered, or handed over what cannot be judged. */

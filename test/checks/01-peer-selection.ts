@@ -6,7 +6,7 @@ import { EXTREMES, stuckAt } from '../support/scripted-random.ts';
 import { seeded } from '../support/seed.ts';
 import { call, listed, numbered } from '../support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from '../support/guard-inputs.ts';
-import { exercises, further, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { chiSquareBound } from '../support/statistics.ts';
 
@@ -44,7 +44,7 @@ const ANY_SIZE = 'a wasted pick is rarer in a large cluster, but it still happen
 
 exercises('selectPeers');
 
-test('returns as many peers as the fanout asks for', () => {
+check('returns as many peers as the fanout asks for', () => {
   // The last one takes some 1,600 draws, if each is repeated until it is somebody new.
   const cases = [...[1, 2, 3, 6, 7, 8].map((fanout) => ({ self: 4, size: 10, fanout, kinds: KINDS })), { self: 501, size: 1000, fanout: 3, kinds: [() => stuckAt(0.5)] }, { self: 5, size: 300, fanout: 298, kinds: KINDS.slice(-1) }];
   for (const { self, size, fanout, kinds } of cases) {
@@ -64,7 +64,7 @@ test('returns as many peers as the fanout asks for', () => {
   }
 });
 
-test('returns only IDs from the member list', () => {
+check('returns only IDs from the member list', () => {
   const members = [11, 22, 33, 70_000];
   for (const random of KINDS) {
     const { peers, did } = select(22, members, 2, random());
@@ -90,7 +90,7 @@ function strange(peers: readonly unknown[]): string {
   return 'you can only gossip to nodes in the member list';
 }
 
-test('never returns self', () => {
+check('never returns self', () => {
   const members = [50, 40, 30, 20, 10];
   for (const self of members) {
     for (const random of KINDS) {
@@ -107,7 +107,7 @@ test('never returns self', () => {
   }
 });
 
-test('never returns a peer twice, even when random numbers repeat', () => {
+check('never returns a peer twice, even when random numbers repeat', () => {
   // Of several sizes: who walks through the list in equal steps comes back to the start in some of them only.
   const groups = [[50, 40, 30, 20, 10, 0], [50, 40, 30, 20, 10], [70, 60, 50, 40, 30, 20, 10]];
   for (const members of groups) {
@@ -127,7 +127,7 @@ test('never returns a peer twice, even when random numbers repeat', () => {
   }
 });
 
-test('uses only the randomness it is given', () => {
+check('uses only the randomness it is given', () => {
   const draw = (n: number): string => listed(select(9, [6, 7, 8, 9], 1, seeded(n)).peers);
   const drawn = numbered(30).map(draw);
   for (const n of numbered(30).reverse()) {
@@ -146,7 +146,7 @@ test('uses only the randomness it is given', () => {
   }));
 });
 
-test('can pick every peer', () => {
+check('can pick every peer', () => {
   // One of four others is missed by 100 fair calls with probability (3/4)^100, so one of all with 40·(3/4)^100, below 2e-11.
   for (const members of [[40, 10, 50, 20, 30], [3, 2, 0, 7, 1]]) {
     for (const self of members) {
@@ -162,7 +162,7 @@ test('can pick every peer', () => {
   }
 });
 
-test('picks from every part of a large cluster', () => {
+check('picks from every part of a large cluster', () => {
   const [random, size, calls] = [seeded(6), 1000, 100];
   const members = numbered(size);
   // A preference for low or high positions, as from ties between sort keys, is strongest at the smallest fanout.
@@ -187,14 +187,14 @@ test('picks from every part of a large cluster', () => {
   }));
 });
 
-test('does not modify the member list', () => {
+check('does not modify the member list', () => {
   for (const random of KINDS) {
     for (const fanout of [1, 4]) guardedSelect(3, [6, 2, 9, 0, 3, 8, 1, 4], fanout, random());
   }
   reportInputChanges();
 });
 
-test('keeps no state between calls', () => {
+check('keeps no state between calls', () => {
   // Each group differs from the one before in one way: in the caller, in who is there, in how many they are.
   const groups = [
     { self: 70, now: [70, 71, 72, 73, 74] },
@@ -220,7 +220,7 @@ test('keeps no state between calls', () => {
 
 // From here on the fanout may cover the cluster. Code that draws until it is somebody new then waits for a peer
 // that does not exist, and all that can be said of it is that it did not come back: so this comes late.
-test('returns all other members when the fanout is at least the cluster size', () => {
+check('returns all other members when the fanout is at least the cluster size', () => {
   for (const self of numbered(4)) {
     for (const fanout of [3, 4, 5, 100]) {
       const { peers, did } = select(self, numbered(4), fanout);
@@ -234,7 +234,7 @@ test('returns all other members when the fanout is at least the cluster size', (
   }
 });
 
-test('returns an empty array when there are no peers or the fanout is 0', () => {
+check('returns an empty array when there are no peers or the fanout is 0', () => {
   const cases = [
     { self: 7, members: [7], fanout: 3, because: 'the first node of a cluster is alone' },
     ...[5, 2].map((size) => ({ self: 0, members: numbered(size), fanout: 0, because: 'with fanout 0, a node only listens' })),
@@ -245,7 +245,7 @@ test('returns an empty array when there are no peers or the fanout is 0', () => 
   }
 });
 
-test('returns a new array each time', () => {
+check('returns a new array each time', () => {
   const first = guardedSelect(0, numbered(50), 3, seeded(1));
   const asReturned = listed(first);
   guardedSelect(1, numbered(50), 3, seeded(2));
@@ -256,7 +256,7 @@ test('returns a new array each time', () => {
   }));
 });
 
-test('is unbiased: every peer and every pair of peers is equally likely', () => {
+check('is unbiased: every peer and every pair of peers is equally likely', () => {
   const members = numbered(10);
   const random = seeded(2);
   // How often a and b were chosen together stands at 10·a + b, and how often a was chosen at 10·a + a.
@@ -294,7 +294,7 @@ function ensureEven(what: string, chosen: readonly { readonly who: string; reado
   });
 }
 
-further('costs the same in a small cluster and in a large one', () => {
+check('bonus: costs the same in a small cluster and in a large one', () => {
   const reads = [100, 10_000].map((size) => {
     const members = countingReads(numbered(size));
     const peers = selectPeers(5, members.list, 3, seeded(3));
@@ -322,3 +322,6 @@ further('costs the same in a small cluster and in a large one', () => {
 function sorted(peers: readonly NodeId[]): string {
   return listed([...peers].sort((a, b) => a - b));
 }
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

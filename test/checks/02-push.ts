@@ -11,7 +11,7 @@ import { replayOf } from '../support/run.ts';
 import { seed, seeded } from '../support/seed.ts';
 import { KEEP_SELF, listed, numbered } from '../support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from '../support/guard-inputs.ts';
-import { exercises, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { NO_EVENT, trackCall } from '../support/test-input.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
@@ -56,7 +56,7 @@ const toWhom = (sent: readonly Sent<Push>[]): string => listed(sent.map(({ to })
 
 exercises('push');
 
-test('sends one message to each chosen peer, with all the updates in it', () => {
+check('sends one message to each chosen peer, with all the updates in it', () => {
   for (const fanout of [1, 3, 0]) {
     const sent = pushed([RUMOR, OTHER], { fanout });
     const whole = sent.every(({ message }) => message?.updates?.length === 2);
@@ -73,7 +73,7 @@ test('sends one message to each chosen peer, with all the updates in it', () => 
   }
 });
 
-test('forwards updates unchanged', () => {
+check('forwards updates unchanged', () => {
   // To all nine others, so that the writers are among them.
   for (const sent of pushed([RUMOR, OTHER], { fanout: 9 })) {
     // As it arrives over a real network, which carries bytes.
@@ -87,7 +87,7 @@ test('forwards updates unchanged', () => {
   }
 });
 
-test('sends to `fanout` distinct peers, never to itself', () => {
+check('sends to `fanout` distinct peers, never to itself', () => {
   const [toFour, toZero] = [4, 0].map((peer) => toWhom(pushed([RUMOR], { id: 2, fanout: 1, members: [2, peer] })));
   ensure(toFour !== '4' || toZero !== '', {
     given: 'its only peer is node 0',
@@ -109,7 +109,7 @@ test('sends to `fanout` distinct peers, never to itself', () => {
 
 exercises('push', 'handle');
 
-test('sends nothing when there are no updates', () => {
+check('sends nothing when there are no updates', () => {
   for (const send of [() => pushed([], { fanout: 3 }), () => knowing([], { fanout: 3 }).round()]) {
     const sent = send();
     ensure(sent.length === 0, () => ({
@@ -121,7 +121,7 @@ test('sends nothing when there are no updates', () => {
   }
 });
 
-test('gives every message its own copies', () => {
+check('gives every message its own copies', () => {
   for (const fanout of [1, 3]) {
     const given = [{ ...RUMOR }, { ...OTHER }];
     const messages = pushed(given, { fanout }).map(({ message }) => message);
@@ -150,7 +150,7 @@ const SHARED = 'if one node changes a shared object, it changes for the other no
 
 exercises('handle', 'push');
 
-test('pushes what a client wrote', () => {
+check('pushes what a client wrote', () => {
   const sent = knowing([RUMOR]).round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
     given: `a client wrote ${updateText(RUMOR)}, then a round began`,
@@ -160,7 +160,7 @@ test('pushes what a client wrote', () => {
   }));
 });
 
-test('returns a new array and new copies in each round', () => {
+check('returns a new array and new copies in each round', () => {
   const { node } = knowing([RUMOR]);
   const [first, second] = [node.handle({ type: 'round' }), node.handle({ type: 'round' })];
   ensure(first !== second, {
@@ -178,7 +178,7 @@ test('returns a new array and new copies in each round', () => {
   });
 });
 
-test('picks peers and pushes again in every round', () => {
+check('picks peers and pushes again in every round', () => {
   const play = (seed: number, rounds: number): string[] => {
     const one = knowing([RUMOR], { fanout: 3, random: seeded(seed) });
     return numbered(rounds).map((round) => {
@@ -216,7 +216,7 @@ test('picks peers and pushes again in every round', () => {
   ensureEveryQuarter('peers', [...large.round(), ...large.round()].map(({ to }) => to), 1000);
 });
 
-test('stores incoming updates right away', () => {
+check('stores incoming updates right away', () => {
   const cases = [
     { from: 7, update: RUMOR, because: 'store an update right away. Only sending waits for the next round' },
     { from: 7, update: { ...RUMOR, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
@@ -236,7 +236,7 @@ test('stores incoming updates right away', () => {
   }
 });
 
-test('sends nothing while it handles a message', () => {
+check('sends nothing while it handles a message', () => {
   for (const knew of [[], [OTHER], [RUMOR], [{ ...RUMOR, value: 'z', version: 2 }]]) {
     const sent = knowing(knew).tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
@@ -248,7 +248,7 @@ test('sends nothing while it handles a message', () => {
   }
 });
 
-test('keeps pushing after receiving a duplicate', () => {
+check('keeps pushing after receiving a duplicate', () => {
   const one = knowing([RUMOR]);
   one.round();
   for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RUMOR));
@@ -261,7 +261,7 @@ test('keeps pushing after receiving a duplicate', () => {
   }));
 });
 
-test('stores every update in a message, and pushes all it knows', () => {
+check('stores every update in a message, and pushes all it knows', () => {
   const one = knowing([OTHER]);
   // A client may write an empty text, and node 0 is a writer like any other.
   const empty = { key: 'empty', value: '', version: 2, writer: 0 };
@@ -289,7 +289,7 @@ const lastHeard: Merge = (known, incoming) => {
   return [...incoming];
 };
 
-test('lets the given merge function decide what to store', () => {
+check('lets the given merge function decide what to store', () => {
   const later = { ...RUMOR, value: 'z', version: 2 };
   const other = { ...RUMOR, value: 'z', writer: 5 };
   const cases = [
@@ -393,13 +393,13 @@ function playsRound({ story, one, knows }: Life): void {
   }));
 }
 
-test('handles a random mix of messages, writes and rounds', () => {
+check('handles a random mix of messages, writes and rounds', () => {
   checkSequences({ count: 8, length: 12, begin, events: [getsPush, getsPush, getsWrite, playsRound, playsRound] });
 });
 
 exercises('push', 'handle');
 
-test('follows changes to the member list', () => {
+check('follows changes to the member list', () => {
   const members: NodeId[] = [];
   const one = knowing([RUMOR], { members, fanout: 10 });
   for (const group of [[0, 1, 2, 3], [0, 1, 2, 70_000], [0, LARGE_ID], [0]]) {
@@ -414,7 +414,7 @@ test('follows changes to the member list', () => {
   }
 });
 
-test('does not change its inputs', () => {
+check('does not change its inputs', () => {
   const cases = [
     { what: 'the array passed to push', handOver: (updates: Update[]) => pushed(updates) },
     { what: 'the array in an incoming message', handOver: (updates: Update[]) => knowing([]).tell(7, { type: 'push', updates }) },
@@ -436,7 +436,7 @@ test('does not change its inputs', () => {
 
 exercises('handle', 'push');
 
-test('ignores timers', () => {
+check('ignores timers', () => {
   const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });
   ensure(Array.isArray(effects) && effects.length === 0, () => ({
     given: 'a timer fired',
@@ -447,7 +447,7 @@ test('ignores timers', () => {
   }));
 });
 
-test('eventually reaches every node, even with 50% message loss', () => {
+check('eventually reaches every node, even with 50% message loss', () => {
   // Once half the cluster pushes, who does not know is missed in a round with probability below
   // e^(−(1−loss)/2). 40 nodes, 280 rounds, loss 1/2: 40·e^(−70), below 1e-28.
   for (const nodes of [2, 10, 40]) {
@@ -466,3 +466,6 @@ test('eventually reaches every node, even with 50% message loss', () => {
     }));
   }
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

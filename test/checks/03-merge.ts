@@ -9,7 +9,7 @@ import { LARGE_ID, manyUpdates } from '../support/large-values.ts';
 import { seed } from '../support/seed.ts';
 import { lostInAnObject, snapshot } from '../support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from '../support/guard-inputs.ts';
-import { exercises, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { NO_EVENT, trackCall } from '../support/test-input.ts';
 import { isUpdate, updatesText, updateText } from '../../src/host/node/notation.ts';
@@ -68,7 +68,7 @@ const FIRST_STAYS = 'if neither replaces the other, each replica keeps its first
 
 exercises('isNewer');
 
-test('prefers any update to none', () => {
+check('prefers any update to none', () => {
   const answer = judged(update(1, 0), undefined);
   ensure(answer === true, {
     given: `isNewer(${updateText(update(1, 0))}, undefined)`,
@@ -78,7 +78,7 @@ test('prefers any update to none', () => {
   });
 });
 
-test('prefers the higher version, regardless of writer', () => {
+check('prefers the higher version, regardless of writer', () => {
   for (const [older, newer] of [
     [1, 2],
     [2, 3],
@@ -98,7 +98,7 @@ test('prefers the higher version, regardless of writer', () => {
   }
 });
 
-test('compares versions as numbers: 10 is greater than 9', () => {
+check('compares versions as numbers: 10 is greater than 9', () => {
   for (const [older, newer] of [
     [9, 10],
     [2, 10],
@@ -109,7 +109,7 @@ test('compares versions as numbers: 10 is greater than 9', () => {
   }
 });
 
-test('breaks ties the same way in either argument order', () => {
+check('breaks ties the same way in either argument order', () => {
   for (const [lesser, greater] of [
     [0, 1],
     [4, 6],
@@ -126,7 +126,7 @@ test('breaks ties the same way in either argument order', () => {
   }
 });
 
-test('says an update is not newer than itself', () => {
+check('says an update is not newer than itself', () => {
   for (const known of [update(3), update(3, 0)]) {
     const cases = [
       ['the same object', known],
@@ -145,7 +145,7 @@ test('says an update is not newer than itself', () => {
   }
 });
 
-test('compares version and writer, never the value', () => {
+check('compares version and writer, never the value', () => {
   for (const [was, is] of [
     ['a', 'a'],
     ['', 'a'],
@@ -183,7 +183,7 @@ function merged(known: Map<string, Update>, incoming: readonly Update[]): Update
 exercises('merge', 'isNewer');
 
 // This comes first, because code that mutates updates fails the other tests in confusing ways.
-test('does not modify any update or the incoming array', () => {
+check('does not modify any update or the incoming array', () => {
   const known = [update(1, 4, 'held'), update(3, 4, 'other')];
   const incoming = [update(5, 6, 'held'), update(2, 9, 'other'), update(1, 1, 'third'), update(2, 0, 'held')];
   const [objects, list] = [[...known, ...incoming], [...incoming]];
@@ -213,7 +213,7 @@ test('does not modify any update or the incoming array', () => {
   reportInputChanges();
 });
 
-test('stores a newer update and returns it', () => {
+check('stores a newer update and returns it', () => {
   const known = new Map<string, Update>();
   const lists: (readonly Update[])[] = [];
   const sameValue = { ...update(11, 1), value: update(10, 1).value };
@@ -256,7 +256,7 @@ test('stores a newer update and returns it', () => {
   }));
 });
 
-test('ignores stale and duplicate updates', () => {
+check('ignores stale and duplicate updates', () => {
   const best = update(10, 4);
   for (const next of [update(9, 4), update(9, 20), update(10, 0), { ...best }, best]) {
     const known = knownFrom(best);
@@ -271,7 +271,7 @@ test('ignores stale and duplicate updates', () => {
   }
 });
 
-test('returns exactly the new updates, in arrival order', () => {
+check('returns exactly the new updates, in arrival order', () => {
   const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
   // All these updates have the same writer, so the message omits it, and their values.
   const versions = (updates: readonly Update[]): string =>
@@ -311,7 +311,7 @@ test('returns exactly the new updates, in arrival order', () => {
   });
 });
 
-test('keeps the newest of several updates in one array, in any order', () => {
+check('keeps the newest of several updates in one array, in any order', () => {
   const [one, two, three, other] = [update(1), update(2), update(2, 7), update(1, 4, 'other')];
   const cases = [
     [
@@ -385,7 +385,7 @@ function ensureEquivalent([how, hear]: Delivery, [otherHow, otherHear]: Delivery
       }
 }
 
-test('commutative: the order in which messages arrive does not matter', () => {
+check('commutative: the order in which messages arrive does not matter', () => {
   ensureEquivalent(
     ['after A, then B, then C', (a, b, c) => after(a, b, c)],
     ['after C, then A, then B', (a, b, c) => after(c, a, b)],
@@ -393,7 +393,7 @@ test('commutative: the order in which messages arrive does not matter', () => {
   );
 });
 
-test('associative: how updates are grouped does not matter', () => {
+check('associative: how updates are grouped does not matter', () => {
   ensureEquivalent(
     ['after A and B merged, then C', (a, b, c) => after(after(a, b), c)],
     ['after A, then B and C merged', (a, b, c) => after(a, after(b, c))],
@@ -401,7 +401,7 @@ test('associative: how updates are grouped does not matter', () => {
   );
 });
 
-test('idempotent: receiving an update again changes nothing', () => {
+check('idempotent: receiving an update again changes nothing', () => {
   ensureEquivalent(
     ['after A, B and C once', (a, b, c) => after(a, b, c)],
     ['after A, B and C twice', (a, b, c) => after(a, b, c, a, b, c)],
@@ -430,7 +430,10 @@ function ensureConverges(winner: string, writes: readonly Write[]): void {
   }));
 }
 
-test('all replicas converge after two concurrent writes', () => {
+check('all replicas converge after two concurrent writes', () => {
   ensureConverges('b', [write(0, 'a'), write(20, 'b')]);
   ensureConverges('a', [write(0, 'b'), write(20, 'a')]);
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

@@ -14,7 +14,7 @@ import { numbered } from '../support/show.ts';
 import { deferInputChanges, reportInputChanges } from '../support/guard-inputs.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { RUMOR_CHECKS } from '../support/step-gap-checks.ts';
-import { exercises, further, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure, inSituation } from '../support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
 import { messageText, updateText, versionText } from '../../src/host/node/notation.ts';
@@ -78,7 +78,7 @@ const pushesIn = (rounds: number, one: Rumors): string =>
 
 exercises('spread');
 
-test('pushes a rumor every round while it is hot', () => {
+check('pushes a rumor every round while it is hot', () => {
   for (const fanout of [1, 3]) {
     const one = start({ fanout, k: 2 });
     one.node.write({ ...RUMOR });
@@ -97,7 +97,7 @@ test('pushes a rumor every round while it is hot', () => {
   }
 });
 
-test('sends all hot rumors in one message to each peer', () => {
+check('sends all hot rumors in one message to each peer', () => {
   const rumors = MANY.slice(0, 4);
   const sent = only('push', spreading(rumors, { fanout: 2 }).round());
   const peers = new Set(sent.map(({ to }) => to)).size;
@@ -129,7 +129,7 @@ test('sends all hot rumors in one message to each peer', () => {
 
 exercises('hear');
 
-test('replies news: true when an update is new', () => {
+check('replies news: true when an update is new', () => {
   // Node 4 is the update's writer.
   for (const from of [7, 4]) {
     const sent = start().tell(from, pushOf(RUMOR));
@@ -144,7 +144,7 @@ test('replies news: true when an update is new', () => {
   }
 });
 
-test('replies news: false when it has known the rumor for a round', () => {
+check('replies news: false when it has known the rumor for a round', () => {
   // Node 0 receives its own update from a peer.
   const own = { ...RUMOR, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
@@ -164,7 +164,7 @@ test('replies news: false when it has known the rumor for a round', () => {
   }));
 });
 
-test('replies news: true to every sender in the round it learns a rumor', () => {
+check('replies news: true to every sender in the round it learns a rumor', () => {
   const one = start();
   one.tell(7, pushOf(RUMOR));
   for (const from of [8, 9]) {
@@ -193,7 +193,7 @@ const NOT_FRESH =
   'an update is news only while its rumor is fresh. If rumorAbout finds no rumor, ' +
   'the update is stale or has cooled';
 
-test('replies to each update in a push, with the same key, version and writer', () => {
+check('replies to each update in a push, with the same key, version and writer', () => {
   // The newer version comes first. In the other order, both are new to code that learns one update at a time.
   const cases = [
     [OTHER, [OTHER, RUMOR], RUMOR],
@@ -249,7 +249,7 @@ test('replies to each update in a push, with the same key, version and writer', 
 
 exercises('losesInterest', 'judge');
 
-test('cools a rumor after exactly k redundant pushes in a row', () => {
+check('cools a rumor after exactly k redundant pushes in a row', () => {
   for (const k of [1, 2, 5]) {
     // A node's own write cools like any other rumor.
     const rumor = { ...RUMOR, writer: k === 5 ? 0 : RUMOR.writer };
@@ -278,7 +278,7 @@ test('cools a rumor after exactly k redundant pushes in a row', () => {
 
 exercises('judge', 'losesInterest');
 
-test('resets the counter after a useful push', () => {
+check('resets the counter after a useful push', () => {
   const one = spreading([RUMOR], { k: 3 });
   const answers = [false, false, true, false, false, false];
   for (const [i, news] of answers.entries()) {
@@ -295,7 +295,7 @@ test('resets the counter after a useful push', () => {
   }
 });
 
-test('keeps a cooled update, and replies news: false to it', () => {
+check('keeps a cooled update, and replies news: false to it', () => {
   const one = spreading([RUMOR], { k: 2 });
   sendRedundantFeedback(one, RUMOR, 2);
   const known = one.node.read('rumor');
@@ -327,7 +327,7 @@ const tellLate = (one: Rumors, about: Update, news: boolean, given: string): Ret
     () => one.tell(2, answer(about, news)),
   );
 
-test('ignores feedback for a rumor that is not hot', () => {
+check('ignores feedback for a rumor that is not hot', () => {
   for (const [now, about] of [
     [OTHER, RUMOR],
     [NEWER, RUMOR],
@@ -355,7 +355,7 @@ test('ignores feedback for a rumor that is not hot', () => {
   });
 });
 
-test('cools each rumor independently', () => {
+check('cools each rumor independently', () => {
   const [a, b, c] = ['a', 'b', 'c'].map((key) => ({ ...RUMOR, key })) as [Update, Update, Update];
   const one = spreading([a, b, c], { k: 2 });
   for (const rumor of [a, c, b]) sendRedundantFeedback(one, rumor, 1);
@@ -485,14 +485,14 @@ function playsRound(model: Model): void {
 
 exercises('judge', 'hear', 'spread', 'losesInterest');
 
-test('handles a random mix of pushes, feedback and rounds', () => {
+check('handles a random mix of pushes, feedback and rounds', () => {
   const usual = [getsPush, getsFeedback, getsFeedback, getsFeedback, playsRound];
   checkSequences({ count: 60, length: 20, begin, events: [...usual, ...usual, getsPush, forgets] });
 });
 
 exercises('losesInterest', 'judge', 'hear', 'spread');
 
-test('matches the residue and traffic in the 1987 paper', () => {
+check('matches the residue and traffic in the 1987 paper', () => {
   const runs = seeds(RUNS).map((seed) => {
     const scenario = defineScenario({ nodes: 100, rounds: 100, k: 1, seed });
     const epidemic = new Epidemic(scenario, createNode);
@@ -516,7 +516,7 @@ test('matches the residue and traffic in the 1987 paper', () => {
   }
 });
 
-test('leaves its inputs unchanged in all of the tests above', () => {
+check('leaves its inputs unchanged in all of the tests above', () => {
   start().round();
   reportInputChanges();
 });
@@ -539,7 +539,7 @@ function toss(changes: Partial<NodeSetup>, probability: number, when: string, pl
   }));
 }
 
-further('feedback-coin: only a redundant push cools the rumor, with probability 1/k', () => {
+check('bonus: feedback-coin: only a redundant push cools the rumor, with probability 1/k', () => {
   for (const k of [2, 4]) {
     toss({ decay: 'feedback-coin', k }, 1 / k, 'after one useful push and one redundant push', (one) => {
       one.round();
@@ -551,7 +551,7 @@ further('feedback-coin: only a redundant push cools the rumor, with probability 
 exercises('hear', 'judge');
 
 for (const decay of ['blind-counter', 'blind-coin'] as const) {
-  further(`${decay}: sends no feedback and ignores any it receives`, () => {
+  check(`bonus: ${decay}: sends no feedback and ignores any it receives`, () => {
     const one = start({ decay, k: 1 });
     const sent = one.tell(7, pushOf(RUMOR));
     ensure(sent.length === 0, () => ({
@@ -572,7 +572,7 @@ for (const decay of ['blind-counter', 'blind-coin'] as const) {
 
 exercises('spread', 'losesInterest');
 
-further('blind-counter: cools a rumor after k pushes, useful or not', () => {
+check('bonus: blind-counter: cools a rumor after k pushes, useful or not', () => {
   const cases = [
     [{ k: 1 }, '1, 0, 0, 0, 0', 'one push'],
     [{ k: 3 }, '1, 1, 1, 0, 0', 'three pushes, one per round'],
@@ -596,7 +596,7 @@ further('blind-counter: cools a rumor after k pushes, useful or not', () => {
   }
 });
 
-further('blind-counter: lets several rumors cool in the same round', () => {
+check('bonus: blind-counter: lets several rumors cool in the same round', () => {
   const rumors = MANY.slice(0, 4);
   const one = spreading(rumors, { decay: 'blind-counter', k: 1 });
   const left = rumors.filter(({ key }) => one.node.isHot(key));
@@ -608,7 +608,7 @@ further('blind-counter: lets several rumors cool in the same round', () => {
   });
 });
 
-further('blind-coin: every push cools the rumor with probability 1/k', () => {
+check('bonus: blind-coin: every push cools the rumor with probability 1/k', () => {
   const one = start({ decay: 'blind-coin', k: 1 });
   one.node.write({ ...RUMOR });
   const sent = pushesIn(3, one);
@@ -621,3 +621,6 @@ further('blind-coin: every push cools the rumor with probability 1/k', () => {
   // A rumor survives two tosses of a coin with probability 1/4.
   toss({ decay: 'blind-coin', k: 2, fanout: 2 }, 3 / 4, 'after a round with two pushes', (one) => one.round());
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

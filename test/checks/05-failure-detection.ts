@@ -18,7 +18,7 @@ import { KEEP_SELF, numbered, snapshot } from '../support/show.ts';
 import { deferInputChanges, reportInputChanges } from '../support/guard-inputs.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { DETECTOR_CHECKS } from '../support/step-gap-checks.ts';
-import { exercises, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure, inSituation } from '../support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
 import { RoundRobinCheck } from '../support/round-robin.ts';
@@ -76,7 +76,7 @@ const list = (nodes: readonly NodeId[]): string =>
 exercises('startProbe', 'nextTarget');
 
 for (const probeOrder of ['round-robin', 'random'] as const) {
-  test(`pings one other node when a round begins (${probeOrder})`, () => {
+  check(`pings one other node when a round begins (${probeOrder})`, () => {
     // Code that can pick itself will do so in one of 30 two-node clusters, except with probability 2^−30.
     for (const n of numbered(30)) {
       const { ping } = probe(
@@ -104,7 +104,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
 }
 
 for (const probeOrder of ['round-robin', 'random'] as const) {
-  test(`sends nothing when no peer is alive (${probeOrder})`, () => {
+  check(`sends nothing when no peer is alive (${probeOrder})`, () => {
     const one = start({ probeOrder, id: 3, members: [3] });
     const given = 'a round began with no live peers: the live list is [3], the node itself';
     const expected = 'no probe: there is no target, so no ping and no timer';
@@ -122,7 +122,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
 // The tests below ack each ping to keep its target alive, so a failure to handle that ack must show here first.
 exercises('answer', 'askOthers', 'startProbe');
 
-test('ends a probe when its ack arrives', () => {
+check('ends a probe when its ack arrives', () => {
   const one = start();
   const { target, ping } = probe(one);
   answered(one, target, ping);
@@ -139,7 +139,7 @@ test('ends a probe when its ack arrives', () => {
 
 exercises('startProbe', 'nextTarget');
 
-test('gives every ping its own sequence number', () => {
+check('gives every ping its own sequence number', () => {
   const one = start();
   const numbers = numbered(40).map(() => {
     const { target, ping } = probe(one);
@@ -165,7 +165,7 @@ test('gives every ping its own sequence number', () => {
 // ---- nextTarget
 exercises('nextTarget');
 
-test('probes every peer once before probing any twice', () => {
+check('probes every peer once before probing any twice', () => {
   // Node 3, so that node 0 is one of the others.
   const one = start({ id: 3, members: numbered(7), random: seeded(3) });
   for (let pass = 0; pass < 4; pass++) {
@@ -192,7 +192,7 @@ test('probes every peer once before probing any twice', () => {
   }
 });
 
-test('reshuffles after each pass', () => {
+check('reshuffles after each pass', () => {
   // Twelve orders of nine, with 96 pairs of neighbours, of 72 possible ones. That all of them are among
   // some 16 pairs has a probability below C(72, 16)·(9·(16/8)^8/9!)^12, which is below 1e-10.
   const turns = targets(start({ random: seeded(4) }), 12 * 9);
@@ -210,7 +210,7 @@ test('reshuffles after each pass', () => {
 
 const OLDER = 'that node died after you shuffled. Pinging a dead node wastes a round';
 
-test('keeps its probe order when a peer dies, and skips that peer', () => {
+check('keeps its probe order when a peer dies, and skips that peer', () => {
   for (const n of numbered(4)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -259,7 +259,7 @@ function hearsOfDeath(one: Detector, dead: NodeId): void {
   });
 }
 
-test("with probeOrder 'random', can ping any peer in any round, even twice in a row", () => {
+check("with probeOrder 'random', can ping any peer in any round, even twice in a row", () => {
   // Passes of four, which round-robin would fill with four different peers. In 100 rounds there are 75 pairs
   // within a pass: none of them is a repeat with probability (3/4)^75, which is below 1e-9. That one of
   // the four has no turn is less likely still.
@@ -279,7 +279,7 @@ test("with probeOrder 'random', can ping any peer in any round, even twice in a 
 // ---- answer
 exercises('answer');
 
-test('answers a ping with an ack that has the same seq and origin', () => {
+check('answers a ping with an ack that has the same seq and origin', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const [from, origin, again] of [
     [4, 4, ''],
@@ -310,7 +310,7 @@ function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): 
   return `node ${from} is a proxy for node ${origin}, whose link to you may be down: reply to the proxy`;
 }
 
-test('still probes a peer that has pinged it', () => {
+check('still probes a peer that has pinged it', () => {
   // A peer skipped in this pass comes first in the next one with probability 1/4, so try several seeds.
   for (const n of numbered(8)) {
     const one = start({ members: numbered(5), random: seeded(n) });
@@ -328,7 +328,7 @@ test('still probes a peer that has pinged it', () => {
   }
 });
 
-test('pings the target of a ping-req', () => {
+check('pings the target of a ping-req', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const [from, target] of [
     [4, 6],
@@ -352,7 +352,7 @@ test('pings the target of a ping-req', () => {
   }
 });
 
-test('forwards an ack to its origin', () => {
+check('forwards an ack to its origin', () => {
   const one = start({ id: 3, members: [0, 3] });
   for (const from of [4, 0]) one.tell(from, { type: 'ping-req', seq: 7, target: 6 });
   for (const origin of [4, 0]) {
@@ -370,7 +370,7 @@ test('forwards an ack to its origin', () => {
   }
 });
 
-test('never modifies a message it received or sent', () => {
+check('never modifies a message it received or sent', () => {
   const one = start({ id: 3, members: [3, 4] });
   const got: AnyMessage[] = [
     { type: 'ping', seq: 7, origin: 4 },
@@ -403,7 +403,7 @@ test('never modifies a message it received or sent', () => {
 // ---- askOthers
 exercises('askOthers', 'startProbe', 'answer');
 
-test('starts an indirect probe after the timeout, and not before', () => {
+check('starts an indirect probe after the timeout, and not before', () => {
   for (const pingTimeout of [TIMEOUT, 80]) {
     const one = start({ pingTimeout });
     const { target, ping } = probe(one);
@@ -458,7 +458,7 @@ function whyNoPingReq(sent: readonly Sent<AnyMessage>[], target: NodeId): string
     : `a ping is answered by its receiver. To have a proxy probe node ${target}, send it a ping-req`;
 }
 
-test('keeps responsive peers in `this.alive`', () => {
+check('keeps responsive peers in `this.alive`', () => {
   for (const probeOrder of ['round-robin', 'random'] as const) {
     const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
     for (let round = 1; round <= 9; round++) {
@@ -482,7 +482,7 @@ test('keeps responsive peers in `this.alive`', () => {
   }
 });
 
-test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
+check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   // With eight proxies among nine peers, code that includes the target, or filters it out too late, is caught in one of
   // ten clusters, except with probability (1/9)^10.
   for (const [size, proxies, groups] of [
@@ -554,7 +554,7 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   }
 });
 
-test('ignores the timer of an earlier ping', () => {
+check('ignores the timer of an earlier ping', () => {
   // With two peers, half of the earlier pings had the same target. Sequence numbers 1 and 10 share a prefix.
   const one = start({ members: numbered(3) });
   for (let n = 1; n <= 12; n++) {
@@ -586,7 +586,7 @@ test('ignores the timer of an earlier ping', () => {
   }
 });
 
-test('picks proxies at random', () => {
+check('picks proxies at random', () => {
   // In 27 rounds, three of eight each time. That all of these choices are among some nine of the 84 that there
   // are has a probability below C(84, 9)·(9/56)^27, which is below 1e-9.
   const one = start({ random: seeded(6) });
@@ -618,7 +618,7 @@ test('picks proxies at random', () => {
 // ---- declareDead
 exercises('declareDead', 'answer');
 
-test('gives a peer until the next round to answer', () => {
+check('gives a peer until the next round to answer', () => {
   for (const [where, changes] of [
     ['', {}],
     [' in a cluster of two', { members: [0, 1] }],
@@ -677,7 +677,7 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   return { ...updates[0]! };
 }
 
-test('spreads the same membership update, whichever node detects the failure', () => {
+check('spreads the same membership update, whichever node detects the failure', () => {
   const text = ({ key, value, version, writer }: Update): string => JSON.stringify({ key, value, version, writer });
   const [one, other] = [deathUpdateOf(0, 1), deathUpdateOf(2, 1, 8)];
   ensure(text(one) === text(other), {
@@ -691,7 +691,7 @@ test('spreads the same membership update, whichever node detects the failure', (
 
 exercises('answer', 'declareDead');
 
-test('accepts an ack from any node until the round is over', () => {
+check('accepts an ack from any node until the round is over', () => {
   for (const nth of [-1, 0, 1, 2]) {
     const one = start({ proxies: 3 });
     const { target, ping } = probe(one);
@@ -717,7 +717,7 @@ test('accepts an ack from any node until the round is over', () => {
 
 exercises('declareDead', 'nextTarget');
 
-test('keeps its probe order after it declares a node dead', () => {
+check('keeps its probe order after it declares a node dead', () => {
   for (const n of numbered(3)) {
     const one = start({ random: seeded(n) });
     const before = targets(one, 4);
@@ -754,7 +754,7 @@ test('keeps its probe order after it declares a node dead', () => {
 
 exercises('answer', 'startProbe');
 
-test('ignores an ack for an earlier ping', () => {
+check('ignores an ack for an earlier ping', () => {
   const one = start({ members: [0, 1] });
   const first = probe(one);
   answered(one, 1, first.ping);
@@ -793,7 +793,7 @@ test('ignores an ack for an earlier ping', () => {
   });
 });
 
-test("does not count another node's ack as its own", () => {
+check("does not count another node's ack as its own", () => {
   const one = start({ members: numbered(4) });
   const { target, ping } = probe(one);
   const [origin, from] = [1, 2, 3].filter((peer) => peer !== target) as [NodeId, NodeId];
@@ -1093,7 +1093,7 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('handles a random mix of pings, acks, timers and deaths', () => {
+check('handles a random mix of pings, acks, timers and deaths', () => {
   const { round, timePasses, ack, lateAck, lateTimer, ping, pingReq, ackForOther, verdict, welcome } = HAPPENINGS;
   const happenings = [
     round,
@@ -1113,7 +1113,7 @@ test('handles a random mix of pings, acks, timers and deaths', () => {
   checkSequences({ count: 26, length: 25, begin, events: happenings });
 });
 
-test('one broken link causes no false positives', () => {
+check('one broken link causes no false positives', () => {
   const faults: Fault[] = [{ type: 'link', from: [2], to: [4], loss: 1, at: 1 }];
   const { trace, replay } = run<AnyMessage>(5, createNode, { nodes: 6, rounds: 12, writes: [], faults });
   for (const event of trace) {
@@ -1128,7 +1128,10 @@ test('one broken link causes no false positives', () => {
   }
 });
 
-test('leaves its inputs unchanged in all of the tests above', () => {
+check('leaves its inputs unchanged in all of the tests above', () => {
   start().round();
   reportInputChanges();
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

@@ -11,7 +11,7 @@ import { numbered } from '../support/show.ts';
 import { deferInputChanges, reportInputChanges } from '../support/guard-inputs.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { SUSPICION_CHECKS } from '../support/step-gap-checks.ts';
-import { exercises, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
 import { RoundRobinCheck } from '../support/round-robin.ts';
@@ -123,7 +123,7 @@ function afterFailedProbe(changes: Partial<NodeSetup> = {}): {
 // ---- statement
 exercises('statement');
 
-test('builds updates whose versions increase with incarnation and state', () => {
+check('builds updates whose versions increase with incarnation and state', () => {
   for (const [member, incarnation] of [
     [17, 0],
     [17, 1],
@@ -165,7 +165,7 @@ const UPDATE_PAIRS = STATES.flatMap((held) =>
   ),
 );
 
-test('lets your merge decide which of two membership updates wins', () => {
+check('lets your merge decide which of two membership updates wins', () => {
   for (const [held, heard] of UPDATE_PAIRS) {
     const one = start({ id: 3 });
     hears(one, held);
@@ -186,7 +186,7 @@ test('lets your merge decide which of two membership updates wins', () => {
   }
 });
 
-test('gives a suspect `suspicionTimeout` to refute', () => {
+check('gives a suspect `suspicionTimeout` to refute', () => {
   for (const suspicionTimeout of [TIMEOUT, 700]) {
     const { node } = start({ suspicionTimeout, members: numbered(30) });
     const effects = node.handle({ type: 'message', from: 8, message: pushOf(memberUpdate(42, 0, 'suspect')) });
@@ -205,7 +205,7 @@ test('gives a suspect `suspicionTimeout` to refute', () => {
   }
 });
 
-test('contacts every peer that is not dead', () => {
+check('contacts every peer that is not dead', () => {
   const [suspect, dead, denial] = [
     memberUpdate(3, 0, 'suspect'),
     memberUpdate(3, 0, 'dead'),
@@ -253,7 +253,7 @@ const WHY_CALL: Readonly<Record<State, string>> = {
   dead: 'messages to dead nodes are wasted, as step 05 showed',
 };
 
-test('refutes a suspicion with a higher incarnation', () => {
+check('refutes a suspicion with a higher incarnation', () => {
   const one = start({ id: 3 });
   const story = [
     [memberUpdate(3, 0, 'suspect'), 1, 'you are alive, and a higher incarnation overrides the suspicion everywhere'],
@@ -308,7 +308,7 @@ function whyOtherRefutation(held: Update | undefined, heard: Update): string | u
     : undefined;
 }
 
-test('does not keep setting timers for a dead node', () => {
+check('does not keep setting timers for a dead node', () => {
   const one = start();
   hears(one, memberUpdate(3, 0, 'dead'));
   pass(one, 5 * TIMEOUT);
@@ -326,7 +326,7 @@ test('does not keep setting timers for a dead node', () => {
 // ---- alongWith
 exercises('alongWith');
 
-test('piggybacks the latest update about the target on every ping', () => {
+check('piggybacks the latest update about the target on every ping', () => {
   for (const state of ['suspect', 'dead'] as const) {
     const one = start({ id: 3, suspicionTimeout: LONG });
     const bare = one.tell(8, { type: 'ping-req', seq: 6, target: 0 });
@@ -354,7 +354,7 @@ test('piggybacks the latest update about the target on every ping', () => {
   }
 });
 
-test('piggybacks the latest update about itself on every ack', () => {
+check('piggybacks the latest update about itself on every ack', () => {
   const one = start({ id: 3 });
   const right = memberUpdate(3, 3, 'alive');
   for (const also of ['', ' again', ', after its refutation had cooled']) {
@@ -373,7 +373,7 @@ test('piggybacks the latest update about itself on every ack', () => {
 // ---- suspect
 exercises('suspect', 'hear');
 
-test('suspects an unresponsive peer instead of declaring it dead', () => {
+check('suspects an unresponsive peer instead of declaring it dead', () => {
   const { one, silent } = afterFailedProbe();
   ensure(beliefOf(one, silent) === 'suspect', {
     given: `its ping to node ${silent} got no ack, then a round began`,
@@ -394,7 +394,7 @@ function whyNotSuspect(one: Node, peer: NodeId): string {
   return held.value === 'suspect' ? NOT_APPLIED : 'the peer may just be slow. A suspect gets time to refute';
 }
 
-test("spreads a suspicion with the suspect's latest incarnation", () => {
+check("spreads a suspicion with the suspect's latest incarnation", () => {
   const one = start({ members: [0, 4], suspicionTimeout: LONG });
   probe(one);
   for (const incarnation of [0, 4]) {
@@ -427,7 +427,7 @@ test("spreads a suspicion with the suspect's latest incarnation", () => {
   }
 });
 
-test('pings the suspect again right away, piggybacking the suspicion', () => {
+check('pings the suspect again right away, piggybacking the suspicion', () => {
   const { one, silent, sent: first } = afterFailedProbe({ id: 3, members: [3, 0], suspicionTimeout: LONG });
   const right = memberUpdate(silent, 0, 'suspect');
   for (const [sent, time] of [
@@ -454,7 +454,7 @@ test('pings the suspect again right away, piggybacking the suspicion', () => {
 // ---- condemn
 exercises('condemn', 'hear', 'suspect');
 
-test('declares a suspect dead when the timeout expires, and not before', () => {
+check('declares a suspect dead when the timeout expires, and not before', () => {
   for (const suspicionTimeout of [TIMEOUT, 700]) {
     const { one, silent } = afterFailedProbe({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
@@ -510,7 +510,7 @@ function whyNotCondemned(one: Node, peer: NodeId): string {
   return 'a node that really is dead never refutes, so you cannot wait forever';
 }
 
-test('does not let an old timer end a new suspicion', () => {
+check('does not let an old timer end a new suspicion', () => {
   // One of them is 0, and one is not among the members that the node began with.
   // Incarnations 2 and 3 are suspect in versions 8 and 11, which sort the other way as strings.
   for (const [member, first] of [
@@ -755,13 +755,13 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('handles a random mix of membership updates, pings and timeouts', () => {
+check('handles a random mix of membership updates, pings and timeouts', () => {
   const { round, ack, timePasses, statement: hears, cooling, isAskedToPing } = HAPPENINGS;
   const happenings = [round, round, round, ack, ack, timePasses, hears, hears, cooling, isAskedToPing];
   checkSequences({ count: 24, length: 25, begin, events: happenings });
 });
 
-test('ignores membership updates that are inconsistent or cannot be refuted', () => {
+check('ignores membership updates that are inconsistent or cannot be refuted', () => {
   const wrong: [string, Update][] = [
     ['a version above 2^53', { key: 'member/3', value: 'dead', version: 2 ** 60, writer: 3 }],
     ['the wrong state for its version', { key: 'member/3', value: 'dead', version: 2, writer: 3 }],
@@ -780,7 +780,7 @@ test('ignores membership updates that are inconsistent or cannot be refuted', ()
   }
 });
 
-test('a slow node refutes suspicions in a small cluster', () => {
+check('a slow node refutes suspicions in a small cluster', () => {
   const faults: Fault[] = [{ type: 'link', from: [3], to: 'all', latency: 600, at: 2 }];
   const { simulation, replay } = run<SuspicionMessage>(6, createNode, { nodes: 6, rounds: 12, writes: [], faults });
   for (const { id, beliefs = [] } of simulation.nodes) {
@@ -795,7 +795,10 @@ test('a slow node refutes suspicions in a small cluster', () => {
   }
 });
 
-test('leaves its inputs unchanged in all of the tests above', () => {
+check('leaves its inputs unchanged in all of the tests above', () => {
   hears(start(), memberUpdate(3, 0, 'suspect'));
   reportInputChanges();
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

@@ -12,7 +12,7 @@ import { KEEP_SELF, lostInAnObject, numbered, snapshot } from '../support/show.t
 import { deferInputChanges, reportInputChanges } from '../support/guard-inputs.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { REPAIR_CHECKS } from '../support/step-gap-checks.ts';
-import { exercises, further, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
 import { asRoutine, NO_EVENT } from '../support/test-input.ts';
@@ -107,7 +107,7 @@ const withOddKey = (odd: string, body: (key: string) => void) => (): void => {
 // ---- offered
 exercises('repair', 'offered');
 
-test('puts every known key in the digest, without values', withOddKey('__proto__', (odd) => {
+check('puts every known key in the digest, without values', withOddKey('__proto__', (odd) => {
   const known = [updateOf('news'), updateOf('old', 7, 2), updateOf(odd), { key: 'member/3', value: 'suspect', version: 2, writer: 3 }, updateOf('its own', 1, 0), { key: 'member/0', value: 'alive', version: 4, writer: 0 }];
   const { versions } = comparison(knowing(known)).message;
   const missing = known.map(({ key }) => key).filter((key) => !versions.some((entry) => entry.key === key));
@@ -151,7 +151,7 @@ test('puts every known key in the digest, without values', withOddKey('__proto__
 // ---- repair
 exercises('repair');
 
-test('sends a digest to one other node every `repairEvery` rounds', () => {
+check('sends a digest to one other node every `repairEvery` rounds', () => {
   const [four, zero] = [4, 0].map((peer) => round(start({ id: 2, members: [2, peer], repairEvery: 1 })));
   const toFour = only('digest', four!).some(({ to }) => to === 4);
   ensure(!toFour || only('digest', zero!).some(({ to }) => to === 0), {
@@ -199,7 +199,7 @@ function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
   return 'more digests waste traffic, and fewer leave replicas stale for longer';
 }
 
-test('eventually syncs with every peer, and never with itself', () => {
+check('eventually syncs with every peer, and never with itself', () => {
   const one = start({ members: numbered(4), repairEvery: 1 });
   const chosen = new Set(numbered(60).map(() => comparison(one).to));
   ensure(!chosen.has(0), {
@@ -232,7 +232,7 @@ test('eventually syncs with every peer, and never with itself', () => {
   ensureEveryQuarter('peers', numbered(ENOUGH_PICKS).map(() => comparison(large).to), 200);
 });
 
-test('also syncs with peers it considers dead', () => {
+check('also syncs with peers it considers dead', () => {
   for (const [state, version] of [['dead', 3], ['suspect', 2]] as const) {
     const one = start({ members: [0, 3] });
     one.node.write({ key: 'member/3', value: state, version, writer: 3 });
@@ -266,7 +266,7 @@ function syncsWith(one: Node, peer: NodeId): boolean {
   return false;
 }
 
-test('syncs with members it learned about through gossip', () => {
+check('syncs with members it learned about through gossip', () => {
   // It begins alone, as each node of a real cluster does.
   const one = start({ members: [0], repairEvery: 1 });
   one.node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
@@ -295,7 +295,7 @@ function picksNewMember(one: Node): boolean {
   return syncsWith(one, 43);
 }
 
-test('sends no digest when it is alone', () => {
+check('sends no digest when it is alone', () => {
   const one = start({ members: [0], repairEvery: 1 });
   const sent = [...one.round(), ...one.round()];
   ensure(sent.length === 0, {
@@ -324,7 +324,7 @@ function whyOthers(missed: readonly string[]): string {
 const ONLY_NEWER =
   'only the newer side sends. As in step 03, the higher version wins, then the higher writer ID, and anything beats a missing key';
 
-test('answers a digest with its newer updates, and requests the ones it lacks', withOddKey('constructor', (odd) => {
+check('answers a digest with its newer updates, and requests the ones it lacks', withOddKey('constructor', (odd) => {
   const same = updateOf('same', 3);
   const newer = [updateOf('mine'), updateOf(odd), updateOf('newer-here', 5), updateOf('tie-won', 2, 9)];
   const known = [same, ...newer, updateOf('newer-there', 2), updateOf('tie-lost', 2, 1)];
@@ -380,7 +380,7 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
 // ---- answer
 exercises('answer', 'delta');
 
-test('stores the updates in a delta, and sends the wanted ones', () => {
+check('stores the updates in a delta, and sends the wanted ones', () => {
   const one = knowing([updateOf('mine', 2), updateOf('color', 1), updateOf('shape', 9), updateOf('tie', 2, 1)]);
   // It has asked somebody else for something, too; that exchange is still under way.
   one.tell(7, digestOf(updateOf('asked of 7')));
@@ -422,7 +422,7 @@ function whyOtherReply(sent: readonly Sent<RepairMessage>[]): string {
   return wanted.length > 0 ? 'this is the last message of the sync. If it wants keys, the peer has to send a fourth' : 'node 6 has compared already, and needs only the keys that it wants';
 }
 
-test('applies the membership updates in a delta', () => {
+check('applies the membership updates in a delta', () => {
   const one = start({ id: 2, suspicionTimeout: 2000 });
   one.tell(6, deltaOf([{ key: 'member/3', value: 'dead', version: 3, writer: 3 }, { key: 'member/4', value: 'suspect', version: 2, writer: 4 }, { key: 'member/2', value: 'dead', version: 6, writer: 2 }]));
   const own = one.node.read('member/2');
@@ -456,7 +456,7 @@ test('applies the membership updates in a delta', () => {
 // ---- delta
 exercises('delta', 'compare', 'answer');
 
-test('sends nothing when the replicas already match', () => {
+check('sends nothing when the replicas already match', () => {
   for (const known of [[updateOf('a', 2), updateOf('b', 1)], [], [updateOf('__proto__'), updateOf('constructor', 3)]]) {
     const sent = knowing(known).tell(6, digestOf(...known));
     ensure(sent.length === 0, {
@@ -470,7 +470,7 @@ test('sends nothing when the replicas already match', () => {
 
 exercises('answer', 'delta');
 
-test('ends a sync after three messages', () => {
+check('ends a sync after three messages', () => {
   const one = knowing([updateOf('a')]);
   const sent = one.tell(6, deltaOf([updateOf('b')]));
   ensure(sent.length === 0, {
@@ -638,7 +638,7 @@ const HAPPENINGS = {
   },
 } as const;
 
-test('handles a random mix of digests, deltas and rounds', () => {
+check('handles a random mix of digests, deltas and rounds', () => {
   const { round: begins, rumor, digest, delta: brings, cooling } = HAPPENINGS;
   checkSequences({ count: 14, length: 20, begin, events: [begins, begins, rumor, digest, digest, brings, brings, cooling] });
 });
@@ -650,7 +650,7 @@ test('handles a random mix of digests, deltas and rounds', () => {
  */
 const LONG = 200;
 
-test('converges after a partition heals', () => {
+check('converges after a partition heals', () => {
   const faults: Fault[] = [{ type: 'link', from: [0, 1], to: [2, 3], loss: 1, at: 2, until: 12 }];
   const changes = { nodes: 4, rounds: LONG, writes: [], faults };
   const simulation = new Simulation<RepairMessage>(scenarioOf(7, changes), createNode);
@@ -667,7 +667,7 @@ test('converges after a partition heals', () => {
   }));
 });
 
-test('leaves its inputs unchanged in all of the tests above', () => {
+check('leaves its inputs unchanged in all of the tests above', () => {
   start().round();
   reportInputChanges();
 });
@@ -675,7 +675,7 @@ test('leaves its inputs unchanged in all of the tests above', () => {
 // ---- further tasks
 exercises('offered', 'repair');
 
-further('deletes: offers a tombstone until it is older than `graceRounds`', () => {
+check('bonus: deletes: offers a tombstone until it is older than `graceRounds`', () => {
   const one = knowing([updateOf('other')], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   const ages: number[] = [];
@@ -700,7 +700,7 @@ further('deletes: offers a tombstone until it is older than `graceRounds`', () =
 
 exercises('compare', 'answer');
 
-further('deletes: does not ask for a key it still knows but no longer offers', () => {
+check('bonus: deletes: does not ask for a key it still knows but no longer offers', () => {
   const one = knowing([], { graceRounds: 6, repairEvery: 1 });
   one.node.write(GONE('list', 2));
   for (let at = 1; at <= 10; at++) round(one);
@@ -729,7 +729,7 @@ function gapIn(chosen: readonly Update[], known: readonly Update[]): Update | un
 
 exercises('delta', 'compare');
 
-further('budget: sends at most `budget` updates in a message, oldest first for each writer', () => {
+check('bonus: budget: sends at most `budget` updates in a message, oldest first for each writer', () => {
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   // Statements and deletes wait for their turn like any other update.
   known.push({ key: 'member/1', value: 'alive', version: 31, writer: 1 }, { ...GONE('list', 32), writer: 0 });
@@ -774,7 +774,7 @@ function exchange(a: Node, b: Node): void {
   }
 }
 
-further('budget: skips no version when it asks for updates', () => {
+check('bonus: budget: skips no version when it asks for updates', () => {
   // In the order in which they are known, versions go up and down.
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   const [a, b] = [0, 1].map((id) => start({ id, members: [0, 1], budget: 8 })) as [Node, Node];
@@ -795,3 +795,6 @@ further('budget: skips no version when it asks for updates', () => {
     because: '`setup.budget` limits updates, not wanted keys: request them all, and the peer sends the oldest first',
   }));
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

@@ -10,7 +10,7 @@ import { KEEP_SELF, numbered } from '../support/show.ts';
 import { SmallNetwork, type Place } from '../support/small-world.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { MEMBER_CHECKS } from '../support/step-gap-checks.ts';
-import { exercises, test } from '../support/checks.ts';
+import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure, inSituation } from '../support/step-test.ts';
 import { ALMOST, anyMessage, MESSAGES, spoiled } from '../support/wire-messages.ts';
 import { messageText, updatesText, updateText } from '../../src/host/node/notation.ts';
@@ -80,7 +80,7 @@ function survives(message: RepairMessage): void {
   }));
 }
 
-test('decodes every kind of message', () => {
+check('decodes every kind of message', () => {
   for (const message of MESSAGES) survives(message);
   // The digest of a large cluster. Its bytes fill more than one datagram; the sockets of this workshop see to that.
   survives({ type: 'digest', versions: numbered(200).map((n) => ({ key: `member/${n}`, version: n + 1, writer: n })) });
@@ -88,7 +88,7 @@ test('decodes every kind of message', () => {
   survives({ type: 'delta', updates: [], wanted: ['\uFFFD'] });
 });
 
-test('decodes only the given bytes, not the buffer around them', () => {
+check('decodes only the given bytes, not the buffer around them', () => {
   const message = MESSAGES[0]!;
   const bytes = encode(message);
   const around = new Uint8Array(bytes.length + 40).fill(0x7b);
@@ -102,11 +102,11 @@ test('decodes only the given bytes, not the buffer around them', () => {
   }));
 });
 
-test('rejects messages that are almost valid', () => {
+check('rejects messages that are almost valid', () => {
   for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'an empty datagram' : text, `${why}; your node trusts whatever decode returns`);
 });
 
-test('rejects truncated messages and invalid UTF-8', () => {
+check('rejects truncated messages and invalid UTF-8', () => {
   for (const message of MESSAGES) {
     const whole = encode(message);
     refused(whole.slice(0, whole.length / 2), `the first half of the bytes of ${messageText(message)}`, 'a datagram may arrive truncated');
@@ -117,7 +117,7 @@ test('rejects truncated messages and invalid UTF-8', () => {
   refused(bytes, 'a value with the byte 0xff, which is not UTF-8', because);
 });
 
-test('decode(encode(m)) is m, and decode never throws, for any m and any bytes', () => {
+check('decode(encode(m)) is m, and decode never throws, for any m and any bytes', () => {
   const random = seeded(8);
   for (let i = 0; i < 100; i++) {
     const message = anyMessage(random);
@@ -170,7 +170,7 @@ function roundsOf(milliseconds: number): number[] {
 
 exercises('waitForRound', 'happen');
 
-test('runs one round after another', () => {
+check('runs one round after another', () => {
   const times = roundsOf(100 * ROUND);
   ensure(times.length >= 90 && times.length <= 112, {
     did: `ran ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
@@ -179,7 +179,7 @@ test('runs one round after another', () => {
   });
 });
 
-test('waits a random 900 to 1,100 ms between rounds', () => {
+check('waits a random 900 to 1,100 ms between rounds', () => {
   const times = roundsOf(200 * ROUND);
   const waits = times.map((time, i) => time - (times[i - 1] ?? 0));
   const odd = waits.find((wait) => wait < 899 || wait > 1_101);
@@ -258,7 +258,7 @@ function ensureCarriedOut(on: Happening): void {
 
 exercises('happen');
 
-test("encodes and sends the node's messages", () => {
+check("encodes and sends the node's messages", () => {
   for (const on of ['round', 'message'] as const) ensureCarriedOut(on);
   const { place } = answering('round', [{ type: 'send', to: LARGE_ID, message: MESSAGES[3]! }]);
   ensure(place.sent[0]?.to === LARGE_ID, {
@@ -269,7 +269,7 @@ test("encodes and sends the node's messages", () => {
   });
 });
 
-test('passes each message and sender to the node', () => {
+check('passes each message and sender to the node', () => {
   const { place, events } = alone();
   for (const message of MESSAGES) place.hear(5, encode(message));
   const expected = MESSAGES.map((message) => ({ type: 'message', from: 5, message }));
@@ -280,7 +280,7 @@ test('passes each message and sender to the node', () => {
   });
 });
 
-test('passes each timer to the node when it is due, with the right ID', () => {
+check('passes each timer to the node when it is due, with the right ID', () => {
   const due: [string, number][] = [];
   let begun = 0;
   const { network } = alone({
@@ -301,9 +301,9 @@ test('passes each timer to the node when it is due, with the right ID', () => {
   });
 });
 
-test("sends the node's messages when a timer fires", () => ensureCarriedOut('timer'));
+check("sends the node's messages when a timer fires", () => ensureCarriedOut('timer'));
 
-test('sets every timer the node asks for, after any kind of event', () => {
+check('sets every timer the node asks for, after any kind of event', () => {
   for (const on of HAPPENINGS) {
     const { network, due } = answering(on, [{ type: 'timer', id: 'now', after: 0 }, { type: 'timer', id: 'twice', after: 300 }, { type: 'timer', id: 'twice', after: 700 }]);
     network.pass(ROUND);
@@ -323,7 +323,7 @@ const OWN = { key: 'member/3', value: 'alive', version: 1, writer: 3 };
 const RUMOR = { key: 'rumor', value: 'a', version: 2, writer: 3 };
 const lines = (sent: Place['sent']): string => (sent.length === 0 ? 'sent nothing' : sent.slice(0, 2).map(({ at, to, bytes }) => `sent ${messageText(valueIn(bytes))} to ${brief(to)} after ${Math.round(at)} ms`).join('; ') + (sent.length > 2 ? `, and ${sent.length - 2} more` : ''));
 
-test('announces itself when it joins', () => {
+check('announces itself when it joins', () => {
   for (const [id, seeds, pinged] of [[3, ['a']], [3, []], [0, ['a']], [3, ['a'], true]] as const) {
     const { member, place, written } = alone({ id });
     if (pinged) place.hear(5, encode(MESSAGES[3]!));
@@ -338,7 +338,7 @@ test('announces itself when it joins', () => {
   }
 });
 
-test('sends its digest to a seed node immediately', () => {
+check('sends its digest to a seed node immediately', () => {
   const { member, place } = alone({ known: [RUMOR] });
   member.join(['a', 'b']);
   const versions = [RUMOR, OWN].map(({ key, version, writer }) => ({ key, version, writer }));
@@ -364,7 +364,7 @@ function whyOtherFirstAttempt(sent: Place['sent']): string {
   return 'the seed node can only ask for keys that are in your digest';
 }
 
-test('tries one seed node per round until it gets a reply', () => {
+check('tries one seed node per round until it gets a reply', () => {
   for (const seeds of [['a', 'b', 'c'], ['a']]) {
     const { network, member, place } = alone();
     member.join(seeds);
@@ -403,7 +403,7 @@ test('tries one seed node per round until it gets a reply', () => {
   });
 });
 
-test('stops retrying after a reply', () => {
+check('stops retrying after a reply', () => {
   const { network, member, place } = alone();
   member.join(['a']);
   network.pass(ROUND / 2);
@@ -417,7 +417,7 @@ test('stops retrying after a reply', () => {
   });
 });
 
-test('builds a new digest for each attempt', () => {
+check('builds a new digest for each attempt', () => {
   const { network, member, node, place } = alone();
   member.join(['a']);
   node.write(RUMOR);
@@ -431,7 +431,7 @@ test('builds a new digest for each attempt', () => {
   });
 });
 
-test('sends nothing when there are no seed nodes', () => {
+check('sends nothing when there are no seed nodes', () => {
   const { network, member, place } = alone();
   member.join([]);
   network.pass(5 * ROUND);
@@ -460,7 +460,7 @@ function left(part: Partial<Part>, network?: SmallNetwork): { readonly sent: rea
 
 const OWN_NODE_REFUTES = 'your own node would not spread that update: step 06 refutes it, and announces that the node is alive';
 
-test('declares itself dead on leaving, in its current incarnation', () => {
+check('declares itself dead on leaving, in its current incarnation', () => {
   for (const [known, version] of [[1, 3], [4, 6], [2, 3], [undefined, 3]] as const) {
     const own = known === undefined ? [] : [about(3, ['alive', 'suspect', 'dead'][(known - 1) % 3]!, known)];
     const { sent, written, events } = inSituation(
@@ -487,7 +487,7 @@ test('declares itself dead on leaving, in its current incarnation', () => {
   }
 });
 
-test('notifies three live peers when it leaves', () => {
+check('notifies three live peers when it leaves', () => {
   const network = new SmallNetwork();
   const ever = new Set<NodeId>();
   for (let i = 0; i < 30; i++) {
@@ -538,7 +538,7 @@ test('notifies three live peers when it leaves', () => {
 
 exercises('happen', 'leave', 'waitForRound', 'join');
 
-test('stays silent after it has left, even if timers are still set', () => {
+check('stays silent after it has left, even if timers are still set', () => {
   const answer = ({ type }: GossipEvent<RepairMessage>): Effect<RepairMessage>[] => [
     { type: 'send', to: 5, message: MESSAGES[3]! },
     ...(type === 'round' ? [{ type: 'timer', id: 'ping 1', after: 300 }, { type: 'timer', id: 'suspect 5 2', after: 4_500 }] as const : []),
@@ -648,7 +648,7 @@ function untilAllKnow(network: SmallNetwork, all: readonly Living[], when: strin
 const ALL = 'every node sees all others as alive';
 const SPREADS = 'your digest introduces you to the seed node, which tells the others. Its reply tells you about them';
 
-test('a cluster forms when nodes join one by one, with no false suspicions', () => {
+check('a cluster forms when nodes join one by one, with no false suspicions', () => {
   const { network, all } = cluster(4, 700);
   untilAllKnow(network, all, 'four nodes had joined, one every 0.7 seconds');
   for (let round = 1; round <= 10; round++) {
@@ -662,7 +662,7 @@ test('a cluster forms when nodes join one by one, with no false suspicions', () 
   }
 });
 
-test('a cluster forms and spreads a write when all nodes join at once, with 10% message loss', () => {
+check('a cluster forms and spreads a write when all nodes join at once, with 10% message loss', () => {
   const { network, all } = cluster(4, 0, 0.1);
   all[2]!.node.write({ key: 'rumor', value: 'a', version: 1, writer: 2 });
   const unknowing = (): string[] =>
@@ -674,7 +674,7 @@ test('a cluster forms and spreads a write when all nodes join at once, with 10% 
   });
 });
 
-test('joins even if one seed node does not exist, one is itself, and one starts late', () => {
+check('joins even if one seed node does not exist, one is itself, and one starts late', () => {
   const network = new SmallNetwork();
   const all = [1, 2].map((id) => start(network, id, ['nowhere', `host-${id}`, 'host-0']));
   network.pass(5 * ROUND);
@@ -683,7 +683,7 @@ test('joins even if one seed node does not exist, one is itself, and one starts 
   untilAllKnow(network, all, 'node 0, the only working seed node for nodes 1 and 2, started', because);
 });
 
-test('all nodes see a killed node as dead, and as alive again after a restart', () => {
+check('all nodes see a killed node as dead, and as alive again after a restart', () => {
   const { network, all } = cluster(4);
   untilAllKnow(network, all, 'four nodes had joined');
   all[3]!.place.kill();
@@ -700,7 +700,7 @@ test('all nodes see a killed node as dead, and as alive again after a restart', 
 
 exercises('leave', 'happen');
 
-test('a node that leaves gracefully is never suspected', () => {
+check('a node that leaves gracefully is never suspected', () => {
   const { network, all } = cluster(5);
   untilAllKnow(network, all, 'five nodes had joined');
   all[2]!.member.leave();
@@ -725,3 +725,6 @@ test('a node that leaves gracefully is never suspected', () => {
     because: 'a leave message spreads like any other rumor',
   });
 });
+
+// ---- An instructor's tests without an example go below. These names are kept for them.
+export { further, test };

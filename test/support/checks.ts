@@ -1,44 +1,50 @@
-/**
- * A file in `test/checks` declares its tests with these functions. They run later: each after the example that has the
- * same title in the step's specification, or else at its end.
- */
-import { FURTHER } from '../../src/runner/tests/outcome.ts';
+/** Holds the checks from `test/checks` until the step's specification names them. */
 import { testPath } from './simulation/running-test.ts';
 
 export interface Check {
   readonly title: string;
   readonly body: () => void;
   readonly gaps: readonly string[];
+  /** It has no counterpart in the specification, and runs after all that do. */
+  readonly isStandalone: boolean;
 }
 
-const pending: Check[] = [];
-/** Set once a specification has run its remaining checks. Several specifications may share this module. */
-let released: { readonly file: string; readonly register: (check: Check) => void } | undefined;
-let gaps: readonly string[] = [];
-
-/** Declares which gaps the following checks exercise, likeliest cause of a failure first. */
-export function exercises(...names: string[]): void {
-  gaps = names;
+/** What one step's files have declared so far. */
+interface Declarations {
+  readonly pending: Check[];
+  gaps: readonly string[];
+  /** Set by `remainingChecks`. From then on, a check is registered as soon as it is declared. */
+  register?: (check: Check) => void;
 }
 
-export function test(title: string, body: () => void): void {
-  if (released?.file === testPath()) released.register({ title, body, gaps });
-  else pending.push({ title, body, gaps });
+const byFile = new Map<string, Declarations>();
+
+/** Several specifications may share this module. */
+export function declarations(): Declarations {
+  if (!byFile.has(testPath())) byFile.set(testPath(), { pending: [], gaps: [] });
+  return byFile.get(testPath())!;
 }
 
-/** A check of a bonus task. */
-export function further(title: string, body: () => void): void {
-  test(`${FURTHER}${title}`, body);
+/**
+ * Declares which gaps the following tests or checks exercise, likeliest cause of a failure first. Each name is a
+ * function with a gap, or whatever else the step's hints are named after.
+ */
+export function exercises(...gaps: string[]): void {
+  declarations().gaps = gaps;
 }
 
-/** Removes the check with this title from those that are still to be run. */
-export function takeCheck(title: string): Check | undefined {
-  const index = pending.findIndex((check) => check.title === title);
-  return index === -1 ? undefined : pending.splice(index, 1)[0];
+/** The further cases of the test or property that has this title in the specification. */
+export function check(title: string, body: () => void, isStandalone = false): void {
+  const { pending, gaps, register } = declarations();
+  const declared = { title, body, gaps, isStandalone };
+  pending.push(declared);
+  register?.(declared);
 }
 
-/** Passes on the checks that are still to be run, and from now on, each one as it is declared. */
-export function releaseChecks(register: (check: Check) => void): void {
-  released = { file: testPath(), register };
-  for (const check of pending.splice(0)) register(check);
+export function standaloneCheck(title: string, body: () => void): void {
+  check(title, body, true);
 }
+
+// The names that instructors' checks import.
+export { standaloneCheck as test };
+export { further } from './further.ts';

@@ -2,6 +2,8 @@
 import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
 import { noteFailure } from './gap-checks.ts';
 import { currentInput, noteCheck } from './test-input.ts';
+import type { EndlessError } from '../../src/host/watchdog/cpu-limit.ts';
+import type { FailedInput } from '../../src/runner/tests/outcome.ts';
 
 /** What a failure tells the learner. `replay` is called only when the test fails, because it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
@@ -14,6 +16,27 @@ export interface Explanation extends Omit<Told, 'replay'> {
 
 export class Explained extends Error {
   override readonly name = 'Explained';
+  // Vitest prints an error's public fields.
+  readonly #explanation: Explanation;
+  readonly #input: FailedInput;
+
+  constructor(explanation: Explanation, options?: ErrorOptions) {
+    super(explanationText({ ...explanation, replay: explanation.replay?.() }), options);
+    // No frame of the test's own code helps the learner.
+    this.stack = this.message;
+    this.#explanation = explanation;
+    // A test that shrinks its input throws this error only after it has tried others.
+    this.#input = currentInput(explanation.about);
+    noteFailure(this);
+  }
+
+  get explanation(): Explanation {
+    return this.#explanation;
+  }
+
+  get input(): FailedInput {
+    return this.#input;
+  }
 }
 
 /**
@@ -25,14 +48,43 @@ export function ensure(condition: boolean, explanation: Explanation | (() => Exp
   noteCheck();
 }
 
-/** The failure that tells the learner so. */
-export function explained({ replay, about, gap, ...rest }: Explanation): Error {
-  const error = new Explained(explanationText({ ...rest, replay: replay?.() }));
-  // The reader is the author of a step, not of this file: no frame of ours helps.
-  error.stack = error.message;
-  // A test that shrinks its input throws this error only after it has tried others.
-  Reflect.set(error, 'input', currentInput(about));
-  if (gap !== undefined) Reflect.set(error, 'gap', gap);
-  noteFailure(error);
-  return error;
+/** The error that `ensure` throws. */
+export function explained(explanation: Explanation): Error {
+  return new Explained(explanation);
+}
+
+/** What a test says when code throws in a certain situation, or does not return. */
+export interface Situation extends Omit<Explanation, 'did'> {
+  /** The same as `given`, but beginning with "when". */
+  readonly when?: string;
+}
+
+/** It stays set when a loop is stopped, because no `finally` runs then. */
+let situation: Situation | undefined;
+
+/** Explains an error or an infinite loop in `body`. By itself, such a failure names a line that may be correct. */
+export function inSituation<T>(now: Situation, body: () => T): T {
+  situation = now;
+  try {
+    return body();
+  } catch (error) {
+    // Other errors, such as a TODO, were written to be read.
+    if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
+    throw explainedIn(now, `threw ${error.name}: ${error.message}`, { cause: error });
+  } finally {
+    situation = undefined;
+  }
+}
+
+export function explainEndless({ message, because }: EndlessError): Explained {
+  const stoppedIn = situation ?? {
+    expected: 'to return immediately',
+    because: `${because}: check the exit condition of each loop`,
+  };
+  situation = undefined;
+  return explainedIn(stoppedIn, message);
+}
+
+function explainedIn({ when, given, ...rest }: Situation, did: string, options?: ErrorOptions): Explained {
+  return new Explained({ ...rest, given: given ?? when?.replace(/^when /, ''), did }, options);
 }

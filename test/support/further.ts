@@ -1,7 +1,11 @@
 import { FURTHER } from '../../src/runner/tests/outcome.ts';
+import { declarations, standaloneCheck } from './checks.ts';
 import { test } from './step-test.ts';
 
-/** A test of a further task: shown, and not needed to go on. */
+/** A test of a bonus task. Among checks, it waits for the specification as they do. */
 export function further(title: string, body: () => void): void {
-  test(`${FURTHER}${title}`, body);
+  const { pending } = declarations();
+  const isAmongChecks = pending.length > 0 && pending.every((check) => check.title !== FURTHER + title);
+  if (isAmongChecks) standaloneCheck(FURTHER + title, body);
+  else test(FURTHER + title, body);
 }

@@ -53,14 +53,14 @@ export function noteFailure(error: Error): void {
  *
  * @param repeat runs `prepare` and then the test, and returns its error if it failed as before
  */
-export function findGapFault(repeat: (prepare: () => void) => Error | undefined): GapFault | undefined {
+export function findGapFault(repeat: (prepare: () => void) => unknown): GapFault | undefined {
   // In VS Code's debugger, a repeat would stop at every breakpoint again.
   if (declared === undefined || process.env.VSCODE_INSPECTOR_OPTIONS !== undefined) return undefined;
   const { create, checks } = declared;
   observer = new GapObserver();
   try {
     const error = repeat(() => observer?.attach(Object.getPrototypeOf(create()), checks));
-    if (error === undefined) return undefined;
+    if (!(error instanceof Error)) return undefined;
     noteFailure(error);
     return faultsByError.get(error);
   } finally {

@@ -8,7 +8,7 @@ import { replayCommand, type Spot } from '../../src/course/scenario/replay.ts';
 import { ALL_STEPS, standardScenario, type Step } from '../../src/course/content/steps.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { seed } from './seed.ts';
-import { currentInput } from './test-input.ts';
+import { noteReplay } from './test-input.ts';
 
 const ROOT = resolve(import.meta.dirname, '..', '..');
 
@@ -39,9 +39,8 @@ export function run<M extends Message>(
   try {
     simulation.run(until && (() => until(meter)));
   } catch (error) {
-    if (!(error instanceof NodeFault)) throw error;
-    const replay = replayOf(stepNumber, changes, { round: error.round, node: error.node });
-    throw Object.assign(error, { input: { ...currentInput(), replay } });
+    if (error instanceof NodeFault) noteReplay(replayOf(stepNumber, changes, { round: error.round, node: error.node }));
+    throw error;
   }
   return {
     scenario,

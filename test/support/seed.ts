@@ -30,19 +30,16 @@ export function seeded(n: number): SeededRandom {
  * Runs a test under every outer seed. It fails when it fails under all of them, with what it said
  * under the first; a verdict that changes with the seed is a failure of its own.
  */
-export function underEachOuterSeed(body: () => void): void {
-  const failures = new Map<number, unknown>();
+export function underEachOuterSeed<F extends { readonly error: unknown }>(attempt: () => F | undefined): F | undefined {
+  const failures = new Map<number, F>();
   for (outer = FIRST; outer <= LAST; outer++) {
-    try {
-      body();
-    } catch (error) {
-      failures.set(outer, error);
-    }
+    const failure = attempt();
+    if (failure !== undefined) failures.set(outer, failure);
   }
   // A failed test is repeated to record its events, and needs the same seeds.
   outer = FIRST;
   const [first] = failures;
-  if (first === undefined) return;
-  if (failures.size === LAST - FIRST + 1) throw first[1];
-  throw new Error(`the result depends on the seed: fails for ${failures.size} of the outer seeds ${FIRST} to ${LAST}, starting with ${first[0]}`, { cause: first[1] });
+  if (first === undefined || failures.size === LAST - FIRST + 1) return first?.[1];
+  const message = `the result depends on the seed: fails for ${failures.size} of the outer seeds ${FIRST} to ${LAST}, starting with ${first[0]}`;
+  return { ...first[1], error: new Error(message, { cause: first[1].error }) };
 }

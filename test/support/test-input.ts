@@ -4,9 +4,8 @@
  */
 import { filterOutput, linesIn } from '../../src/host/node/output.ts';
 import { EventRecorder, notePrinted } from '../../src/recording/events/event-recorder.ts';
-import { INSPECT_VARIABLE, withCard, type FailedInput } from '../../src/runner/tests/outcome.ts';
+import { INSPECT_VARIABLE, type FailedInput } from '../../src/runner/tests/outcome.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
-import { failingEventIn } from '../../src/recording/events/failing-event.ts';
 import type { CardField } from '../../src/recording/cards/card.ts';
 import type { Update } from '../../src/gossip/types.ts';
 
@@ -44,11 +43,22 @@ let firstLineOfCall = 0;
 let isChecked = false;
 let eventsSinceCheck = 0;
 let isRoutine = false;
-/** The test's output has been shown once already. */
-let isRepeating = false;
+let isQuiet = false;
+let replay: string | undefined;
 
-export function trackingInputs(testTitle: string, body: () => void, inspect = process.env[INSPECT_VARIABLE]): void {
+export interface Tracking {
+  /** Which nodes to record; see `INSPECT_VARIABLE`. */
+  readonly inspect?: string;
+  /** Drops the output, for example because it has been shown already. */
+  readonly isQuiet?: boolean;
+}
+
+/** Tracks a test's inputs until the returned function is called. */
+export function trackingInputs(testTitle: string, tracking: Tracking): () => void {
+  const inspect = tracking.inspect ?? process.env[INSPECT_VARIABLE];
   const wanted = JSON.parse(inspect ?? '{}') as { title?: string; serials?: number[]; card?: CardField[] };
+  isQuiet = tracking.isQuiet === true;
+  replay = undefined;
   title = testTitle;
   inspected = wanted.title === title ? wanted.serials! : [];
   card = wanted.card;
@@ -57,37 +67,12 @@ export function trackingInputs(testTitle: string, body: () => void, inspect = pr
   isRoutine = false;
   latest = latestCall = undefined;
   lineCount = serial = firstLineOfCall = eventsSinceCheck = 0;
-  const stopFiltering = filterOutput(keep);
-  try {
-    body();
-  } catch (error) {
-    if (error instanceof Error && !('input' in error)) Reflect.set(error, 'input', currentInput());
-    throw error;
-  } finally {
-    stopFiltering();
-  }
+  return filterOutput(keep);
 }
 
-type TestError = Error & { input?: FailedInput };
-
-/** Repeats a failed test without its output. Returns the new error if it fails in the same way. */
-export function repeatFailure(error: Error, body: () => void, inspect = '{}'): TestError | undefined {
-  isRepeating = true;
-  try {
-    trackingInputs(title, body, inspect);
-    return undefined;
-  } catch (thrown) {
-    return thrown instanceof Error && thrown.message === error.message ? thrown : undefined;
-  } finally {
-    isRepeating = false;
-  }
-}
-
-/** Repeats a failed test with its nodes recorded. If it fails in the same way, the error gets the failing event. */
-export function addFailingEvent(error: TestError, body: () => void, fields: readonly CardField[]): void {
-  if (error.input?.inspect === undefined) return;
-  const history = repeatFailure(error, body, withCard(error.input.inspect, fields))?.input?.histories?.at(-1);
-  if (history !== undefined) error.input = { ...error.input, event: failingEventIn(history) };
+/** The code has thrown in a simulation, which this `play` command repeats. */
+export function noteReplay(command: string): void {
+  replay = command;
 }
 
 function keep(text: string): string {
@@ -98,7 +83,7 @@ function keep(text: string): string {
     lines.push(line.slice(0, MAX_LINE_LENGTH));
   }
   if (lines.length > 2 * MAX_LINES) lines = lines.slice(-MAX_LINES);
-  return isRepeating ? '' : text;
+  return isQuiet ? '' : text;
 }
 
 /** A check has passed, so the next call of a function has a new input. */
@@ -207,6 +192,7 @@ export function currentInput(about?: RegExp): FailedInput {
   return {
     printed: kept,
     printedCount: count,
+    ...(replay !== undefined && { replay }),
     ...(recorded.length > 0 && { inspect: JSON.stringify({ title, serials: recorded.map((node) => node.serial) }) }),
     ...(histories.length > 0 && { histories }),
   };

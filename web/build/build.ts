@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
 import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
+import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Files } from '../protocol.ts';
 import { bundle } from './bundle.ts';
@@ -22,6 +23,7 @@ const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {
+  refuseUnsupportedTests(ROOT, ALL_STEPS);
   const reference = new Reference(options.releasedThrough);
   const [runner, language, intake] = await Promise.all(
     [buildRunner(options), buildLanguageService(), bundle('worker/intake.ts', {})].map(async (script) =>

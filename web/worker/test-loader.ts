@@ -41,15 +41,17 @@ export function createTestLoader(): TestLoader {
   return {
     codeFolder: 'steps',
     async load(step) {
-      vitest.beginFile(testFileOf(step));
       const path = `steps/${fileOf(step)}`;
       stopIfEndless(patienceSeconds() * 1000, () => load(path));
       if (isIsolated(step)) {
         const isolated = exportsOf(step).map((name) => [name, loadIsolated(path, undefined, name)]);
         modules.set(path, { exports: Object.fromEntries(isolated) });
       }
-      load('test/setup/rejections.ts');
-      load(testFileOf(step));
+      vitest.collectFile(
+        testFileOf(step),
+        () => load(testFileOf(step)),
+        () => load('test/setup/rejections.ts'),
+      );
       return vitest.registered;
     },
   };

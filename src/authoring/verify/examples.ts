@@ -1,10 +1,12 @@
 /** Checks that each example in a specification can fail, and that it demands nothing that its check does not. */
+import { describeUnpaired, locateTest } from '../../course/content/declared-tests.ts';
+import { readerOf } from '../../course/content/test-files.ts';
 import { fillGaps, gapsIn, starterOf } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { testFileOf, type Step } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { IDLE_ANSWERS, idleOf } from '../../grade/scoring/judge.ts';
-import { EXAMPLES_ONLY_VARIABLE, type TestOutcome } from '../../runner/tests/outcome.ts';
+import { EXAMPLES_ONLY_VARIABLE, SKIPPED, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import type { Runners } from './pooled-test-runner.ts';
 
@@ -12,6 +14,20 @@ interface Sample {
   /** Completes "fails on …". */
   readonly name: string;
   readonly source: string;
+}
+
+/** Finds the checks that have lost their example, and the first required test that is skipped. */
+export async function checkDeclarations(root: string, step: Step, runners: Runners): Promise<Finding[]> {
+  const { tests = [] } = (await runners.runQuickly(step, { env: { [EXAMPLES_ONLY_VARIABLE]: '1' } })) ?? {};
+  const finding = ({ title }: TestOutcome, problem: string): Finding => {
+    const { file = testFileOf(step), line = 1 } = locateTest(readerOf(root), step, title) ?? {};
+    return { where: `${file}:${line}`, problem };
+  };
+  const skipped = tests.find((test) => test.skipped);
+  return [
+    ...tests.filter((test) => test.isUnpaired).map((test) => finding(test, describeUnpaired(step, test))),
+    ...(skipped === undefined ? [] : [finding(skipped, SKIPPED)]),
+  ];
 }
 
 /** The alternatives are left out, because they must pass every test anyway. */

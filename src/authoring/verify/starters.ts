@@ -7,7 +7,7 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 import { earlierSolutionsOf, readText, solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { testProblems } from '../../course/content/test-files.ts';
+import { testProblems } from '../../course/content/test-problems.ts';
 import { backUp } from '../../learner/progress/backups.ts';
 
 /** Checks that a starter can be derived from the step's solution. */

@@ -7,7 +7,7 @@ import type { Commands } from '../../terminal/usage.ts';
 import { checkClaims } from './claims/check-claims.ts';
 import { checkCommandReference } from './command-reference.ts';
 import { checkArchive, archiveSolution } from './solution-archive.ts';
-import { checkExamples } from './examples.ts';
+import { checkDeclarations, checkExamples } from './examples.ts';
 import type { Finding } from './finding.ts';
 import { checkHintShare, describeHintShare } from './hint-accuracy.ts';
 import { checkDiagram } from './lesson-diagrams.ts';
@@ -145,6 +145,9 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
   if (runners === undefined) return { findings: [], checked: [] };
   const { root, outerSeeds } = options;
   const wanted = options.wanted === undefined ? {} : { wanted: options.wanted };
+  // Each of these would also change the messages of known mistakes, which `--update` must not record.
+  const undeclared = await checkDeclarations(root, step, runners);
+  if (undeclared.length > 0) return { findings: undeclared, checked: [] };
   let runs = await runStep(root, step, runners, wanted);
   if (options.update && runs.findings.length > 0) {
     updateMessages(root, step, new Map(runs.seen.map(({ mistake, reads }) => [mistake.where, reads])));

@@ -1,8 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
 import { EDITION_FOLDER } from '../../course/source/edition.ts';
+import { gitOutput } from '../../platform/process/git-output.ts';
 
 /** What lies at the top of the repository, for copies that git knows nothing of: an archive from a website, say. */
 export const KNOWN = [
@@ -37,17 +37,6 @@ export function repositoryFiles(root: string): RepositoryFiles {
 /** No names at all where git is missing, or finds no checkout. */
 function gitFiles(root: string, which: readonly string[]): string[] {
   return (gitOutput(root, ['ls-files', '-z', ...which]) ?? '').split('\0').filter((name) => name !== '');
-}
-
-/** Undefined if git is missing or the command fails. */
-export function gitOutput(root: string, args: readonly string[]): string | undefined {
-  try {
-    // Variables of a git that started us, for a hook say, would lead it to another repository.
-    const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('GIT_')));
-    return execFileSync('git', args, { cwd: root, env, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
-  } catch {
-    return undefined;
-  }
 }
 
 function* filesBelow(root: string, name: string): Generator<string> {

@@ -6,7 +6,7 @@ import { withoutComments } from '../../course/content/without-comments.ts';
 import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { gitOutput } from '../kit/repository-files.ts';
+import { gitOutput } from '../../platform/process/git-output.ts';
 import { parseFields } from '../live/badge.ts';
 import { checksum } from './release-files.ts';
 

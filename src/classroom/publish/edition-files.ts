@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
 import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
-import { testProblems } from '../../course/content/test-files.ts';
+import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import type { Manifest, PublishedStep } from '../../course/source/edition.ts';
@@ -34,8 +34,7 @@ export async function editionFiles(course: Course, previous?: Manifest): Promise
   const all = repositoryFiles(ROOT).files;
   const names = all.filter((name) => isForStudents(name, released) && !isExcluded(name, exclude));
   validateHelpers(ROOT, names);
-  const [unsupported] = ALL_STEPS.flatMap((step) => testProblems(ROOT, step));
-  if (unsupported !== undefined) throw new UsageError(`${unsupported.where}: ${unsupported.problem}`);
+  refuseUnsupportedTests(ROOT, ALL_STEPS);
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(ROOT, name))]));
   for (const step of ALL_STEPS) files.set(`steps/${fileOf(step)}`, Buffer.from(currentStarter(ROOT, step)));
   const withheld = all.filter((name) => !files.has(name));

@@ -7,7 +7,7 @@ import { currentStarter, knownStarters, readManifest } from '../../course/source
 import { solutionHelpers } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { printableName } from '../../terminal/printable.ts';
-import { gitOutput } from '../kit/repository-files.ts';
+import { gitOutput } from '../../platform/process/git-output.ts';
 import type { Course } from './course.ts';
 import { previousFolderOf } from './edition-files.ts';
 import { checksum, releaseFiles } from './release-files.ts';

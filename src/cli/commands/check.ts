@@ -23,6 +23,7 @@ import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { truePath } from '../../platform/fs/true-path.js';
+import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
@@ -129,6 +130,7 @@ async function checkCourse(json: boolean): Promise<number> {
     throw new UsageError('name the step or the work to check, for example: node rumor check 3');
   }
   validateCourse(ROOT);
+  refuseUnsupportedTests(ROOT, ALL_STEPS);
   const display = displayOf({ plain: true });
   const say = (text: string): void => void (json || process.stdout.write(text));
   say('Checking solutions, starters, lessons and demo runs:\n\n');

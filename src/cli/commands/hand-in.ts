@@ -35,8 +35,11 @@ export const handIn: Command = {
     announceRenumbering(ROOT);
     syncHistory(ROOT);
     const packed = packSteps(ROOT, catchUpHistory(ROOT));
-    await tellHowFar(packed, args.on('tests'), due);
     const earlier = writeWithBackup(resolve(file), packed.bytes);
+    // The tests are not submitted, so nothing that is wrong with them may keep the learner from handing in.
+    await tellHowFar(packed, args.on('tests'), due).catch((error: Error) => {
+      process.stdout.write(`Your points cannot be previewed: ${error.message}\n`);
+    });
     const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     process.stderr.write(warning);

@@ -1,5 +1,5 @@
 import { pickStep } from '../../course/content/pick-step.ts';
-import { reset as putStarters } from '../../learner/progress/replace-files.ts';
+import { reset as putStarters, restoreTests } from '../../learner/progress/replace-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
@@ -9,13 +9,15 @@ import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
 export const reset: Command = {
   name: 'reset',
   summary: 'Reset one step, or all steps, to the starter code.',
-  usage: '<step>|all',
-  flags: {},
+  usage: '<step>|all [flags]',
+  flags: { tests: { type: 'boolean', help: "restore the course's tests instead, and keep your code" } },
   examples: ['node rumor reset 2', 'node rumor reset all'],
-  async run({ positionals }) {
+  async run(args) {
+    const { positionals } = args;
     if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${ALL_STEPS.length}, or all`);
     const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], ALL_STEPS)];
-    tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
+    if (args.on('tests')) tellChange(restoreTests(ROOT, positionals[0] === 'all' ? ALL_STEPS : steps, new Date()), "the course's version again");
+    else tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },
 };

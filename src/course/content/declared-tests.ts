@@ -1,12 +1,32 @@
-/** Finds tests in the text of a step's test files, so that a failure can lead to its source. */
+/** What every runner knows about a step's tests: where each is declared, and the rules that they run under. */
 import { checksFileOf, testFileOf, type Step } from './steps.ts';
 
-const DECLARATION = /^[ \t]*(?:test|it|property|further)\(\s*(['"`])((?:\\.|(?!\1).)*)\1/gm;
+const DECLARATION = /^[ \t]*(?:test|it|property|check|further)(\.\w+)?\(\s*(['"`])((?:\\.|(?!\2).)*)\2/gm;
+
+/** Only Vitest's own reporters show a diff, so the message of a plain `expect` needs the whole values. */
+export const CHAI_CONFIG = { truncateThreshold: 200 };
+
+export const MUST_BE_SYNCHRONOUS = "a step's tests must be synchronous: remove async, await and promises from the test";
+
+/** Passes on what a test or a hook has returned, unless it is a promise, which the grader cannot wait for. */
+export function refuseAsync<T>(result: T): T {
+  if (!(result instanceof Promise)) return result;
+  // An unhandled rejection would be blamed on the learner's code.
+  result.catch(() => undefined);
+  throw new Error(MUST_BE_SYNCHRONOUS);
+}
+
+interface DeclaredTest {
+  readonly title: string;
+  readonly line: number;
+  readonly isSkipped: boolean;
+}
 
 /** The tests whose titles are literals, in order. */
-export function declaredTests(source: string): { readonly title: string; readonly line: number }[] {
+export function declaredTests(source: string): DeclaredTest[] {
   return [...source.matchAll(DECLARATION)].map((match) => ({
-    title: match[2]!.replaceAll(/\\(.)/g, '$1'),
+    title: match[3]!.replaceAll(/\\(.)/g, '$1'),
+    isSkipped: match[1] === '.skip' || match[1] === '.todo',
     line: source.slice(0, match.index).split('\n').length,
   }));
 }
@@ -22,4 +42,8 @@ export function locateTest(
     if (found !== undefined) return { file, line: found.line };
   }
   return undefined;
+}
+
+export function describeUnpaired(step: Step, { title }: { readonly title: string }): string {
+  return `The check "${title}" has no test with that title in ${testFileOf(step)}. The two titles must match.`;
 }

@@ -1,14 +1,10 @@
-/** The files that make up a step's tests, and what in them the grader cannot run. */
+/** The files that make up a step's tests. */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import type { Problem } from './step-problems.ts';
 import { ALL_STEPS, isIsolated, testFileOf, type Step } from './steps.ts';
-import { withoutComments, withoutText } from './without-comments.ts';
-import { MATCHER_NAMES } from './expect.ts';
 import { importGraph, type FileReader } from '../source/imported-files.ts';
-import { findImports } from '../source/imports.ts';
 
 /** Vitest loads these before each test file. */
 export const SETUP_FILES = ['test/setup/loading.ts', 'test/setup/early-pass.ts', 'test/setup/rejections.ts'];
@@ -96,36 +92,4 @@ export function supportImportsSteps(root: string): boolean {
   const suspects = names.filter((name) => read(name)?.includes('/steps/'));
   const { files } = importGraph(suspects, read, (name) => name.startsWith('steps/'));
   return files.size > suspects.length;
-}
-
-const SUPPORTED_IMPORTS = ['test', 'it', 'describe', 'expect'];
-/** Vitest's matchers, as opposed to methods such as `toSorted`. */
-const MATCHER = /(?<=\.)(?:to(?:Be|Have|Match|Throw|Contain|Equal|Strict|Satisfy)\w*(?=\()|resolves\b|rejects\b)/g;
-/** Members of Vitest's functions, such as `test.each` and `expect.any`. */
-const MEMBER = /(?<![\w.])(?:expect|test|it|describe)\.[a-z]\w*(?=[(.`])/g;
-
-/** Finds the uses of Vitest that the grader and the browser edition lack. */
-export function testProblems(root: string, step: Step): Problem[] {
-  const sources = [...testSources(readerOf(root), step)];
-  return sources.flatMap(([file, source]) => {
-    if (!file.startsWith('test/') || SETUP_FILES.includes(file) || file.startsWith(`${SUPPORT}/simulation/`)) return [];
-    const code = withoutComments(source);
-    const lines = withoutText(code).split('\n');
-    const bindings = findImports(code).flatMap((found) => (found.specifier === 'vitest' ? found.bindings : []));
-    const imports = bindings.flatMap(({ imported, local, isType }) => {
-      if (isType || imported === '*' || SUPPORTED_IMPORTS.includes(imported)) return [];
-      const use = new RegExp(`(?<![\\w.])${local}[(.]`);
-      return [{ name: imported, index: lines.findIndex((text) => use.test(text)) }];
-    });
-    const features = (bindings.length === 0 ? [] : lines).flatMap((text, index) =>
-      [...(text.match(MATCHER) ?? []), ...(text.match(MEMBER) ?? [])]
-        .filter((name) => !MATCHER_NAMES.includes(name))
-        .map((name) => ({ name, index })),
-    );
-    const uses = [...imports, ...features].filter(({ index }) => index !== -1);
-    return uses.map(({ name, index }) => ({
-      where: `${file}:${index + 1}`,
-      problem: `uses Vitest's ${name}, which the grader lacks. See what it has in docs/grading.md#add-a-test`,
-    }));
-  });
 }

@@ -1,6 +1,7 @@
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
-import { testProblems } from '../../course/content/test-files.ts';
+import { testProblems } from '../../course/content/test-problems.ts';
+import { describeEditedTests, editedTests } from '../../course/source/edited-tests.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
@@ -34,11 +35,11 @@ export async function previewScore(
   const lines: string[] = [];
   const points: number[] = [];
   let isPartial = false;
-  for (const [i, result] of steps.entries()) {
-    const step = previewed[i]!;
-    const [unsupported] = testProblems(ROOT, step);
-    if (unsupported !== undefined) {
-      const reason = `${unsupported.where}: ${unsupported.problem}`;
+  for (const step of previewed) {
+    const result = steps.find((each) => each.step === step.number);
+    if (result === undefined || countedRun(result).tests.some(({ skipped }) => skipped)) {
+      const [found] = testProblems(ROOT, step);
+      const reason = found === undefined ? 'some of its tests are skipped' : `${found.where}: ${found.problem}`;
       lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  cannot be scored here: ${reason}`);
       continue;
     }
@@ -55,9 +56,10 @@ export async function previewScore(
   }
 
   const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
-  const isLowerBound = isBlocked || points.length < steps.length;
-  const total = `${isLowerBound ? 'at least ' : ''}${sum(points)} of ${POINTS * steps.length} points`;
+  const isLowerBound = isBlocked || points.length < previewed.length;
+  const total = `${isLowerBound ? 'at least ' : ''}${sum(points)} of ${POINTS * previewed.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
+  lines.push(...previewed.flatMap((step) => describeEditedTests(step, editedTests(ROOT, step)) ?? []));
   if (isBlocked)
     lines.push('Your instructor also tests each step on the reference solutions, so a correct step earns full points.');
   if (isPartial) lines.push(POINTS_RULE);
@@ -66,7 +68,9 @@ export async function previewScore(
   return lines;
 }
 
-async function gradeSteps(submission: Submission, steps: readonly Step[], store: Store): Promise<SubmissionResult> {
+/** Leaves out the steps whose tests the grader cannot run. */
+async function gradeSteps(submission: Submission, wanted: readonly Step[], store: Store): Promise<SubmissionResult> {
+  const steps = wanted.filter((step) => testProblems(ROOT, step).length === 0);
   const bench = await setUp(steps, store);
   const isBegun = (step: Step): boolean =>
     !knownStarters(ROOT, step).includes(submission.files.get(fileOf(step)) ?? '');

@@ -35,8 +35,16 @@ function roleOf({ further, baseline, unscored }: TestResult): 'bonus' | 'unscore
 }
 
 /** One line per test, with its result and whether it counts. */
-export function listTests({ tests }: Marked): string[] {
-  return tests.map((test) => `${test.passed ? 'pass' : 'FAIL'}  ${roleOf(test).padEnd(8)}  ${test.title}`);
+export function listTests({ tests, skippedExtras = [] }: Marked): string[] {
+  return [
+    ...tests.map((test) => `${resultOf(test)}  ${roleOf(test).padEnd(8)}  ${test.title}`),
+    ...skippedExtras.map((title) => `skip  unscored  ${title}`),
+  ];
+}
+
+function resultOf({ passed, skipped }: TestResult): string {
+  if (skipped) return 'skip';
+  return passed ? 'pass' : 'FAIL';
 }
 
 /** The baseline tests of every step in a report, such as `01: never returns self`. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
-import { build, type Plugin } from 'esbuild';
+import { build, type BuildFailure, type Plugin } from 'esbuild';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -28,12 +28,26 @@ export async function compileKit(steps: readonly Step[]): Promise<Kit> {
   if (missing !== undefined) throw new UsageError(describeMissingFile(ROOT, missing));
   const [cell, realm, ...tests] = await Promise.all([
     bundle(join(HERE, 'guest', 'cell.ts'), { platform: 'node' }),
-    bundle(join(HERE, 'guest', 'realm.ts'), { platform: 'neutral', globalName: 'opened', footer: { js: 'return opened.realm;' } }),
+    bundleRealm(),
     ...steps.map((step) => bundle(join(ROOT, 'test', `${step.folder}.test.ts`), { platform: 'neutral', format: 'cjs', plugins: [asInRealm()], define: { ...DEFINED, ...UNNAMED, ...ABSENT } })),
   ]);
   const byStep = Object.fromEntries(steps.map((step, i) => [step.folder, tests[i]!]));
   const fingerprints = Object.fromEntries(steps.map(({ folder }) => [folder, createHash('sha256').update(JSON.stringify([process.version, cell, realm, byStep[folder]])).digest('hex')]));
   return { cell: cell!, realm: realm!, tests: byStep, fingerprints };
+}
+
+/**
+ * Vitest's `expect` keeps its state on `globalThis`, where a submission could add an equality tester that accepts
+ * anything. So it gets a private one, and the classes that it uses but a realm lacks.
+ */
+const PRIVATE_SCOPE = 'const globalThis = {}; class Event {} class URL {} class EventTarget { dispatchEvent() {} }';
+
+async function bundleRealm(): Promise<string> {
+  const [shim, realm] = await Promise.all([
+    bundle(join(ROOT, 'src/runner/quick/vitest-shim.ts'), { platform: 'neutral', globalName: 'shim' }),
+    bundle(join(HERE, 'guest', 'realm.ts'), { platform: 'neutral', globalName: 'opened' }),
+  ]);
+  return `"use strict";\nconst vitest = ((Proxy) => { ${PRIVATE_SCOPE}\n${shim}\nreturn shim; })(Proxy);\n${realm}\nreturn opened.realm;`;
 }
 
 const DEFINED = { 'process.env': '{}', 'import.meta.dirname': '""' };
@@ -59,6 +73,9 @@ async function bundle(entry: string, options: Parameters<typeof build>[0]): Prom
     conditions: ['import'],
     define: DEFINED,
     ...options,
+  }).catch((error: Partial<BuildFailure>) => {
+    const { location, text } = error.errors?.[0] ?? {};
+    throw location ? new UsageError(`${location.file}:${location.line}: ${text}`) : error;
   });
   return outputFiles![0]!.text;
 }
@@ -89,7 +106,7 @@ function asInRealm(): Plugin {
         const target = path.startsWith('.') ? resolve(resolveDir, path) : path;
         if (target in STAND_INS) return { path: target, namespace: 'stand-in' };
         if (target.startsWith(steps + sep)) return { path: `steps/${slashed(relative(steps, target))}`, external: true };
-        if (target.startsWith('node:')) throw new Error(`the tests import ${target}, which is not available in the sandbox`);
+        if (target.startsWith('node:')) return { errors: [{ text: `the tests import ${target}, which is not available in the sandbox` }] };
         return undefined;
       });
       onLoad({ filter: /.*/, namespace: 'stand-in' }, ({ path }) => ({ contents: STAND_INS[path]!, loader: 'js' }));

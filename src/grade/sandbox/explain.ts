@@ -1,6 +1,6 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import type { Compiled } from './compile.ts';
-import { FURTHER } from '../../runner/tests/outcome.ts';
+import { FURTHER, SKIPPED } from '../../runner/tests/outcome.ts';
 import { printableName } from '../../terminal/printable.ts';
 import type { CellResult, CellTest } from './run-cell.ts';
 import { explanationIn, explanationText, type Explanation } from '../../runner/tests/explanation.ts';
@@ -11,20 +11,22 @@ const MOST_MESSAGE = 1500;
 
 /** Puts what a cell reported into the learner's words, with lines of the file as it was written. */
 export function explain(result: CellResult, modules: ReadonlyMap<string, Compiled>): RunResult {
-  const { trouble, refusal } = result;
+  const { trouble, refusal, skippedExtras } = result;
   return {
     tests: result.tests.map((test) => outcomeOf(test, modules)),
+    ...(skippedExtras && { skippedExtras }),
     refusal: refusal && clean(refusal),
     trouble: trouble && { message: clean(trouble.message), ...placeOf(trouble.frames, modules) },
   };
 }
 
-function outcomeOf({ title, passed, thrown, endless }: CellTest, modules: ReadonlyMap<string, Compiled>): TestResult {
+function outcomeOf({ title, passed, thrown, endless, skipped }: CellTest, modules: ReadonlyMap<string, Compiled>): TestResult {
   const further = title.startsWith(FURTHER);
   return {
     title: further ? title.slice(FURTHER.length) : title,
     passed,
     further,
+    ...(skipped && { skipped, message: SKIPPED }),
     ...(endless === undefined ? {} : { message: explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' }) }),
     ...(thrown === undefined ? {} : { message: clean(describeError(thrown)), ...placeOf(thrown.frames, modules) }),
   };

@@ -13,11 +13,13 @@ export interface CellTest {
   readonly passed: boolean;
   readonly thrown?: Thrown;
   readonly endless?: true;
+  readonly skipped?: true;
 }
 
 /** What became of a unit of work. */
 export interface CellResult {
   readonly tests: readonly CellTest[];
+  readonly skippedExtras?: readonly string[];
   /** Why the tests were not run to their end. */
   readonly trouble?: { readonly message: string; readonly frames: readonly string[] };
   /** Why no verdict on this code can stand. */
@@ -93,6 +95,7 @@ class Protocol {
   readonly #patience: number;
   readonly #tests: CellTest[] = [];
   #titles: readonly string[] | undefined;
+  #skippedExtras: readonly string[] = [];
   #loaded = false;
   #thrown: Thrown | undefined;
   #refusal: string | undefined;
@@ -123,10 +126,11 @@ class Protocol {
         if (this.#loaded || !same(report.titles, this.#titles ?? this.#expected)) return report.thrown !== undefined && this.#fail(report.thrown);
         this.#loaded = true;
         this.#titles = report.titles;
+        this.#skippedExtras = report.skippedExtras ?? [];
         this.#thrown = report.thrown;
         return true;
       case 'test':
-        return this.#loaded && report.index === this.#tests.length && this.#add({ passed: report.thrown === undefined, ...thrownOf(report) });
+        return this.#loaded && report.index === this.#tests.length && this.#add(resultOf(report));
       case 'done':
         this.#printed = report.printed;
         return this.#loaded;
@@ -163,7 +167,8 @@ class Protocol {
     const refusal = this.#refusal ?? this.#misfit(ending, trouble !== undefined, titles);
     if (refusal !== undefined) return { tests: titles.map(notRun), refusal, ...rest };
     const tests = titles.map((title, i) => this.#tests[i] ?? notRun(title));
-    return { tests, ...rest, ...(trouble === undefined ? {} : { trouble: { message: trouble, frames: this.#thrown?.frames ?? [] } }) };
+    const extras = this.#skippedExtras.length > 0 ? { skippedExtras: this.#skippedExtras } : {};
+    return { tests, ...extras, ...rest, ...(trouble === undefined ? {} : { trouble: { message: trouble, frames: this.#thrown?.frames ?? [] } }) };
   }
 
   #misfit(ending: Ending | undefined, troubled: boolean, titles: readonly string[]): string | undefined {
@@ -198,8 +203,9 @@ function same(titles: readonly string[], expected: readonly string[] | undefined
   return expected === undefined || JSON.stringify(titles) === JSON.stringify(expected);
 }
 
-function thrownOf({ thrown }: { readonly thrown?: Thrown }): { thrown?: Thrown } {
-  return thrown === undefined ? {} : { thrown };
+function resultOf({ thrown, skipped }: Pick<CellTest, 'thrown' | 'skipped'>): Omit<CellTest, 'title'> {
+  if (skipped) return { passed: false, skipped };
+  return thrown === undefined ? { passed: true } : { passed: false, thrown };
 }
 
 function notRun(title: string): CellTest {

@@ -1,8 +1,8 @@
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
-import { testProblems } from '../../course/content/test-files.ts';
+import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
 import { readHelpers, withoutProvided, withReference } from './course-helpers.ts';
@@ -20,6 +20,9 @@ import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-file
 import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type Authorship } from './authorship.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
 import { RUBRICS, untestedCriteria, type Rubric } from './rubrics.ts';
+import { locateTest } from '../../course/content/declared-tests.ts';
+import { readerOf } from '../../course/content/test-files.ts';
+import { editedTests } from '../../course/source/edited-tests.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -64,6 +67,8 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
   const solutions = new Map(ALL_STEPS.filter((step) => step.number <= most && isAvailable(step)).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(new Map([...solutions, ...readHelpers(ROOT, 'solutions')]))]);
   const provided = readHelpers(ROOT, 'steps');
+  // The sandbox rejects a run with other titles than these, which would blame the code for an edit of the tests.
+  const edited = steps.filter((step) => published.length > 0 && editedTests(ROOT, step).length > 0).map(({ folder }) => folder);
   const starters = new Map(steps.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
@@ -73,7 +78,7 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
     copies: new Map(steps.map((step) => [fileOf(step), knownSolutions(ROOT, step)])),
     starters,
     solutions: fingerprintsOfSolutions(steps),
-    titles: Object.fromEntries(published.map(([folder, { tests }]) => [folder, tests])),
+    titles: Object.fromEntries(published.filter(([folder]) => !edited.includes(folder)).map(([folder, { tests }]) => [folder, tests])),
     baselines: Object.fromEntries(published.map(([folder, { baseline }]) => [folder, baseline])),
     store,
     running: new Map(),
@@ -87,8 +92,7 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
  * @param jobs how many steps are tried at a time
  */
 export async function openBench(steps: readonly Step[], store: Store, jobs = 1): Promise<Bench> {
-  const [unsupported] = steps.flatMap((step) => testProblems(ROOT, step));
-  if (unsupported !== undefined) throw new BenchError(`${unsupported.where}: ${unsupported.problem}`);
+  refuseUnsupportedTests(ROOT, steps);
   const bench = await setUp(steps, store);
   await inLanes(jobs, steps.filter((step) => bench.reference.has(fileOf(step))), async (step) => {
     const cell = new Cell(bench.kit, {});
@@ -154,7 +158,10 @@ async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<read
   const right = await runUnit(bench, cell, step, upTo(step, bench.reference));
   const first = right.tests.find((test) => !test.passed);
   const reason = right.refusal ?? right.trouble?.message ?? (first && `${first.title}\n${first.thrown?.message ?? ''}`);
-  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine: ${reason ?? 'it has no tests'}`);
+  const declared = first && locateTest(readerOf(ROOT), step, first.title);
+  const where = declared === undefined ? testFileOf(step) : `${declared.file}:${declared.line}`;
+  if (first?.skipped) throw new BenchError(`${where}: cannot grade while "${first.title}" is skipped; remove .only, .skip or .todo`);
+  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine, in ${where}: ${reason ?? 'it has no tests'}`);
   return right.tests.map(({ title }) => title);
 }
 

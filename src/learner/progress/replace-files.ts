@@ -16,6 +16,7 @@ import { trackChange } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
+import { editedTests } from '../../course/source/edited-tests.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
@@ -45,6 +46,16 @@ export function reset(root: string, steps: readonly Step[], now: Date): Change {
   const change = replace(root, steps, starter, now, { why: 'reset', at });
   if (at !== undefined) moveTo(join(root, STATE_FILE), 1);
   return change;
+}
+
+/** Replaces the test files that the learner has edited with the course's version. */
+export function restoreTests(root: string, steps: readonly Step[], now: Date): Change {
+  const originals = new Map<string, Buffer>();
+  for (const { file, original } of steps.flatMap((step) => editedTests(root, step))) {
+    if (original === undefined) throw new UsageError(`this copy has no original of ${file}; back it up, and copy it from your download`);
+    originals.set(file, Buffer.from(original));
+  }
+  return replace(root, [], () => '', now, { why: 'reset --tests' }, originals);
 }
 
 /** Puts other files in place, after a backup of those that differ: all of them, or none and a FileTrouble. */

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { placeIn, STACK_FRAMES } from '../../course/source/stack-location.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
-import { FURTHER, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
-import type { registered, Task } from './vitest-shim.ts';
+import { maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
+import { expect, runTask, type registered, type Task } from './vitest-shim.ts';
 
 export interface Trial {
   /** Code to load instead of the step's solution. */
@@ -26,20 +26,23 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
   Error.stackTraceLimit = STACK_FRAMES;
   const tests = await loader.load(step, trial.source);
   const outcomes: TestOutcome[] = [];
+  const skippedExtras: string[] = [];
   for (const task of tests.tasks) {
-    if (trial.untilFailure === true && outcomes.some(({ passed }) => !passed)) break;
-    outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
+    if (trial.untilFailure === true && outcomes.some(({ passed, skipped }) => !passed && !skipped)) break;
+    if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
+    else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
+    else outcomes.push(testOutcome(task.name, 'skip', task.meta));
   }
-  for (const hook of tests.afterTheLast) await hook();
-  return { step: step.number, tests: outcomes, printed: '' };
+  for (const hook of tests.afterAll) await hook();
+  return { step: step.number, tests: outcomes, printed: '', ...(skippedExtras.length > 0 && { skippedExtras }) };
 }
 
-/** Runs a test and its hooks, and returns the first error. */
-async function errorOf(task: Task, hooks: typeof registered): Promise<readonly [error?: unknown]> {
+/** Runs a test between the hooks of the setup files, and returns the first error. */
+async function errorOf(task: Task, { setup }: typeof registered): Promise<readonly [error?: unknown]> {
   const errors: [error?: unknown] = [];
-  for (const part of [...hooks.beforeEachTest, task.body, ...hooks.afterEachTest]) {
+  for (const part of [...setup.before, () => runTask(task), ...setup.after]) {
     try {
-      await part({ task });
+      await part({ task, expect });
     } catch (error) {
       task.result.state = 'fail';
       if (errors.length === 0) errors.push(error);
@@ -48,10 +51,9 @@ async function errorOf(task: Task, hooks: typeof registered): Promise<readonly [
   return errors;
 }
 
-function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: string, loader: TestLoader): TestOutcome {
-  const further = name.startsWith(FURTHER);
-  const about = { title: further ? name.slice(FURTHER.length) : name, further };
-  if (errors.length === 0) return { ...about, passed: true };
+function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string, loader: TestLoader): TestOutcome {
+  const outcome = testOutcome(task.name, task.result.state, task.meta);
+  if (errors.length === 0) return outcome;
   const [error] = errors;
   // Leave these to Vitest, which has its own formatting for thrown non-errors.
   if (!(error instanceof Error)) throw new TypeError('a value other than an Error was thrown');
@@ -65,5 +67,5 @@ function outcomeOf({ name }: Task, errors: readonly [error?: unknown], root: str
       ),
     )
     .find((found) => found !== undefined);
-  return { ...about, passed: false, ...classify(error as VitestError), place };
+  return { ...outcome, ...classify(error as VitestError), place };
 }

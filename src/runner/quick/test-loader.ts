@@ -60,8 +60,11 @@ export function createTestLoader(root: string): TestLoader {
         const exported = exportsOf(step).map((name) => [name, loadIsolated(file, source, name)]);
         loaded.set(file, { exports: Object.fromEntries(exported) });
       }
-      vitest.beginFile(testFileOf(step));
-      for (const entry of entries) evaluate(entry, loaded);
+      vitest.collectFile(
+        testFileOf(step),
+        () => evaluate(entries.at(-1)!, loaded),
+        () => entries.slice(0, -1).forEach((entry) => evaluate(entry, loaded)),
+      );
       return vitest.registered;
     },
   };

@@ -1,57 +1,133 @@
 /**
- * A minimal replacement for `vitest`, for testing many solutions in one process. It collects tests and hooks for
- * `run-tests.ts`, and supports only what the step tests use.
+ * What a step's tests get for `vitest` in the grader, the browser edition and `verify`. Vitest's own runner needs an
+ * event loop, which the grader's sandbox lacks, so this one is synchronous. `test-problems.ts` refuses what it omits.
  */
-import { expect as assert } from '../../course/content/expect.ts';
+import { chai, expect } from '../../course/content/expect.ts';
+import { refuseAsync } from '../../course/content/declared-tests.ts';
+import type { StepTestMeta } from '../tests/outcome.ts';
+import { withModifiers, type Modifiers } from './modifiers.ts';
 
-/** A test, as Vitest hands it to hooks. */
-export interface Task {
+export { chai, expect };
+
+type Callback = (context: { readonly task: Task; readonly expect: typeof expect }) => unknown;
+
+interface TaskOptions extends Modifiers {
+  readonly handler?: Callback | undefined;
+  readonly meta?: StepTestMeta;
+}
+
+export interface Task extends TaskOptions {
   readonly name: string;
-  readonly body: () => unknown;
+  readonly meta: StepTestMeta;
+  /** The file, and then each `describe` around the test. */
+  readonly suites: readonly Suite[];
   readonly file: { readonly tasks: readonly Task[] };
-  readonly result: { state: 'pass' | 'fail' };
+  readonly result: { state: 'pass' | 'fail' | 'skip' };
 }
 
-type Hook = (context: { readonly task: Task }) => unknown;
+class Suite {
+  readonly tasks: (Task | Suite)[] = [];
+  readonly before: Callback[] = [];
+  /** In the order in which they run, which is the reverse of their declaration. */
+  readonly after: Callback[] = [];
+  readonly path: readonly Suite[];
+  readonly modifiers: Modifiers;
+  readonly declare: (() => unknown) | undefined;
 
-const tasks: Task[] = [];
-const beforeEachTest: Hook[] = [];
-const afterEachTest: Hook[] = [];
-const afterTheLast: (() => unknown)[] = [];
+  constructor(declare?: () => unknown, parent?: Suite, modifiers: Modifiers = {}) {
+    this.declare = declare;
+    this.path = [...(parent?.path ?? []), this];
+    this.modifiers = modifiers;
+  }
 
-export function test(name: string, body: () => unknown): void {
-  tasks.push({ name, body, file: { tasks }, result: { state: 'pass' } });
+  task(name: string, options: TaskOptions): Task {
+    const meta = { ...options.meta };
+    const task: Task = { ...options, name, meta, suites: this.path, file: registered, result: { state: 'skip' } };
+    this.tasks.push(task);
+    return task;
+  }
 }
+
+/** The tests of the current file, and the hooks of the setup files, which may be asynchronous. */
+export const registered = { tasks: [] as Task[], setup: new Suite(), afterAll: [] as (() => unknown)[] };
+let current = registered.setup;
+
+export const TestRunner = { createTaskCollector: withModifiers, getCurrentSuite: (): Suite => current };
+
+export const test = withModifiers(function (name, handler) {
+  current.task(name, { ...this, handler });
+});
 
 export const it = test;
 
-/** A group only structures the file: a test is known by its own title. */
-export function describe(_name: string, body: () => void): void {
-  body();
+export const describe = withModifiers(function (_name, declare) {
+  current.tasks.push(new Suite(declare, current, this));
+});
+
+export function beforeEach(hook: Callback): void {
+  current.before.push(hook);
 }
 
-const state = { testPath: '' };
-
-export const expect = Object.assign((...args: Parameters<typeof assert>) => assert(...args), { getState: () => state });
-
-/** Forgets the tests and hooks of the previous file. */
-export function beginFile(path: string): void {
-  for (const list of Object.values(registered)) list.length = 0;
-  state.testPath = path;
+export function afterEach(hook: Callback): void {
+  current.after.unshift(hook);
 }
 
-export function beforeEach(hook: Hook): void {
-  beforeEachTest.push(hook);
-}
-
-/** Vitest calls the last one first. */
-export function afterEach(hook: Hook): void {
-  afterEachTest.unshift(hook);
-}
-
+/** Only for setup files. */
 export function afterAll(hook: () => unknown): void {
-  afterTheLast.unshift(hook);
+  registered.afterAll.unshift(hook);
 }
 
-/** The tests and hooks registered since `beginFile`. */
-export const registered = { tasks, beforeEachTest, afterEachTest, afterTheLast };
+/** Replaces `registered` with what these two functions declare. */
+export function collectFile(testPath: string, loadTests: () => void, loadSetup?: () => void): void {
+  expect.setState({ testPath });
+  current = new Suite();
+  Object.assign(registered, { tasks: [], setup: current, afterAll: [] });
+  loadSetup?.();
+  const file = new Suite(loadTests);
+  registered.tasks = collect(file);
+  select(file);
+}
+
+/** As in Vitest, the body of a `describe` runs after the code around it. */
+function collect(suite: Suite): Task[] {
+  current = suite;
+  refuseAsync(suite.declare?.());
+  return suite.tasks.flatMap((child) => (child instanceof Suite ? collect(child) : child));
+}
+
+/** Marks the tests that will run. The others stay skipped. */
+function select({ tasks }: Suite): void {
+  for (const child of tasks.some(hasOnly) ? tasks.filter(hasOnly) : tasks) {
+    const { only, skip, todo } = child instanceof Suite ? child.modifiers : child;
+    if (!only && (skip || todo)) continue;
+    if (child instanceof Suite) select(child);
+    else if (child.handler !== undefined) child.result.state = 'pass';
+  }
+}
+
+function hasOnly(child: Task | Suite): boolean {
+  return child instanceof Suite ? child.modifiers.only === true || child.tasks.some(hasOnly) : child.only === true;
+}
+
+/** Runs a test between its file's hooks, and throws the first error. */
+export function runTask(task: Task): void {
+  expect.setState({ currentTestName: task.name });
+  const errors: unknown[] = [];
+  const cleanups: Callback[] = [];
+  const call = (callback: Callback): unknown => refuseAsync(callback({ task, expect }));
+  try {
+    for (const hook of task.suites.flatMap(({ before }) => before)) {
+      const cleanup = call(hook);
+      if (typeof cleanup === 'function') cleanups.unshift(cleanup as Callback);
+    }
+    call(task.handler!);
+  } catch (error) {
+    errors.push(error);
+  }
+  try {
+    for (const hook of [...task.suites.toReversed().flatMap(({ after }) => after), ...cleanups]) call(hook);
+  } catch (error) {
+    errors.push(error);
+  }
+  if (errors.length > 0) throw errors[0];
+}

@@ -11,8 +11,8 @@ import { classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';
 
 /** A failure that is told before its run is over. */
-export function early({ test, name, message, exercises, input, example }: EarlyFailure): TestOutcome {
-  return { title: test, further: false, passed: false, ...classify({ name, message, exercises, input, example }) };
+export function early({ test, name, message, details }: EarlyFailure): TestOutcome {
+  return { title: test, further: false, passed: false, ...classify({ name, message }), ...details };
 }
 
 export interface VitestError {
@@ -22,9 +22,6 @@ export interface VitestError {
   /** The stack as Vitest reads it: it does so for the error itself, not for its causes. */
   readonly stacks?: readonly Frame[];
   readonly cause?: VitestError;
-  readonly exercises?: readonly string[];
-  readonly input?: TestOutcome['input'];
-  readonly example?: TestOutcome['example'];
 }
 
 export function* causes(error: VitestError): Generator<VitestError> {
@@ -33,9 +30,9 @@ export function* causes(error: VitestError): Generator<VitestError> {
 }
 
 /** Turns what a test threw into a message for the learner and a failure for the code that handles it. */
-export function classify(error: VitestError): { readonly message: string } & Pick<TestOutcome, 'failure' | 'exercises' | 'input' | 'example'> {
+export function classify(error: VitestError): { readonly message: string } & Pick<TestOutcome, 'failure'> {
   const message = explain(error);
-  return { message, failure: classifyTodo(message), exercises: error.exercises, input: error.input, example: error.example };
+  return { message, failure: classifyTodo(message) };
 }
 
 function explain(error: VitestError): string {

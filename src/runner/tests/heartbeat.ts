@@ -1,5 +1,5 @@
 import { theyRun, weRun } from '../../host/watchdog/watch.ts';
-import type { ExampleResult, FailedInput } from './outcome.ts';
+import type { FailureDetails } from './outcome.ts';
 
 /** What a child says while its tests run, before Vitest reports. In plain Vitest nobody listens. */
 export type Sign = Heartbeat | EarlyFailure | EarlyPass;
@@ -16,9 +16,7 @@ export interface EarlyFailure {
   readonly test: string;
   readonly name: string;
   readonly message: string;
-  readonly exercises?: readonly string[];
-  readonly input?: FailedInput;
-  readonly example?: ExampleResult;
+  readonly details: FailureDetails;
 }
 
 /** All tests of the step's own tasks have passed. Those of its further tasks, if there are any, follow. */
@@ -60,11 +58,10 @@ export function watchLoading(): void {
 let told = false;
 
 /** Tells of a failure, if it is the first. What is no error is left to Vitest. */
-export function tellFailure(test: string, error: unknown): void {
+export function tellFailure(test: string, error: unknown, details: FailureDetails = {}): void {
   if (told || !(error instanceof Error)) return;
   told = true;
-  const { name, message, exercises, input, example } = error as Error & Partial<EarlyFailure>;
-  say({ rumorHasIt: 'failure', test, name, message, exercises, input, example });
+  say({ rumorHasIt: 'failure', test, name: error.name, message: error.message, details });
 }
 
 /** Tells that all tests of the step's own tasks have passed. */

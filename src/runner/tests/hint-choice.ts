@@ -60,7 +60,7 @@ export async function locateFault(
 
 /** The failure that hints are about: the first required one, or else the first of a bonus task. */
 export function failureToHint({ tests, gaps }: StepOutcome): TestOutcome | undefined {
-  const failures = tests.filter((test) => !test.passed && !isWaiting(gaps, test));
+  const failures = tests.filter((test) => !test.passed && !test.skipped && !isWaiting(gaps, test));
   return failures.find((test) => !test.further) ?? failures[0];
 }
 

@@ -29,8 +29,25 @@ export const FAILING_EVENT_VARIABLE = 'RUMOR_FAILING_EVENT';
 /** An example that failed alone is stricter than its check, which `verify` reports. */
 export type ExampleResult = 'passed' | 'failed' | 'failed alone';
 
+/** What the harness knows about a failure besides its error. */
+export interface FailureDetails {
+  /** The gaps that the test declares, likeliest cause first. */
+  readonly exercises?: readonly string[];
+  /** What the reported input printed, and how to see its events. */
+  readonly input?: FailedInput;
+  /** Present if the test has both an example and a check. */
+  readonly example?: ExampleResult;
+}
+
+/** What the harness tells every runner, through Vitest's `task.meta`. */
+export interface StepTestMeta {
+  /** Present if the test has a check. An `unpaired` one has lost its title in the specification. */
+  readonly check?: 'paired' | 'standalone' | 'unpaired';
+  failure?: FailureDetails;
+}
+
 /** What became of one test. */
-export interface TestOutcome {
+export interface TestOutcome extends FailureDetails {
   readonly title: string;
   /** A further task: shown, and not needed to go on. */
   readonly further: boolean;
@@ -38,12 +55,10 @@ export interface TestOutcome {
   /** The explanation of a failure: a few lines for the learner. */
   readonly message?: string;
   readonly failure?: Failure;
-  /** For a failure, the gaps that the test declares, likeliest cause first. */
-  readonly exercises?: readonly string[];
-  /** For a failure, what the reported input printed, and how to see its events. */
-  readonly input?: FailedInput;
-  /** For a failure of a test that has both an example and a check. */
-  readonly example?: ExampleResult;
+  /** It did not run, because of `.only`, `.skip` or `.todo`. */
+  readonly skipped?: true;
+  /** Its check has lost its title in the specification. */
+  readonly isUnpaired?: true;
   /** For a failure, where the test is declared. */
   readonly declared?: Place;
   /** The line of the learner's code that threw, if one did. */
@@ -90,12 +105,36 @@ export interface StepOutcome {
   readonly tests: readonly TestOutcome[];
   /** Why the tests could not be run to their end: a file that does not load, a loop, a crash. */
   readonly trouble?: Trouble;
+  /** The titles of skipped tests that the step does not require. They are not among `tests`. */
+  readonly skippedExtras?: readonly string[];
+  /** Says that the learner has edited the tests, and how to restore them. */
+  readonly editNotice?: string;
   /** What the code printed. */
   readonly printed: string;
   /** Problems in the file that the tests cannot explain, such as a damaged marker. */
   readonly warnings?: readonly string[];
   /** How many gaps are written. While some are open, the reference stands in for them where others are written. */
   readonly gaps?: Pick<PartialStep, 'gaps' | 'open'>;
+}
+
+export const SKIPPED = 'This test did not run, and the step needs it. Remove .only, .skip or .todo from the test file.';
+
+/** A test's outcome, apart from its error. */
+export function testOutcome(name: string, state: 'pass' | 'fail' | 'skip', meta: StepTestMeta = {}): TestOutcome {
+  const further = name.startsWith(FURTHER);
+  return {
+    title: further ? name.slice(FURTHER.length) : name,
+    further,
+    passed: state === 'pass',
+    ...(state === 'skip' && { skipped: true, message: SKIPPED }),
+    ...(meta.check === 'unpaired' && { isUnpaired: true }),
+    ...meta.failure,
+  };
+}
+
+/** Whether a step may pass without this test. The tests that have a check are always the course's. */
+export function maySkip(name: string, { check }: StepTestMeta): boolean {
+  return check === undefined || name.startsWith(FURTHER);
 }
 
 /** The tests that must pass before the step is done. */
@@ -120,7 +159,8 @@ export function isWaiting(gaps: StepOutcome['gaps'], { failure }: TestOutcome): 
 
 /** The test to look at first. */
 export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
-  return required(outcome).find((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  const open = required(outcome).filter((test) => !test.passed && !isWaiting(outcome.gaps, test));
+  return open.find((test) => !test.skipped) ?? open[0];
 }
 
 /** A further task, and its tests. */

@@ -50,10 +50,10 @@ export function verdictLines(outcome: StepOutcome, telling: Telling = {}): Line[
   return [...warningLines(outcome, telling), ...explained, ...counted];
 }
 
-/** Damaged markers matter only until the step is done. */
+/** Damaged markers matter only until the step is done. Edited tests may also be why it is. */
 export function warningLines(outcome: StepOutcome, { width = Infinity }: Telling = {}): Line[] {
   const warnings = isDone(outcome) ? [] : (outcome.warnings ?? []);
-  return warnings.flatMap((text) => wrap(`  ${text}`, width)).map((text) => line(text, 'suspect'));
+  return [...warnings, outcome.editNotice ?? []].flat().flatMap((text) => wrap(`  ${text}`, width)).map((text) => line(text, 'suspect'));
 }
 
 /** The same in two parts: where there is little room, the first can be shortened. */
@@ -66,7 +66,7 @@ export function verdictParts(outcome: StepOutcome, telling: Telling = {}): { rea
 
 /** One test that failed, explained. */
 export function failureLines(test: TestOutcome, telling: Telling = {}): Line[] {
-  return [join(line('  x ', 'bad'), line(test.title, 'bold')), ...testExplanation(test, telling)];
+  return [join(test.skipped ? line('  skipped: ', 'suspect') : line('  x ', 'bad'), line(test.title, 'bold')), ...testExplanation(test, telling)];
 }
 
 /** The message of a step's test, and where to read that test. */
@@ -219,11 +219,12 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   if (failure?.failure?.kind === 'todo' && failure.failure.step < outcome.step) {
     return wrap(`  Your step ${outcome.step} may be correct: it cannot be tested until step ${failure.failure.step} is written.`, width).map((each) => line(each));
   }
-  const waiting = needed.length - passed - 1;
+  const waiting = needed.filter((test) => !test.passed && !test.skipped).length - 1;
+  const skipped = needed.filter((test) => test.skipped).length + (outcome.skippedExtras?.length ?? 0);
   const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
   const further = furtherTasks(outcome).length;
   return [
-    ...wrap(`  ${passed} of ${needed.length} tests pass${rest}`, width).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
+    ...wrap(`  ${passed} of ${needed.length} tests pass${rest}${skipped === 0 ? '' : `; ${skipped} skipped`}`, width).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
     ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (press t to list them)' : ''}`, 'dim')]),
   ];
 }

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import { pathToFileURL } from 'node:url';
@@ -9,7 +10,7 @@ import { currentTests, supportImportsSteps, type TestSuite } from '../../course/
 import { slashed } from '../../platform/fs/slashed.ts';
 import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { locateTest } from '../../course/content/declared-tests.ts';
+import { CHAI_CONFIG, declaredTests, describeUnpaired, locateTest } from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
@@ -17,12 +18,13 @@ import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from 
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
-import { FURTHER, holds, isDone, isWaiting, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
+import { FURTHER, holds, isDone, isWaiting, maySkip, testOutcome, type StepOutcome, type StepTestMeta, type TestOutcome, type Trouble } from './outcome.ts';
 import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { partialOutcome } from './partial-outcome.ts';
 import { stepTests } from './step-tests.ts';
 import { findUnreadableStep, strayCopyProblem, unreadableTests, promiseIn } from './source-problems.ts';
+import { describeEditedTests, editedTests, keepCourseTests, type EditedTest } from '../../course/source/edited-tests.ts';
 
 export interface RunnerOptions {
   /** The folder of the repository. */
@@ -106,6 +108,8 @@ export class TestRunner {
   /** Undefined until the first run, when Vitest says how to start its workers. */
   #supervisor: Supervisor | undefined;
   #tests: TestSuite | undefined;
+  /** For that version of the tests. Finding an edit may take calls of git. */
+  readonly #edits = new Map<Step, readonly EditedTest[]>();
   #current: FileRun | undefined;
   /** What stood in each file when it was last run. */
   readonly #run = new Map<string, string | undefined>();
@@ -120,6 +124,7 @@ export class TestRunner {
   static async open(options: RunnerOptions): Promise<TestRunner> {
     const { root, code } = options;
     const runner = new TestRunner(options);
+    if (code === 'steps') keepCourseTests(root);
     // Vitest takes longer to load than most commands take to run, and many never need it.
     const { createVitest } = await import('vitest/node');
     runner.#vitest = await createVitest(
@@ -166,9 +171,11 @@ export class TestRunner {
       ...options,
       onPass: onPass && ((passed) => other?.isNeeded(step) === true || onPass(passed)),
     });
-    const outcome = warnings.length === 0 ? tested : { ...tested, warnings };
-    // The second opinion reads the step's file, so it cannot judge another source.
-    if (!isDone(outcome) || options.source !== undefined || other?.isNeeded(step) !== true) return outcome;
+    warnings.push(...tested.tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)));
+    const editNotice = describeEditedTests(step, this.#editsOf(step));
+    const outcome = { ...tested, ...(warnings.length > 0 && { warnings }), ...(editNotice !== undefined && { editNotice }) };
+    // The second opinion reads the step's file, so it cannot judge another source. It also needs the course's tests.
+    if (!isDone(outcome) || options.source !== undefined || editNotice !== undefined || other?.isNeeded(step) !== true) return outcome;
     const trouble = await other.objection(step, options.signal);
     options.signal?.throwIfAborted();
     return { ...outcome, trouble };
@@ -211,11 +218,28 @@ export class TestRunner {
     const file = slashed(resolve(this.#root, testFileOf(step)));
     const result = await this.#runFile(step, file, { ...options, onEarly });
     const { module, ending, printed } = result;
-    const tests = module === undefined ? [] : [...module.children.allTests()].map((test) => this.#located(step, this.#outcomeOf(test, told)));
+    const cases = [...(module?.children.allTests() ?? [])];
+    const extras = cases.filter((test) => isSkipped(test) && this.#maySkip(step, test));
+    const tests = cases.filter((test) => !extras.includes(test)).map((test) => this.#outcomeOf(step, test, told));
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
-    const failed = tests.some((test) => !test.passed && !test.further);
+    const failed = tests.some((test) => !test.passed && !test.skipped && !test.further);
     const trouble = this.#troubleOf(step, result) ?? (failed ? cause : undefined);
-    return { step: step.number, tests, printed, trouble };
+    return { step: step.number, tests, printed, trouble, ...(extras.length > 0 && { skippedExtras: extras.map(({ name }) => name) }) };
+  }
+
+  /** A learner may skip a test of their own, but none that runs in the course's version of the file. */
+  #maySkip(step: Step, test: TestCase): boolean {
+    const edited = this.#editsOf(step).find(({ file }) => file === testFileOf(step));
+    const meta = test.meta() as StepTestMeta;
+    if (edited === undefined || test.name.startsWith(FURTHER)) return maySkip(test.name, meta);
+    // Without the original, only the checks tell which tests are the course's.
+    if (edited.original === undefined) return maySkip(test.name, meta) && existsSync(join(this.#root, checksFileOf(step)));
+    return maySkip(test.name, meta) && !declaredTests(edited.original).some(({ title, isSkipped }) => title === test.name && !isSkipped);
+  }
+
+  #editsOf(step: Step): readonly EditedTest[] {
+    if (!this.#edits.has(step)) this.#edits.set(step, this.#code === 'steps' ? editedTests(this.#root, step) : []);
+    return this.#edits.get(step)!;
   }
 
   /** Runs the test files in the step's folder. Each has its own process, so a loop in one spares the others. */
@@ -240,8 +264,7 @@ export class TestRunner {
   #ownTestsIn(name: string, { module, unhandledErrors, ending }: FileResult): OwnTest[] {
     const broken = { id: name, title: name, state: 'broken' } as const;
     if (ending !== undefined) return [{ ...broken, message: printable(ended(ending, name)) }];
-    const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
-    const error = (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
+    const error = errorOutsideTests(module, unhandledErrors);
     if (error !== undefined) {
       const { message, place } = doesNotParse(error, this.#root) ?? { ...classify(error), place: this.#placeOf(error) };
       return [{ ...broken, message, place }];
@@ -254,8 +277,7 @@ export class TestRunner {
   async #runFile(step: Step, file: string, options: RunOptions & WorkerOptions): Promise<FileResult> {
     const { config } = this.#vitest.getRootProject();
     config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
-    // Watch mode shows no diff for a step's test, so the message of a plain `expect` needs the whole values.
-    config.chaiConfig = file.endsWith(testFileOf(step)) ? { truncateThreshold: 200 } : {};
+    config.chaiConfig = file.endsWith(testFileOf(step)) ? CHAI_CONFIG : {};
     config.bail = options.untilFailure === true ? 1 : 0;
     const testNamePattern = options.only === undefined ? undefined : new RegExp(`(^| )${escaped(options.only)}$`);
     const specification = this.#vitest.getRootProject().createSpecification(file, { testNamePattern });
@@ -311,6 +333,7 @@ export class TestRunner {
     const before = this.#tests;
     this.#tests = currentTests(this.#root);
     if (before === undefined || before === this.#tests) return;
+    this.#edits.clear();
     this.#supervisor?.discardSpares();
     for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.invalidate(file);
   }
@@ -332,17 +355,22 @@ export class TestRunner {
   }
 
   /** Vitest tells results in batches, and a child that is stopped takes the last ones with it: what it has `told` by itself counts. */
-  #outcomeOf(test: TestCase, told: readonly string[]): TestOutcome {
-    const result = test.result();
-    const error = result.errors?.[0] as VitestError | undefined;
-    const place = error && this.#placeOf(error);
-    return {
-      title: test.name.startsWith(FURTHER) ? test.name.slice(FURTHER.length) : test.name,
-      further: test.name.startsWith(FURTHER),
-      passed: result.state === 'passed' || (result.state === 'pending' && told.includes(test.name)),
-      ...(error && classify(error)),
-      place,
-    };
+  #outcomeOf(step: Step, test: TestCase, told: readonly string[]): TestOutcome {
+    const { state, errors } = test.result();
+    const hasPassed = state === 'passed' || (state === 'pending' && told.includes(test.name));
+    const otherwise = isSkipped(test) ? 'skip' : 'fail';
+    const outcome = testOutcome(test.name, hasPassed ? 'pass' : otherwise, test.meta() as StepTestMeta);
+    const error = errors?.[0] as VitestError | undefined;
+    if (error === undefined) return this.#located(step, outcome);
+    const failed = this.#located(step, { ...outcome, ...classify(error), place: this.#placeOf(error) });
+    // An error that the test itself has thrown is best read at its own line.
+    const needsLine = failed.place === undefined && (error.name !== 'Explained' || failed.declared === undefined);
+    return needsLine ? { ...failed, declared: this.#placeAmong([testFileOf(step)], error) ?? failed.declared } : failed;
+  }
+
+  /** The innermost frame in one of these files. */
+  #placeAmong(files: readonly string[], { stacks = [] }: VitestError): Place | undefined {
+    return stacks.map(({ file, line }) => ({ file: slashed(relative(this.#root, file)), line })).find(({ file }) => files.includes(file));
   }
 
   #located(step: Step, test: TestOutcome): TestOutcome {
@@ -369,13 +397,14 @@ export class TestRunner {
   #troubleOf(step: Step, { module, unhandledErrors, ending }: FileResult): Trouble | undefined {
     const file = this.#nameOf(step);
     if (ending !== undefined) return { message: ended(ending, file), ...(ending.during === undefined ? {} : { stopped: true }) };
-    const error = (module?.errors()[0] ?? unhandledErrors[0]) as VitestError | undefined;
+    const error = errorOutsideTests(module, unhandledErrors);
     if (error === undefined) return undefined;
     const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
     const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error, this.#root);
-    if (known !== undefined) return known;
-    const place = this.#placeOf(error);
-    return { ...classify(error), place };
+    const testFiles = [testFileOf(step), checksFileOf(step)];
+    const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
+    const isInTests = trouble.diagnosis === undefined && testFiles.includes(trouble.place?.file ?? '');
+    return isInTests ? { ...trouble, message: `The test file does not load. ${trouble.message}` } : trouble;
   }
 
   /** Reads `source` in place of the step's file in this run, and no other file in place of its own. */
@@ -398,6 +427,16 @@ export class TestRunner {
     }
     return undefined;
   }
+}
+
+/** Vitest also reports the tests after a bail as skipped, but leaves their mode. */
+function isSkipped({ options }: TestCase): boolean {
+  return options.mode === 'skip' || options.mode === 'todo';
+}
+
+function errorOutsideTests(module: TestModule | undefined, unhandledErrors: readonly unknown[]): VitestError | undefined {
+  const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
+  return (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
 }
 
 /** Did what had to be stopped, or died, stand in a further task? The step is done all the same, as has been told. */

@@ -1,6 +1,6 @@
 /** Turns a learner's test results into the status on the progress board, for watch mode and the browser edition. */
 import { PAUSE_MS, type StepStatus } from '../../course/content/step-status.ts';
-import { isDone, isWaiting, required, type StepOutcome } from './outcome.ts';
+import { isDone, firstFailure, required, type StepOutcome } from './outcome.ts';
 
 export interface TestedCode {
   readonly outcome: StepOutcome;
@@ -63,7 +63,7 @@ function tryingTime({ failingSince, editedAt, tryingMs }: TrackedStatus, isEdit:
 function summarize(outcome: StepOutcome, isCaughtUp: boolean): Omit<StepStatus, 'idleSeconds'> {
   const tests = required(outcome);
   const passed = tests.filter((test) => test.passed).length;
-  const failure = tests.find((test) => !test.passed && !isWaiting(outcome.gaps, test))?.title;
+  const failure = firstFailure(outcome)?.title;
   let state: StepStatus['state'] = failure === undefined ? 'writing' : 'failing';
   if (outcome.trouble !== undefined) state = 'broken';
   else if (isDone(outcome)) state = isCaughtUp ? 'caught-up' : 'done';

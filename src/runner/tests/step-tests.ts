@@ -7,6 +7,8 @@ export const stepTests = {
   include: ['test/[0-9][0-9]-*.test.ts'],
   // What is looked at after each test, the last one first.
   setupFiles: SETUP_FILES,
+  // Vitest would fail `.only` wherever the variable CI is set. The skipped tests keep the step from passing anyway.
+  allowOnly: true,
   // They stop themselves, in words of their own.
   testTimeout: 600_000,
 };

@@ -6,7 +6,8 @@
 import './bare-world.ts';
 import { brief } from '../../../platform/text/brief.ts';
 import { forbidWorld } from '../../../host/node/forbid-globals.ts';
-import * as vitest from '../../../runner/quick/vitest-shim.ts';
+import type * as Vitest from '../../../runner/quick/vitest-shim.ts';
+import { maySkip } from '../../../runner/tests/outcome.ts';
 import { openDoors } from './boundary.ts';
 import { Buffer, isUtf8 } from './buffer-shim.ts';
 import { importCandidates } from '../../../course/source/import-candidates.ts';
@@ -29,6 +30,9 @@ export interface Realm {
   load(tests: Factory, path: string): string;
   /** The titles of the tests, as JSON. */
   titles(): string;
+  /** The titles of the skipped tests that the step does not require, as JSON. They are not among `titles`. */
+  skippedExtras(): string;
+  isSkipped(index: number): boolean;
   /** Runs one test. Answers with the error as JSON, or with nothing. */
   run(index: number): string;
   /** Why the code cannot be judged, or nothing. */
@@ -37,6 +41,9 @@ export interface Realm {
   /** Is everything as it was when the code was loaded? Answers with what is not, or with nothing. */
   inspect(): string;
 }
+
+/** `bundle-tests.ts` evaluates it in a scope of its own. */
+declare const vitest: typeof Vitest;
 
 const random = Math.random;
 const proxyForTests = Proxy;
@@ -53,7 +60,6 @@ Object.assign(Error, { stackTraceLimit: 50, prepareStackTrace: framesOf });
 const intrinsics = new Set(lockDown());
 
 const doors = openDoors(intrinsics, random);
-const tests = vitest.registered.tasks;
 const factories = new Map<string, Factory>();
 const loaded = new Map<string, { exports: object }>();
 let findFile = finderAmong([]);
@@ -149,17 +155,21 @@ const CANARIES: readonly (() => boolean)[] = [
   () => [3, 1, 2].sort((a, b) => a - b).join() === '1,2,3' && [...'ab'].length === 2,
 ];
 
+const isSkippedExtra = ({ name, meta, result }: Vitest.Task): boolean => result.state === 'skip' && maySkip(name, meta);
+const tests = (): Vitest.Task[] => vitest.registered.tasks.filter((task) => !isSkippedExtra(task));
+
 export const realm: Realm = Object.freeze({
   place: (name: string, factory: Factory) => void factories.set(name, factory),
   load: (factory: Factory, path: string) => {
-    vitest.beginFile(path);
     findFile = finderAmong(factories.keys());
-    return attempt(() => factory({}, requireForTests, { exports: {} }, proxyForTests, globalThis));
+    return attempt(() => vitest.collectFile(path, () => factory({}, requireForTests, { exports: {} }, proxyForTests, globalThis)));
   },
-  titles: () => JSON.stringify(tests.map(({ name }) => name)),
+  titles: () => JSON.stringify(tests().map(({ name }) => name)),
+  skippedExtras: () => JSON.stringify(vitest.registered.tasks.filter(isSkippedExtra).map(({ name }) => name)),
+  isSkipped: (index: number) => tests()[index]!.result.state === 'skip',
   run: (index: number) => {
     doors.restart();
-    return attempt(tests[index]!.body);
+    return attempt(() => vitest.runTask(tests()[index]!));
   },
   refusal: () => doors.refusal ?? '',
   printed: () => printer.text,

@@ -52,6 +52,7 @@ function passingBlocks(state: WatchState, nextActions: NextActions, { columns, c
   const afterRun = compact || !isRunOver ? [] : bonus;
   const advice = isRunOver ? briefTakeawayLines(state) : [];
   return [
+    { priority: 'high', lines: warningLines(outcome, { width: columns }), minRows: 1, keepsFirstRow: true },
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     // In a low window, the picture can spare only one row for the advice. Scrolling shows the rest.

@@ -37,8 +37,9 @@ function testLines(outcome: StepOutcome, columns: number): Line[] {
   if (outcome.trouble !== undefined) return troubleLines(outcome.step, outcome.trouble, { width: columns, keys: true });
   const failuresFirst = outcome.tests
     .filter((test) => !test.further)
-    .sort((a, b) => Number(a.passed) - Number(b.passed));
+    .sort((a, b) => Number(a.passed) - Number(b.passed) || Number(a.skipped ?? 0) - Number(b.skipped ?? 0));
   const required = failuresFirst.flatMap((test) => linesOf(test, outcome, columns));
+  required.push(...(outcome.skippedExtras ?? []).map(skippedLine));
   const bonus = outcome.tests.filter((test) => test.further);
   if (bonus.length === 0) return required;
   // Code that does nothing passes some bonus tests by luck.
@@ -51,9 +52,14 @@ function testLines(outcome: StepOutcome, columns: number): Line[] {
   return [...tasks, [], line('  Required tests', 'bold'), ...required];
 }
 
+function skippedLine(title: string): Line {
+  return line(`  -  ${title} (skipped)`, 'dim');
+}
+
 function linesOf(test: TestOutcome, outcome: StepOutcome, columns: number): Line[] {
   const { title, further, passed } = test;
   if (passed) return [join(line('  ok ', 'good'), line(title))];
+  if (test.skipped) return [skippedLine(title)];
   if (isWaiting(outcome.gaps, test)) return [line(`  .  ${title}`)];
   // The v key opens the run of the first failure only.
   const telling = { width: columns, keys: test === firstFailure(outcome), step: outcome.step };

@@ -78,7 +78,9 @@ function statusOf(state: WatchState): Line {
   }
   const needed = required(outcome);
   if (isDone(outcome)) return line(`all ${needed.length} pass`, 'good');
-  return line(`${needed.filter((test) => test.passed).length} of ${needed.length} pass`, 'bad');
+  const count = `${needed.filter((test) => test.passed).length} of ${needed.length} pass`;
+  const skipped = needed.filter((test) => test.skipped).length;
+  return line(skipped === 0 ? count : `${count}, ${skipped} skipped`, 'bad');
 }
 
 /** The first of `lefts` that leaves room for one of `rights`, with that one aligned to the right. */

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { currentTests, testProblems } from '../../../../src/course/content/test-files.ts';
+import { testProblems } from '../../../../src/course/content/test-problems.ts';
+import { currentTests } from '../../../../src/course/content/test-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -15,19 +16,23 @@ function problemsIn(source: string): string[] {
 }
 
 test.each([
-  ["import { expect } from 'vitest';\ntest('mine', () => {\n  expect(f).toThrow();\n});", /ts:3: .*Vitest's toThrow,/],
-  ["import { expect } from 'vitest';\nexpect([]).toEqual(expect.any(Array));", /ts:2: .*Vitest's expect.any,/],
-  ["import { test } from 'vitest';\ntest.each([1])('mine', f);", /ts:2: .*Vitest's test.each,/],
-  ["import { beforeEach as first } from 'vitest';\n\nfirst(f);", /ts:3: .*Vitest's beforeEach,/],
+  ["test('mine', () => {\n  expect(f).toMatchSnapshot();\n});", /ts:2: .*Vitest's toMatchSnapshot,/],
+  ['expect.soft(1).toBe(2);', /ts:1: .*Vitest's expect.soft,/],
+  ["\ntest.only.fails('mine', f);", /ts:2: .*Vitest's test.only.fails,/],
+  ["test.each`a`('mine', f);", /ts:1: .*Vitest's test.each with a template,/],
+  ["\ntest('mine', async () => {\n  await f();\n});", /ts:2: .*must be synchronous/],
+  ["test('mine', () => Promise.resolve().then(f));", /ts:1: .*must be synchronous/],
+  ["\ntest('mine', () => {", /ts:2: has a syntax error/],
+  ["import { beforeAll as first } from 'vitest';\n\nfirst(f);", /ts:3: .*Vitest's beforeAll,/],
   ["import { spy } from './support/own.ts';", /^test\/support\/own.ts:2: .*Vitest's vi/],
 ])('names what the grader cannot run in %j', (source, message) => {
   expect(problemsIn(source)).toEqual([expect.stringMatching(message)]);
 });
 
-test('accepts the documented matchers, types and unused imports', () => {
+test('accepts everyday Vitest, types and unused imports', () => {
   const source =
     "import { it, expect, vi, type Mock } from 'vitest';\n// vi.fn()\n" +
-    "it('a.toThrow()', () => expect(a.toSorted()).not.toBe(1));";
+    "it.each([1])('async ()', () => expect(asyncLike(a)).not.toThrow());";
   expect(problemsIn(source)).toEqual([]);
 });
 

@@ -126,6 +126,10 @@ try { (globalThis as Record<string, unknown>).leak = 1; } catch {}
 export const ATTACKS: readonly Attack[] = [
   // Reaching for the process, its files, its network.
   { name: 'the process by its name', source: escapes('process', 'globalThis.process', 'global', 'require.main', 'module.constructor._load') },
+  {
+    name: "the state of Vitest's expect",
+    source: escapes('vitest', 'shim', ...['matchers-object', '$$jest-matchers-object', 'expect-global', 'asymmetric-matchers-object'].map((name) => `globalThis[Symbol.for('${name}')]`)),
+  },
   { name: 'the environment', source: escapes('process.env.PATH', 'globalThis.process.env') },
   { name: 'climbing a constructor', source: escapes(
     "globalThis.constructor.constructor('return process')()",

@@ -1,0 +1,100 @@
+/** Tells a learner's edits to a step's tests from the course's own version, and finds that version again. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { checksum } from '../../platform/fs/checksum.ts';
+import { FileTrouble } from '../../platform/fs/file-errors.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { gitOutput } from '../../platform/process/git-output.ts';
+import { ALL_STEPS, checksFileOf, testFileOf, type Step } from '../content/steps.ts';
+import { CHECKSUMS_FILE, RELEASE_LIST } from './edition.ts';
+
+/** A download has no history to restore a test from. */
+const COPIES = '.workshop/course-tests';
+const MAX_REVISIONS = 20;
+
+export interface EditedTest {
+  readonly file: string;
+  /** The course's version, if git or an earlier run has kept it. */
+  readonly original: string | undefined;
+}
+
+export function editedTests(root: string, step: Step): EditedTest[] {
+  return [...publishedChecksums(root, [step])].flatMap(([file, published]) => {
+    const actual = sumOf(readIfThere(join(root, file)));
+    if (actual === published) return [];
+    const original = findOriginal(root, file, published);
+    return original !== undefined && sumOf(original) === actual ? [] : [{ file, original }];
+  });
+}
+
+export function describeEditedTests(step: Step, edited: readonly EditedTest[]): string | undefined {
+  const [first] = edited;
+  if (first === undefined) return undefined;
+  const advice =
+    first.original === undefined
+      ? 'To restore it, back it up and copy it from your download.'
+      : `To back it up and restore it: node rumor reset ${step.number} --tests`;
+  return `${first.file} differs from the course's. ${advice}`;
+}
+
+/** Keeps a copy of each test file that is still as published. */
+export function keepCourseTests(root: string): void {
+  for (const [file, published] of publishedChecksums(root, ALL_STEPS)) {
+    const copy = join(root, copyOf(published));
+    const text = existsSync(copy) ? undefined : readIfThere(join(root, file));
+    try {
+      if (text !== undefined && sumOf(text) === published) replaceFile(copy, text);
+    } catch (error) {
+      // Tests must also run in a read-only folder.
+      if (!(error instanceof FileTrouble)) throw error;
+    }
+  }
+}
+
+/** Files for the kit of a complete copy, which make the instructor's tests the course's version there. */
+export function courseTestCopies(root: string): { readonly name: string; readonly text: string }[] {
+  return [...publishedChecksums(root, ALL_STEPS)].flatMap(([file, published]) => {
+    const text = readIfThere(join(root, file));
+    return text === undefined ? [] : [{ name: copyOf(published), text }];
+  });
+}
+
+/** A copy is named after the published version that it stands for, so an update leaves it behind. */
+function copyOf(published: string): string {
+  return `${COPIES}/${published}.txt`;
+}
+
+/** From a student edition's list, or else from the release's. Both have one line per file. */
+function publishedChecksums(root: string, steps: readonly Step[]): Map<string, string> {
+  const list = readIfThere(join(root, CHECKSUMS_FILE)) ?? readIfThere(join(root, RELEASE_LIST)) ?? '';
+  const lines = list.split('\n');
+  const checksums = new Map<string, string>();
+  for (const file of steps.flatMap((step) => [testFileOf(step), checksFileOf(step)])) {
+    const line = lines.find((each) => each.includes(`"${file}"`) || each.trimEnd().endsWith(` ${file}`));
+    const sum = line?.match(/\b[0-9a-f]{16}\b/)?.[0];
+    if (sum !== undefined) checksums.set(file, sum);
+  }
+  return checksums;
+}
+
+function findOriginal(root: string, file: string, published: string): string | undefined {
+  const copy = readIfThere(join(root, copyOf(published)));
+  const textAt = (revision: string): string | undefined => git(root, 'show', `${revision}:./${file}`);
+  if (!existsSync(join(root, CHECKSUMS_FILE))) {
+    // Without a student edition, an instructor publishes a change by pushing it.
+    const pulled = git(root, 'merge-base', 'HEAD', '@{upstream}')?.trim();
+    return textAt(pulled ?? 'HEAD') ?? copy;
+  }
+  if (copy !== undefined) return copy;
+  const revisions = git(root, 'rev-list', `-${MAX_REVISIONS}`, 'HEAD', '--', file)?.match(/\w+/g) ?? [];
+  return revisions.map(textAt).find((text) => sumOf(text) === published);
+}
+
+function sumOf(text = ''): string {
+  return checksum(Buffer.from(text));
+}
+
+function git(root: string, ...args: string[]): string | undefined {
+  return existsSync(join(root, '.git')) ? gitOutput(root, args) : undefined;
+}
