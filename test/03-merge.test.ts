@@ -1,10 +1,14 @@
-// Step 03: last-writer-wins. Each test shows one example, and test/checks runs more cases under the same title.
+// Step 03: last-writer-wins. Each test shows one example, and test/checks runs further cases under the same title.
 import { expect } from 'vitest';
 import type { Update } from '../src/gossip/types.ts';
-import { createNode, isNewer, merge } from '../steps/03-merge/merge.ts';
+import * as step from '../steps/03-merge/merge.ts';
+import { createNode } from '../steps/03-merge/merge.ts';
 import './checks/03-merge.ts';
 import { createCluster } from './support/simulation.ts';
 import { remainingChecks, test } from './support/step-test.ts';
+import { traced } from './support/traced.ts';
+
+const { isNewer, merge } = traced(step); // Your functions. A failure lists their calls.
 
 /** An update of the key "color". */
 const color = (value: string, version: number, writer: number): Update => ({ key: 'color', value, version, writer });
@@ -16,8 +20,8 @@ test('prefers any update to none', () => {
 });
 
 test('prefers the higher version, regardless of writer', () => {
-  const older = { key: 'color', value: 'red', version: 1, writer: 9 };
-  const newer = { key: 'color', value: 'blue', version: 2, writer: 0 };
+  const older = { key: 'color', value: 'red', version: 1, writer: 5000 };
+  const newer = { key: 'color', value: 'blue', version: 2, writer: 3 };
   expect(isNewer(newer, older)).toBe(true);
   expect(isNewer(older, newer)).toBe(false);
 });
@@ -48,21 +52,23 @@ test('does not modify any update or the incoming array', () => {
   const held = color('red', 1, 4);
   const incoming = [color('blue', 5, 6), color('green', 2, 0)];
   merge(new Map([['color', held]]), incoming);
-  expect(held).toEqual(color('red', 1, 4));
-  expect(incoming).toEqual([color('blue', 5, 6), color('green', 2, 0)]);
+  expect(held, 'the stored object unchanged: replace the entry in the map instead').toEqual(color('red', 1, 4));
+  expect(incoming, 'the array and its updates unchanged').toEqual([color('blue', 5, 6), color('green', 2, 0)]);
 });
 
 test('stores a newer update and returns it', () => {
-  const known = new Map([['color', color('red', 1, 4)]]);
-  expect(merge(known, [color('blue', 2, 0)])).toMatchObject([color('blue', 2, 0)]);
-  expect(known.get('color')).toMatchObject(color('blue', 2, 0));
+  const known = new Map([['color', color('red', 2, 6)]]);
+  expect(merge(known, [color('blue', 10, 1)])).toMatchObject([color('blue', 10, 1)]);
+  expect(known.get('color'), 'that update in the map').toMatchObject(color('blue', 10, 1));
+  const size = { key: 'size', value: 'large', version: 1, writer: 4 };
+  expect(merge(known, [size])).toMatchObject([size]);
 });
 
 test('ignores stale and duplicate updates', () => {
   const known = new Map([['color', color('red', 10, 4)]]);
   expect(merge(known, [color('blue', 9, 4)])).toEqual([]);
   expect(merge(known, [color('red', 10, 4)])).toEqual([]);
-  expect(known.get('color')?.value).toBe('red');
+  expect(known.get('color')?.value, '"red" still in the map').toBe('red');
 });
 
 test('returns exactly the new updates, in arrival order', () => {
@@ -75,7 +81,7 @@ test('returns exactly the new updates, in arrival order', () => {
 test('keeps the newest of several updates in one array, in any order', () => {
   const known = new Map<string, Update>();
   expect(merge(known, [color('blue', 2, 4), color('red', 1, 4)])).toMatchObject([color('blue', 2, 4)]);
-  expect(known.get('color')?.value).toBe('blue');
+  expect(known.get('color')?.value, '"blue" in the map').toBe('blue');
 });
 
 // ---- why replicas converge
@@ -83,6 +89,7 @@ test('keeps the newest of several updates in one array, in any order', () => {
 const red = color('red', 1, 4);
 const green = color('green', 1, 9);
 const blue = color('blue', 2, 0);
+const SAME = 'the same state either way';
 
 /** What an empty replica holds after it has merged these messages, in this order. */
 function after(...messages: Update[][]): Update[] {
@@ -92,15 +99,15 @@ function after(...messages: Update[][]): Update[] {
 }
 
 test('commutative: the order in which messages arrive does not matter', () => {
-  expect(after([red], [green], [blue])).toEqual(after([blue], [red], [green]));
+  expect(after([red], [green], [blue]), SAME).toEqual(after([blue], [red], [green]));
 });
 
 test('associative: how updates are grouped does not matter', () => {
-  expect(after(after([green], [blue]), [red])).toEqual(after([green], after([blue], [red])));
+  expect(after(after([green], [blue]), [red]), SAME).toEqual(after([green], after([blue], [red])));
 });
 
 test('idempotent: receiving an update again changes nothing', () => {
-  expect(after([blue], [blue])).toEqual(after([blue]));
+  expect(after([blue], [blue]), SAME).toEqual(after([blue]));
 });
 
 test('all replicas converge after two concurrent writes', () => {

@@ -1,4 +1,4 @@
-// Step 04: rumor mongering. Each test shows one example, and test/checks runs more cases under the same title.
+// Step 04: rumor mongering. Each test shows one example, and test/checks runs further cases under the same title.
 // `driveNode` creates node 0, and the test plays its peers. `round` and `receive` return what the node sent.
 import { expect } from 'vitest';
 import type { Update } from '../src/gossip/types.ts';
@@ -53,8 +53,10 @@ test('replies news: true when an update is new', () => {
 });
 
 test('replies news: false when it has known the rumor for a round', () => {
-  const node = spreading([red]);
-  expect(ofType('feedback', node.receive(2, pushOf(red)))).toMatchObject([{ message: { news: false } }]);
+  const node = spreading([blue]);
+  expect(ofType('feedback', node.receive(2, pushOf(blue)))).toMatchObject([{ message: { news: false } }]);
+  const [reply] = ofType('feedback', node.receive(2, pushOf(red))); // `blue` has replaced `red`.
+  expect(reply?.message.news, 'news: false').not.toBe(true);
 });
 
 test('replies news: true to every sender in the round it learns a rumor', () => {
@@ -65,9 +67,10 @@ test('replies news: true to every sender in the round it learns a rumor', () => 
 
 test('replies to each update in a push, with the same key, version and writer', () => {
   const node = spreading([large]);
-  const replies = node.receive(2, pushOf(large, red)).map(({ message }) => message);
+  const replies = node.receive(2, pushOf(large, blue, red)).map(({ message }) => message);
   expect(replies).toContainEqual({ type: 'feedback', key: 'size', version: 1, writer: 4, news: false });
-  expect(replies).toContainEqual({ type: 'feedback', key: 'color', version: 1, writer: 4, news: true });
+  expect(replies).toContainEqual({ type: 'feedback', key: 'color', version: 2, writer: 4, news: true });
+  expect(replies).toContainEqual({ type: 'feedback', key: 'color', version: 1, writer: 4, news: false });
 });
 
 // ---- judge and losesInterest

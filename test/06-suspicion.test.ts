@@ -1,13 +1,18 @@
-// Step 06: suspicion. Each test shows one example, and test/checks runs more cases under the same title.
+// Step 06: suspicion. Each test shows one example, and test/checks runs further cases under the same title.
 // `driveNode` creates node 0 of nodes 0 to 5, and the test plays its peers. `round` lets the current round end, with
 // its timers, and starts the next. `round`, `wait` and `receive` return what the node sent, and `read` returns a value.
 import { expect } from 'vitest';
 import type { Update } from '../src/gossip/types.ts';
 import type { Push } from '../steps/02-push/push.ts';
-import { createNode, statement, type State } from '../steps/06-suspicion/suspicion.ts';
+import * as step from '../steps/06-suspicion/suspicion.ts';
+import { createNode, type State } from '../steps/06-suspicion/suspicion.ts';
 import './checks/06-suspicion.ts';
-import { createCluster, createSetup, driveNode, ofType } from './support/simulation.ts';
+import { oneNode } from './support/one-node.ts';
+import { createCluster, driveNode, ofType } from './support/simulation.ts';
 import { property, remainingChecks, test } from './support/step-test.ts';
+import { traced } from './support/traced.ts';
+
+const { statement } = traced(step); // Your function. A failure lists its calls.
 
 /** A membership update. Alive, suspect and dead are versions 1, 2, 3 in incarnation 0, then 4, 5, 6, and so on. */
 function about(member: number, value: State, version: number): Update {
@@ -34,12 +39,19 @@ test('lets your merge decide which of two membership updates wins', () => {
   expect(node.belief(3)).toBe('suspect');
   node.receive(1, pushOf(about(3, 'alive', 7)));
   expect(node.belief(3)).toBe('alive');
+  node.receive(1, pushOf(about(3, 'dead', 9)));
+  expect(node.belief(3)).toBe('dead');
+  node.receive(1, pushOf(about(3, 'alive', 10))); // Even a death can be refuted.
+  expect(node.belief(3)).toBe('alive');
 });
 
 test('gives a suspect `suspicionTimeout` to refute', () => {
-  const node = createNode(createSetup({ suspicionTimeout: 2300 }));
+  const node = oneNode(createNode, { suspicionTimeout: 2300 }); // Its `handle` returns all of your node's effects.
   const effects = node.handle({ type: 'message', from: 1, message: pushOf(about(3, 'suspect', 2)) });
-  expect(effects.find((effect) => effect.type === 'timer')).toMatchObject({ after: 2300 });
+  expect(
+    effects.find((effect) => effect.type === 'timer'),
+    'a timer of 2300 ms',
+  ).toMatchObject({ after: 2300 });
 });
 
 test('contacts every peer that is not dead', () => {
@@ -47,16 +59,22 @@ test('contacts every peer that is not dead', () => {
   node.receive(8, pushOf(about(3, 'dead', 3))); // Any node may send a rumor, even one that is not a member.
   expect(node.round()).toEqual([]);
   node.receive(8, pushOf(about(3, 'suspect', 5))); // It came back, in a later incarnation.
-  expect(ofType('ping', node.round())[0]?.to).toBe(3);
+  expect(ofType('ping', node.round())[0]?.to, 'a ping to node 3').toBe(3);
 });
 
 test('refutes a suspicion with a higher incarnation', () => {
   const node = driveNode(createNode, { id: 3 });
   node.receive(1, pushOf(about(3, 'suspect', 2)));
-  const [push] = ofType('push', node.round());
-  expect(push?.message.updates).toContainEqual(about(3, 'alive', 4));
+  expect(node.stored('member/3')).toEqual(about(3, 'alive', 4));
+  expect(node.belief(3), 'no entry for itself in `beliefs`').toBe('alive');
   node.receive(1, pushOf(about(3, 'dead', 6)));
-  expect(node.read('member/3')).toBe('alive');
+  expect(node.stored('member/3')).toEqual(about(3, 'alive', 7));
+
+  const restarted = driveNode(createNode, { id: 3 }); // It has forgotten its earlier incarnations.
+  restarted.receive(1, pushOf(about(3, 'alive', 16)));
+  expect(restarted.stored('member/3')).toEqual(about(3, 'alive', 16));
+  restarted.receive(1, pushOf(about(3, 'suspect', 23)));
+  expect(restarted.stored('member/3')).toEqual(about(3, 'alive', 25));
 });
 
 // A `property` has no single example, so only its cases in test/checks run.
@@ -66,16 +84,18 @@ property('does not keep setting timers for a dead node');
 // ---- alongWith
 
 test('piggybacks the latest update about the target on every ping', () => {
-  const node = driveNode(createNode, { id: 3 });
+  const node = driveNode(createNode, { id: 3, k: 1 });
   node.receive(1, pushOf(about(5, 'suspect', 8)));
-  const [ping] = node.receive(1, { type: 'ping-req', seq: 7, target: 5 });
-  expect(ping?.message.updates).toEqual([about(5, 'suspect', 8)]);
+  const ping = { to: 5, message: { type: 'ping', updates: [about(5, 'suspect', 8)] } };
+  expect(node.receive(1, { type: 'ping-req', seq: 7, target: 5 })).toMatchObject([ping]);
+  node.receive(1, { type: 'feedback', key: 'member/5', version: 8, writer: 5, news: false }); // The rumor cools.
+  expect(node.receive(1, { type: 'ping-req', seq: 8, target: 5 })).toMatchObject([ping]);
 });
 
 test('piggybacks the latest update about itself on every ack', () => {
   const node = driveNode(createNode, { id: 3 });
   const sent = node.receive(4, { type: 'ping', seq: 9, origin: 4, updates: [about(3, 'suspect', 8)] });
-  expect(ofType('ack', sent)[0]?.message.updates).toEqual([about(3, 'alive', 10)]);
+  expect(ofType('ack', sent)).toMatchObject([{ message: { updates: [about(3, 'alive', 10)] } }]);
 });
 
 // ---- suspect
@@ -113,6 +133,7 @@ test('declares a suspect dead when the timeout expires, and not before', () => {
   expect(node.belief(1)).toBe('suspect');
   node.wait(1);
   expect(node.belief(1)).toBe('dead');
+  expect(node.stored('member/1')).toEqual(about(1, 'dead', 3));
 });
 
 test('does not let an old timer end a new suspicion', () => {
@@ -123,7 +144,7 @@ test('does not let an old timer end a new suspicion', () => {
   node.wait(1800); // The first timer has fired.
   expect(node.belief(3)).toBe('suspect');
   node.wait(500);
-  expect(node.read('member/3')).toBe('dead');
+  expect(node.stored('member/3')).toEqual(about(3, 'dead', 6));
 });
 
 // ---- the whole node
@@ -146,7 +167,7 @@ test('a slow node refutes suspicions in a small cluster', () => {
   cluster.run(1);
   cluster.setLatency(600, { from: [3] }); // Its acks now arrive after the round has ended.
   cluster.run(11);
-  expect(cluster.beliefsAbout(3)).not.toContain('dead'); // The distinct beliefs of all other nodes.
+  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead'); // The distinct beliefs of all other nodes.
 });
 
 // The node never modifies `setup.members` or a message that it receives.

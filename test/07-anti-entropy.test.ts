@@ -1,61 +1,60 @@
-// Step 07: anti-entropy. Each test shows one example, and test/checks runs more cases under the same title.
+// Step 07: anti-entropy. Each test shows one example, and test/checks runs further cases under the same title.
 // `driveNode` creates node 0, and the test plays its peers. `round` and `receive` return what the node sent.
+// `digestsIn` runs some rounds in which every ping is acked, and returns the digests that the node sent.
 import { expect } from 'vitest';
-import { createNode, type RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
+import { createNode, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import './checks/07-anti-entropy.ts';
-import { createCluster, driveNode, ofType, type DrivenNode } from './support/simulation.ts';
+import { digestsIn } from './support/rounds.ts';
+import { createCluster, driveNode, ofType } from './support/simulation.ts';
 import { property, remainingChecks, test } from './support/step-test.ts';
-
-type Node = DrivenNode<RepairMessage>;
 
 const red = { key: 'color', value: 'red', version: 1, writer: 4 };
 const blue = { key: 'color', value: 'blue', version: 2, writer: 4 };
 const large = { key: 'size', value: 'large', version: 1, writer: 4 };
 
-/** Runs some rounds in which every ping is acked, and returns the digests that the node sends. */
-function digestsIn(rounds: number, node: Node) {
-  const sent = Array.from({ length: rounds }, () => {
-    const messages = node.round();
-    for (const { to, message } of ofType('ping', messages)) node.receive(to, { ...message, type: 'ack' });
-    return messages;
-  });
-  return ofType('digest', sent.flat());
-}
-
 // ---- offered and repair
 
 test('puts every known key in the digest, without values', () => {
   const node = driveNode(createNode, { repairEvery: 3 });
-  node.write(blue);
+  node.write(red);
   node.write(large);
-  const [digest] = digestsIn(20, node);
-  expect(digest?.message.versions).toContainEqual({ key: 'color', version: 2, writer: 4 });
-  expect(digest?.message.versions).toContainEqual({ key: 'size', version: 1, writer: 4 });
+  const [first] = digestsIn(20, node);
+  expect(first?.message.versions).toContainEqual({ key: 'color', version: 1, writer: 4 });
+  expect(first?.message.versions).toContainEqual({ key: 'size', version: 1, writer: 4 });
+  node.write(blue);
+  const [next] = digestsIn(20, node);
+  expect(next?.message.versions).toContainEqual({ key: 'color', version: 2, writer: 4 });
 });
 
 test('sends a digest to one other node every `repairEvery` rounds', () => {
-  const node = driveNode(createNode, { repairEvery: 3 });
+  const eager = driveNode(createNode, { id: 2, members: [2, 0], repairEvery: 1 });
+  eager.write(red);
+  expect(digestsIn(1, eager)).toHaveLength(1);
+
+  const node = driveNode(createNode, { id: 2, nodes: 3, repairEvery: 4 });
   node.write(red);
-  expect(digestsIn(3, node)).toHaveLength(1);
-  expect(digestsIn(9, node)).toHaveLength(3);
+  expect(digestsIn(16, node)).toHaveLength(4);
 });
 
 test('eventually syncs with every peer, and never with itself', () => {
   const node = driveNode(createNode, { members: [0, 1, 2, 3], repairEvery: 1 });
   const peers = digestsIn(60, node).map(({ to }) => to);
-  expect(new Set(peers)).toEqual(new Set([1, 2, 3]));
+  expect(new Set(peers), 'digests to nodes 1, 2 and 3, and to no other').toEqual(new Set([1, 2, 3]));
 });
 
 test('also syncs with peers it considers dead', () => {
   const node = driveNode(createNode, { members: [0, 3], repairEvery: 3 });
   node.write({ key: 'member/3', value: 'dead', version: 3, writer: 3 });
-  expect(digestsIn(20, node)[0]?.to).toBe(3);
+  expect(digestsIn(20, node)[0]?.to, 'a digest to node 3').toBe(3);
 });
 
 test('syncs with members it learned about through gossip', () => {
   const node = driveNode(createNode, { members: [0], repairEvery: 1 });
   node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
-  expect(digestsIn(20, node).map(({ to }) => to)).toContain(3);
+  expect(
+    digestsIn(20, node).map(({ to }) => to),
+    'a digest to node 3',
+  ).toContain(3);
 });
 
 test('sends no digest when it is alone', () => {
@@ -66,22 +65,27 @@ test('sends no digest when it is alone', () => {
 // ---- compare, answer and delta
 
 test('answers a digest with its newer updates, and requests the ones it lacks', () => {
-  const node = driveNode(createNode);
-  node.write(blue);
-  const versions = [
-    { key: 'color', version: 1, writer: 4 },
-    { key: 'size', version: 1, writer: 4 },
-  ];
-  expect(node.receive(2, { type: 'digest', versions })).toEqual([
-    { to: 2, message: { type: 'delta', updates: [blue], wanted: ['size'] } },
-  ]);
+  function answerTo(...versions: Version[]) {
+    const node = driveNode(createNode);
+    node.write(large);
+    node.write(blue);
+    const same = { key: 'size', version: 1, writer: 4 };
+    const unknown = { key: 'name', version: 1, writer: 4 };
+    return node.receive(2, { type: 'digest', versions: [same, unknown, ...versions] });
+  }
+  const reply = { to: 2, message: { type: 'delta', updates: [blue], wanted: ['name'] } };
+  expect(answerTo({ key: 'color', version: 1, writer: 4 })).toEqual([reply]);
+  expect(answerTo({ key: 'color', version: 2, writer: 1 })).toEqual([reply]); // The writer breaks the tie.
+  expect(answerTo()).toEqual([reply]); // The digest lacks "color".
 });
 
 test('stores the updates in a delta, and sends the wanted ones', () => {
   const node = driveNode(createNode);
   node.write(large);
-  expect(node.receive(2, { type: 'delta', updates: [blue], wanted: ['size'] })).toMatchObject([
-    { to: 2, message: { type: 'delta', updates: [{ key: 'size', version: 1 }], wanted: [] } },
+  // This node has no update for "name", for example because it has restarted.
+  const sent = node.receive(2, { type: 'delta', updates: [blue], wanted: ['size', 'name'] });
+  expect(sent, 'one delta to node 2, with the update for size, and no wanted key').toMatchObject([
+    { to: 2, message: { type: 'delta', updates: [{ key: 'size' }], wanted: [] } },
   ]);
   expect(node.read('color')).toBe('blue');
 });
@@ -108,10 +112,18 @@ test('ends a sync after three messages', () => {
 
 // ---- the whole node
 
-// A `property` has no single example, so only its cases in test/checks run.
 // After any sequence of events, each digest lists all that the node holds. Each reply is one delta, with copies of
 // exactly the updates that the peer lacks or wants.
-property('handles a random mix of digests, deltas and rounds');
+test('handles a random mix of digests, deltas and rounds', () => {
+  const node = driveNode(createNode);
+  expect(node.receive(2, { type: 'digest', versions: [{ key: 'color', version: 1, writer: 4 }] })).toEqual([
+    { to: 2, message: { type: 'delta', updates: [], wanted: ['color'] } },
+  ]);
+  node.write(red);
+  const stored = node.stored('color');
+  const [reply] = ofType('delta', node.receive(2, { type: 'digest', versions: [] }));
+  expect(reply?.message.updates[0], 'a copy of the update, not the stored object').not.toBe(stored);
+});
 
 test('converges after a partition heals', () => {
   const cluster = createCluster(createNode, { nodes: 4 });
@@ -120,9 +132,10 @@ test('converges after a partition heals', () => {
   cluster.run(10);
   cluster.heal();
   cluster.run(50);
-  expect(cluster.beliefsAbout(3)).not.toContain('dead'); // The distinct beliefs of all other nodes.
+  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead'); // The distinct beliefs of all other nodes.
 });
 
+// A `property` has no single example, so only its cases in test/checks run.
 // The node never modifies `setup.members` or a message that it receives.
 property('leaves its inputs unchanged in all of the tests above');
 
@@ -148,14 +161,15 @@ test('bonus: deletes: does not ask for a key it still knows but no longer offers
     'delta',
     node.receive(2, { type: 'digest', versions: [{ key: 'color', version: 1, writer: 4 }] }),
   );
-  expect(delta?.message.wanted ?? []).toEqual([]);
+  expect(delta?.message.wanted ?? [], 'no wanted key').toEqual([]);
 });
 
 test('bonus: budget: sends at most `budget` updates in a message, oldest first for each writer', () => {
   const node = driveNode(createNode, { budget: 1 });
   node.write(blue); // Version 2.
   node.write(large); // Version 1, by the same writer.
-  expect(node.receive(2, { type: 'digest', versions: [] })).toMatchObject([{ message: { updates: [large] } }]);
+  const [delta] = ofType('delta', node.receive(2, { type: 'digest', versions: [] }));
+  expect(delta?.message.updates, 'only the update for size').toMatchObject([large]);
 });
 
 // The budget limits updates, not wanted keys: after a sync, an empty replica has each writer's oldest updates.

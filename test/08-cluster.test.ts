@@ -1,9 +1,13 @@
-// Step 08: a real cluster. Each test shows one example, and test/checks runs more cases under the same title.
+// Step 08: a real cluster. Each test shows one example, and test/checks runs further cases under the same title.
 import { expect } from 'vitest';
-import { createNode, decode, encode, run } from '../steps/08-cluster/cluster.ts';
+import * as step from '../steps/08-cluster/cluster.ts';
+import { createNode, encode, run } from '../steps/08-cluster/cluster.ts';
 import './checks/08-cluster.ts';
 import { createNetwork, driveMember } from './support/member-driver.ts';
 import { property, remainingChecks, test } from './support/step-test.ts';
+import { traced } from './support/traced.ts';
+
+const { decode } = traced(step); // Your function. A failure lists its calls.
 
 const ping = { type: 'ping', seq: 7, origin: 4 } as const;
 const ack = { type: 'ack', seq: 7, origin: 4 } as const;
@@ -54,18 +58,22 @@ property('decode(encode(m)) is m, and decode never throws, for any m and any byt
 test('runs one round after another', () => {
   const member = driveMember(run);
   member.wait(100_000);
-  expect(member.events('round').length).toBeGreaterThanOrEqual(90); // With waits of 1,100 ms.
-  expect(member.events('round').length).toBeLessThanOrEqual(112); // With waits of 900 ms.
+  expect(member.events('round').length, 'about 100').toBeGreaterThanOrEqual(90); // With waits of 1,100 ms.
+  expect(member.events('round').length, 'about 100').toBeLessThanOrEqual(112); // With waits of 900 ms.
 });
 
 test('waits a random 900 to 1,100 ms between rounds', () => {
   const member = driveMember(run);
-  member.wait(20_000);
+  member.wait(200_000);
   const times = member.events('round').map(({ at }) => at);
   const waits = times.map((time, i) => time - (times[i - 1] ?? 0));
-  expect(Math.min(...waits)).toBeGreaterThan(897); // The test allows 3 ms for rounding.
-  expect(Math.max(...waits)).toBeLessThan(1103);
-  expect(new Set(waits).size).toBeGreaterThan(1);
+  // The test allows 3 ms for rounding.
+  expect(
+    waits.filter((wait) => wait < 897 || wait > 1103),
+    'every wait between 900 and 1,100 ms',
+  ).toEqual([]);
+  expect(Math.min(...waits), 'some waits close to 900 ms').toBeLessThan(930);
+  expect(Math.max(...waits), 'some waits close to 1,100 ms').toBeGreaterThan(1070);
 });
 
 // ---- happen
@@ -78,14 +86,18 @@ test("encodes and sends the node's messages", () => {
 test('passes each message and sender to the node', () => {
   const member = driveMember(run);
   member.receive(4, ping);
-  expect(member.events('message')).toMatchObject([{ event: { type: 'message', from: 4, message: ping } }]);
+  expect(member.events('message'), 'that message once, from node 4').toMatchObject([
+    { event: { type: 'message', from: 4, message: ping } },
+  ]);
 });
 
 test('passes each timer to the node when it is due, with the right ID', () => {
   const member = driveMember(run, { replies: { round: [{ type: 'timer', id: 'soon', after: 300 }] } });
   member.wait(8000);
   const [round] = member.events('round');
-  expect(member.events('timer')).toEqual([{ at: round!.at + 300, event: { type: 'timer', id: 'soon' } }]);
+  expect(member.events('timer'), "the timer 'soon', 300 ms after the first round").toEqual([
+    { at: round!.at + 300, event: { type: 'timer', id: 'soon' } },
+  ]);
 });
 
 test("sends the node's messages when a timer fires", () => {
@@ -106,7 +118,7 @@ test('sets every timer the node asks for, after any kind of event', () => {
   const member = driveMember(run, { replies: { message: timers } });
   member.receive(4, ping);
   member.wait(1000);
-  expect(member.events('timer')).toMatchObject([{ at: 300 }, { at: 700 }]);
+  expect(member.events('timer'), 'one at 300 ms, and one at 700 ms').toMatchObject([{ at: 300 }, { at: 700 }]);
 });
 
 // ---- join
@@ -115,6 +127,10 @@ test('announces itself when it joins', () => {
   const member = driveMember(run);
   member.join(['a']);
   expect(member.written).toEqual([about(3, 'alive', 1)]);
+
+  const first = driveMember(run);
+  first.join([]); // The first member of a cluster has no seed nodes.
+  expect(first.written).toEqual([about(3, 'alive', 1)]);
 });
 
 test('sends its digest to a seed node immediately', () => {
@@ -129,7 +145,7 @@ test('tries one seed node per round until it gets a reply', () => {
   member.join(['a', 'b', 'c']);
   member.wait(90_000); // No reply comes.
   const recent = member.wait(60_000).map(({ to }) => to);
-  expect(new Set(recent)).toEqual(new Set(['a', 'b', 'c']));
+  expect(new Set(recent), 'digests to all three seed nodes').toEqual(new Set(['a', 'b', 'c']));
 });
 
 test('stops retrying after a reply', () => {
@@ -145,7 +161,7 @@ test('builds a new digest for each attempt', () => {
   const first = member.join(['a']);
   member.write(red);
   const [, second] = [...first, ...member.wait(1500)];
-  expect(JSON.stringify(second?.message)).toContain('color');
+  expect(JSON.stringify(second?.message ?? ''), 'a digest with the key color').toContain('color');
 });
 
 test('sends nothing when there are no seed nodes', () => {
@@ -161,14 +177,17 @@ const peers = [10, 11, 12, 13, 14, 15, 16].map((peer) => about(peer, 'alive', 1)
 test('declares itself dead on leaving, in its current incarnation', () => {
   const member = driveMember(run, { known: [about(3, 'alive', 4), ...peers] });
   const [sent] = member.leave();
-  expect(sent?.message).toEqual({ type: 'push', updates: [about(3, 'dead', 6)] });
+  expect(sent?.message, 'a push with only 3 is dead (inc 1, v6)').toEqual({
+    type: 'push',
+    updates: [about(3, 'dead', 6)],
+  });
 });
 
 test('notifies three live peers when it leaves', () => {
   const member = driveMember(run, { known: peers, beliefs: new Map([[11, 'dead']]) });
   const notified = member.leave().map(({ to }) => to);
-  expect(new Set(notified).size).toBe(3);
-  expect(notified).not.toContain(11);
+  expect(new Set(notified).size, 'three different peers').toBe(3);
+  expect(notified, 'nothing to node 11').not.toContain(11);
 });
 
 test('stays silent after it has left, even if timers are still set', () => {
@@ -177,7 +196,7 @@ test('stays silent after it has left, even if timers are still set', () => {
   member.leave();
   expect(member.wait(1500)).toEqual([]);
   expect(member.receive(4, ping)).toEqual([]);
-  expect(member.events('message')).toEqual([]);
+  expect(member.events('message'), 'no event after it has left').toEqual([]);
 });
 
 // ---- a cluster of your nodes
@@ -199,9 +218,9 @@ test('a cluster forms and spreads a write when all nodes join at once, with 10% 
   network.start(0, []);
   const one = network.start(1, ['host-0']);
   const two = network.start(2, ['host-0']);
-  two.node.write({ key: 'color', value: 'red', version: 1, writer: 2 });
+  two.write({ key: 'color', value: 'red', version: 1, writer: 2 });
   network.wait(100_000);
-  expect(one.node.read('color')?.value).toBe('red');
+  expect(one.read('color')).toBe('red');
 });
 
 test('joins even if one seed node does not exist, one is itself, and one starts late', () => {

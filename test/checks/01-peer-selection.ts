@@ -9,11 +9,14 @@ import { deferInputChanges, guardInput, reportInputChanges } from '../support/gu
 import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
 import { chiSquareBound } from '../support/statistics.ts';
+import { traced } from '../support/traced.ts';
+import { brief } from '../../src/platform/text/brief.ts';
 
 deferInputChanges();
 
+const recorded = traced({ selectPeers });
 const guardedSelect: SelectPeers = (self, members, fanout, random) =>
-  guardInput('members', members, () => selectPeers(self, members, fanout, random));
+  guardInput('members', members, () => recorded.selectPeers(self, members, fanout, random));
 
 /** Randomness of every kind: stuck at the ends of its range and between, and free. */
 const KINDS: readonly (() => Random)[] = [
@@ -24,10 +27,11 @@ const KINDS: readonly (() => Random)[] = [
 /** Calls `selectPeers` with a list of its own, and says so if the answer is no list. `did` tells of the call. */
 function select(self: NodeId, members: readonly NodeId[], fanout: number, random: Random = seeded(1)): { peers: NodeId[]; did: () => string } {
   const peers = guardedSelect(self, [...members], fanout, random);
-  const did = (): string => call('selectPeers', [self, members, fanout], peers);
+  const did = (): string => `returned ${brief(peers, 120)}`;
   ensure(Array.isArray(peers), () => ({
     did: did(),
     expected: 'an array of node IDs',
+    general: ['expected'],
     because: 'the caller loops over the result',
   }));
   return { peers, did };
@@ -55,10 +59,7 @@ check('returns as many peers as the fanout asks for', () => {
       ensure(peers.length === fanout, () => ({
         did: did(),
         expected: `${fanout} of the ${size - 1} others, not ${peers.length}`,
-        because:
-          peers.length < fanout
-            ? 'with fewer peers, a rumor takes more rounds to reach every node'
-            : 'the fanout is a budget: every extra peer is extra traffic',
+        because: 'the fanout is exact: with fewer peers a rumor spreads more slowly, and each extra one adds traffic',
       }));
     }
   }
@@ -133,14 +134,16 @@ check('uses only the randomness it is given', () => {
   for (const n of numbered(30).reverse()) {
     const again = draw(n);
     ensure(drawn[n] === again, () => ({
-      did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[n]}], and [${again}] for the same call with the same seed, a few calls later`,
+      given: `selectPeers(9, [6, 7, 8, 9], 1, seeded(${n})) twice, with other calls in between`,
+      did: `returned [${drawn[n]}], then [${again}]`,
       expected: 'the same peers for the same seed, regardless of earlier calls',
       because: 'all nodes share this function, and you cannot debug a run that you cannot reproduce',
     }));
   }
   // Thirty fair draws among three are all the same with probability (1/3)^29, below 2e-14.
   ensure(new Set(drawn).size > 1, () => ({
-    did: `selectPeers(9, [6, 7, 8, 9], 1, …) returned [${drawn[0]}] for each of thirty seeds`,
+    given: 'selectPeers(9, [6, 7, 8, 9], 1, seeded(n)), for n from 0 to 29',
+    did: `returned [${drawn[0]}] every time`,
     expected: 'different seeds to give different peers',
     because: 'if the choice never varies, the rest of the cluster never hears from you',
   }));
@@ -154,7 +157,7 @@ check('can pick every peer', () => {
       const called = new Set(numbered(100).flatMap(() => guardedSelect(self, [...members], 1, random)));
       const missed = members.filter((peer) => peer !== self && !called.has(peer));
       ensure(missed.length === 0, () => ({
-        did: `never returned ${missed.join(' or ')} in 100 calls of selectPeers(${self}, [${members.join(', ')}], 1, …)`,
+        did: `never returned ${missed.join(' or ')}`,
         expected: 'each of the four others, about 25 times',
         because: missed.join() === '0' ? '0 is a valid ID, and a node you never pick never hears from you' : 'a node you never pick never hears from you',
       }));
@@ -171,7 +174,8 @@ check('picks from every part of a large cluster', () => {
   // A uniform pick is sub-Gaussian with deviation size/√12, so the mean exceeds 6.6 standard errors below 1e-9 of the time.
   const mean = picks.reduce((sum, peer) => sum + peer, 0) / calls;
   ensure(Math.abs(mean - size / 2) <= (6.6 * size) / Math.sqrt(12 * calls), () => ({
-    did: `picked ${calls} peers among the nodes 0 to ${size - 1}, with an average ID of ${Math.round(mean)}`,
+    given: `${calls} calls of selectPeers(0, [0, 1, 2 … ${size - 1}], 1, …)`,
+    did: `picked peers with an average ID of ${Math.round(mean)}`,
     expected: `an average near ${size / 2}`,
     because: 'the choice has to be uniform in a cluster of any size',
   }));
@@ -210,8 +214,8 @@ check('keeps no state between calls', () => {
     const others = sorted(now.filter((id) => id !== self));
     const before = groups[i - 1];
     ensure(called === others, () => ({
-      given: before && `earlier calls for node ${before.self} among ${listed(before.now)}`,
-      did: `chose ${called} in 40 calls of selectPeers(${self}, [${listed(now)}], 2, …)`,
+      given: (before ? [before, { self, now }] : [{ self, now }]).map((group) => `40 calls of selectPeers(${group.self}, [${listed(group.now)}], 2, …)`).join(', then '),
+      did: `chose ${called} in the last 40`,
       expected: `${others}: the other nodes in the current member list`,
       because: 'membership changes between calls, and all nodes share this function: rely only on the arguments',
     }));
@@ -250,7 +254,8 @@ check('returns a new array each time', () => {
   const asReturned = listed(first);
   guardedSelect(1, numbered(50), 3, seeded(2));
   ensure(listed(first) === asReturned, () => ({
-    did: `returned [${asReturned}], then changed that array to [${listed(first)}] in the next call`,
+    did: 'changed the array that the first call returned, during the second',
+    general: ['did', 'expected'],
     expected: 'earlier results to stay unchanged',
     because: "the first caller still holds that array, and would gossip to another node's peers",
   }));
@@ -262,7 +267,7 @@ check('is unbiased: every peer and every pair of peers is equally likely', () =>
   // How often a and b were chosen together stands at 10·a + b, and how often a was chosen at 10·a + a.
   const together = new Int32Array(100);
   for (let call = 0; call < CALLS; call++) {
-    const peers = guardedSelect(4, members, 3, random);
+    const peers = guardInput('members', members, () => selectPeers(4, members, 3, random));
     // By their places: until V8 has compiled it, a `for … of` in another takes longer than the call.
     for (let i = 0; i < peers.length; i++) for (let j = 0; j < peers.length; j++) together[10 * peers[i]! + peers[j]!]!++;
   }
@@ -324,4 +329,4 @@ function sorted(peers: readonly NodeId[]): string {
 }
 
 // ---- An instructor's tests without an example go below. These names are kept for them.
-export { further, test };
+export { call, further, test };

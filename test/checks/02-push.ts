@@ -13,26 +13,27 @@ import { KEEP_SELF, listed, numbered } from '../support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from '../support/guard-inputs.ts';
 import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
-import { NO_EVENT, trackCall } from '../support/test-input.ts';
+import { NO_EVENT } from '../support/test-input.ts';
 import { EventLog, checkSequences, type Choice } from '../support/event-sequences.ts';
 import { messageText, updatesText, updateText } from '../../src/host/node/notation.ts';
+import { traced } from '../support/traced.ts';
 
 deferInputChanges();
 
-const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
-const OTHER: Update = { key: 'other', value: 'b', version: 3, writer: 5 };
+const RED: Update = { key: 'color', value: 'red', version: 1, writer: 4 };
+const LARGE: Update = { key: 'size', value: 'large', version: 3, writer: 5 };
 
 const pushOf = (...updates: Update[]): Push => ({ type: 'push', updates: updates.map((update) => ({ ...update })) });
 
 /** Calls `push` with this very list, for node 0 of ten, unless `changes` says otherwise. */
 function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): Sent<Push>[] {
   const setup = { ...DEFAULTS, id: 0, members: numbered(10), random: seeded(1), ...changes };
-  const call = () => trackCall('push', [{ id: setup.id, fanout: setup.fanout }, updates], { updates }, () => push(setup, updates));
+  const call = () => traced({ push }).push(setup, updates);
   const effects = guardInput('setup.members', setup.members, () => guardInput('updates', updates, call));
   ensure(Array.isArray(effects) && effects.every((effect) => effect?.type === 'send'), () => ({
-    given: `a call of push with ${updates.length === 0 ? 'no updates' : updatesText(updates)}`,
     did: `returned ${brief(effects)}`,
     expected: "an array of effects like { type: 'send', to: 7, message: … }, possibly empty",
+    general: ['expected'],
     because: 'the caller loops over the array and sends the messages',
   }));
   return effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
@@ -41,7 +42,7 @@ function pushed(updates: readonly Update[], changes: Partial<NodeSetup> = {}): S
 /** A node on which a client has written `updates`. */
 function knowing(updates: readonly Update[], changes: Partial<NodeSetup> = {}): OneNode<Push> {
   const one = oneNode<Push>(createNode, changes);
-  for (const update of updates) one.node.write({ ...update });
+  for (const update of updates) one.write(update);
   return one;
 }
 
@@ -58,37 +59,33 @@ exercises('push');
 
 check('sends one message to each chosen peer, with all the updates in it', () => {
   for (const fanout of [1, 3, 0]) {
-    const sent = pushed([RUMOR, OTHER], { fanout });
+    const sent = pushed([RED, LARGE], { fanout });
     const whole = sent.every(({ message }) => message?.updates?.length === 2);
     ensure(sent.length === fanout && whole, () => ({
-      given: `fanout ${fanout}, and the updates ${updatesText([RUMOR, OTHER])}`,
       did: told(sent),
       expected: fanout === 0 ? 'no message' : `${fanout === 1 ? 'one message' : `${fanout} messages`}, with both updates`,
       because: !whole
         ? 'one message with ten updates is cheaper than ten messages, so batch them'
-        : sent.length < fanout
-          ? 'with fewer peers, a rumor takes more rounds to reach every node'
-          : 'the fanout limits how many messages you send per round',
+        : 'the fanout is exact: with fewer peers a rumor spreads more slowly, and each extra one adds traffic',
     }));
   }
 });
 
 check('forwards updates unchanged', () => {
   // To all nine others, so that the writers are among them.
-  for (const sent of pushed([RUMOR, OTHER], { fanout: 9 })) {
+  for (const sent of pushed([RED, LARGE], { fanout: 9 })) {
     // As it arrives over a real network, which carries bytes.
     const { to, message } = JSON.parse(JSON.stringify(sent)) as Sent<Push>;
-    ensure(message.type === 'push' && same(message.updates, [RUMOR, OTHER]), () => ({
-      given: `the updates ${updatesText([RUMOR, OTHER])}`,
+    ensure(message.type === 'push' && same(message.updates, [RED, LARGE]), () => ({
       did: told([{ to, message }]),
-      expected: messageText(pushOf(RUMOR, OTHER)),
+      expected: messageText(pushOf(RED, LARGE)),
       because: 'only the writer sets the fields. You just pass them on',
     }));
   }
 });
 
 check('sends to `fanout` distinct peers, never to itself', () => {
-  const [toFour, toZero] = [4, 0].map((peer) => toWhom(pushed([RUMOR], { id: 2, fanout: 1, members: [2, peer] })));
+  const [toFour, toZero] = [4, 0].map((peer) => toWhom(pushed([RED], { id: 2, fanout: 1, members: [2, peer] })));
   ensure(toFour !== '4' || toZero !== '', {
     given: 'its only peer is node 0',
     did: 'sent nothing, although it does send if that peer is node 4',
@@ -96,13 +93,12 @@ check('sends to `fanout` distinct peers, never to itself', () => {
     because: '0 is a valid node ID, but `if (peer)` and `filter(Boolean)` treat it as false',
   });
   for (const n of numbered(10)) {
-    const sent = pushed([RUMOR], { id: 2, fanout: 4, members: numbered(7), random: seeded(n) });
+    const sent = pushed([RED], { id: 2, fanout: 4, members: numbered(7), random: seeded(n) });
     const peers = new Set(sent.map(({ to }) => to));
     ensure(sent.length === 4 && peers.size === 4 && !peers.has(2), () => ({
-      given: 'node 2 of nodes 0 to 6, with fanout 4',
       did: `sent to ${toWhom(sent) || 'no peers'}`,
-      expected: 'four distinct peers, not including 2: pick them with your selectPeers',
-      because: 'a second message to the same peer, or one to yourself, is wasted',
+      expected: 'four distinct peers, not including 2',
+      because: 'a second message to the same peer, or one to yourself, is wasted. Pick the peers with your selectPeers',
     }));
   }
 });
@@ -123,7 +119,7 @@ check('sends nothing when there are no updates', () => {
 
 check('gives every message its own copies', () => {
   for (const fanout of [1, 3]) {
-    const given = [{ ...RUMOR }, { ...OTHER }];
+    const given = [{ ...RED }, { ...LARGE }];
     const messages = pushed(given, { fanout }).map(({ message }) => message);
     const lists = messages.map((message) => message.updates);
     const updates = lists.flat();
@@ -138,6 +134,7 @@ check('gives every message its own copies', () => {
     for (const [did, wrong] of shared) {
       ensure(!wrong, {
         did,
+        general: ['did', 'expected'],
         about: NO_EVENT,
         expected: 'a new message for each peer, with a new array and { ...update } for each update',
         because: SHARED,
@@ -151,9 +148,9 @@ const SHARED = 'if one node changes a shared object, it changes for the other no
 exercises('handle', 'push');
 
 check('pushes what a client wrote', () => {
-  const sent = knowing([RUMOR]).round();
-  ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
-    given: `a client wrote ${updateText(RUMOR)}, then a round began`,
+  const sent = knowing([RED]).round();
+  ensure(sent.length === 1 && same(sent[0]!.message.updates, [RED]), () => ({
+    given: `a client wrote ${updateText(RED)}, then a round began`,
     did: told(sent),
     expected: 'one message, with that update',
     because: 'a rumor spreads only if the first node sends it',
@@ -161,16 +158,17 @@ check('pushes what a client wrote', () => {
 });
 
 check('returns a new array and new copies in each round', () => {
-  const { node } = knowing([RUMOR]);
+  const node = knowing([RED]);
   const [first, second] = [node.handle({ type: 'round' }), node.handle({ type: 'round' })];
   ensure(first !== second, {
     did: 'returned the same array of effects as last round',
+    general: ['did', 'expected'],
     about: NO_EVENT,
     expected: 'a new array in each round',
     because: 'the caller may still be using the old array when the next round starts',
   });
   const sent = first.flatMap((effect) => (effect.type === 'send' ? effect.message.updates : []));
-  ensure(!sent.includes(node.read('rumor')!), {
+  ensure(!sent.includes(node.read('color')!), {
     did: 'put its stored update object into a message',
     about: NO_EVENT,
     expected: 'a copy: build the messages with your push',
@@ -180,11 +178,11 @@ check('returns a new array and new copies in each round', () => {
 
 check('picks peers and pushes again in every round', () => {
   const play = (seed: number, rounds: number): string[] => {
-    const one = knowing([RUMOR], { fanout: 3, random: seeded(seed) });
+    const one = knowing([RED], { fanout: 3, random: seeded(seed) });
     return numbered(rounds).map((round) => {
       const sent = one.round();
-      ensure(sent.length === 3 && sent.every(({ message }) => same(message.updates, [RUMOR])), () => ({
-        given: `fanout 3; it holds ${updateText(RUMOR)}, and round ${round + 1} began`,
+      ensure(sent.length === 3 && sent.every(({ message }) => same(message.updates, [RED])), () => ({
+        given: `it holds ${updateText(RED)}, and round ${round + 1} began`,
         did: told(sent),
         expected: 'three messages with that update, in every round',
         because:
@@ -199,7 +197,7 @@ check('picks peers and pushes again in every round', () => {
   const called = new Set(rounds.flatMap((peers) => peers.split(', ')));
   // One of nine peers is missed in 120 fair rounds with probability 9·(2/3)^120, below 1e-20.
   ensure(called.size === 9, () => ({
-    given: 'node 0 of ten, and 120 rounds',
+    given: '120 rounds',
     did: `sent only to ${[...called].sort().join(', ')}`,
     about: NO_EVENT,
     expected: 'each of the nine peers at least once',
@@ -212,23 +210,23 @@ check('picks peers and pushes again in every round', () => {
     expected: 'different seeds to give different peers: pick them with your selectPeers',
     because: 'if every node uses a fixed order, the same nodes are always the last to hear',
   }));
-  const large = knowing([RUMOR], { members: numbered(1000), fanout: ENOUGH_PICKS / 2 });
+  const large = knowing([RED], { members: numbered(1000), fanout: ENOUGH_PICKS / 2 });
   ensureEveryQuarter('peers', [...large.round(), ...large.round()].map(({ to }) => to), 1000);
 });
 
 check('stores incoming updates right away', () => {
   const cases = [
-    { from: 7, update: RUMOR, because: 'store an update right away. Only sending waits for the next round' },
-    { from: 7, update: { ...RUMOR, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
-    { id: 3, from: 0, update: RUMOR, because: '0 is a valid node ID, but `if (event.from)` treats it as false' },
-    { from: 70, update: RUMOR, because: 'a new node may not be in your member list yet, but its updates still count' },
+    { from: 7, update: RED, because: 'store an update right away. Only sending waits for the next round' },
+    { from: 7, update: { ...RED, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
+    { id: 3, from: 0, update: RED, because: '0 is a valid node ID, but `if (event.from)` treats it as false' },
+    { from: 70, update: RED, because: 'a new node may not be in your member list yet, but its updates still count' },
   ];
   for (const { id = 0, from, update, because } of cases) {
     const one = knowing([], { id });
     one.tell(from, pushOf(update));
-    const known = one.node.read('rumor');
+    const known = one.node.read('color');
     ensure(known !== undefined && same([known], [update]), () => ({
-      given: `node ${id} of ten received ${updateText(update)} from node ${from}`,
+      given: `it received ${updateText(update)} from node ${from}`,
       did: `then held ${updateText(known)}`,
       expected: 'to hold that update',
       because,
@@ -237,10 +235,10 @@ check('stores incoming updates right away', () => {
 });
 
 check('sends nothing while it handles a message', () => {
-  for (const knew of [[], [OTHER], [RUMOR], [{ ...RUMOR, value: 'z', version: 2 }]]) {
-    const sent = knowing(knew).tell(7, pushOf(RUMOR));
+  for (const knew of [[], [LARGE], [RED], [{ ...RED, value: 'blue', version: 2 }]]) {
+    const sent = knowing(knew).tell(7, pushOf(RED));
     ensure(sent.length === 0, () => ({
-      given: `it held ${updatesText(knew)}, and node 7 pushed ${updateText(RUMOR)}`,
+      given: `it held ${updatesText(knew)}, and node 7 pushed ${updateText(RED)}`,
       did: `at once ${told(sent)}`,
       expected: 'no message before the next round',
       because: 'a rumor moves one hop per round; otherwise it would cross the whole cluster in a single round',
@@ -249,12 +247,12 @@ check('sends nothing while it handles a message', () => {
 });
 
 check('keeps pushing after receiving a duplicate', () => {
-  const one = knowing([RUMOR]);
+  const one = knowing([RED]);
   one.round();
-  for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RUMOR));
+  for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RED));
   const sent = one.round();
-  ensure(sent.length === 1 && same(sent[0]!.message.updates, [RUMOR]), () => ({
-    given: `it received ${updateText(RUMOR)} fifty times, then a round began`,
+  ensure(sent.length === 1 && same(sent[0]!.message.updates, [RED]), () => ({
+    given: `it received ${updateText(RED)} fifty times, then a round began`,
     did: told(sent),
     expected: 'one message with the rumor, as before',
     because: 'you cannot tell whether every node has it. Step 04 covers when to stop',
@@ -262,18 +260,18 @@ check('keeps pushing after receiving a duplicate', () => {
 });
 
 check('stores every update in a message, and pushes all it knows', () => {
-  const one = knowing([OTHER]);
+  const one = knowing([LARGE]);
   // A client may write an empty text, and node 0 is a writer like any other.
   const empty = { key: 'empty', value: '', version: 2, writer: 0 };
-  one.tell(7, pushOf(OTHER, RUMOR, empty));
+  one.tell(7, pushOf(LARGE, RED, empty));
   const sent = one.round();
-  ensure(sent.length === 1 && same(sent[0]!.message.updates, [OTHER, RUMOR, empty]), () => ({
-    given: `it held the first of ${updatesText([OTHER, RUMOR, empty])}, received all three, then a round began`,
+  ensure(sent.length === 1 && same(sent[0]!.message.updates, [LARGE, RED, empty]), () => ({
+    given: `it held the first of ${updatesText([LARGE, RED, empty])}, received all three, then a round began`,
     did: told(sent),
     expected: 'one message with all three',
     because: 'an update that is not pushed stops spreading',
   }));
-  one.tell(7, pushOf(...numbered(197).map((n) => ({ ...RUMOR, key: `rumor ${n}` }))));
+  one.tell(7, pushOf(...numbered(197).map((n) => ({ ...RED, key: `rumor ${n}` }))));
   const count = one.round()[0]?.message.updates.length ?? 0;
   ensure(count === 200, () => ({
     given: 'it had received 200 updates, then a round began',
@@ -290,24 +288,24 @@ const lastHeard: Merge = (known, incoming) => {
 };
 
 check('lets the given merge function decide what to store', () => {
-  const later = { ...RUMOR, value: 'z', version: 2 };
-  const other = { ...RUMOR, value: 'z', writer: 5 };
+  const later = { ...RED, value: 'blue', version: 2 };
+  const other = { ...RED, value: 'blue', writer: 5 };
   const cases = [
-    { merge: undefined, name: 'firstHeard', second: later, right: RUMOR },
+    { merge: undefined, name: 'firstHeard', second: later, right: RED },
     { merge: lastHeard, name: 'one that keeps the last arrival', second: later, right: later },
     { merge: lastHeard, name: 'one that keeps the last arrival', second: other, right: other },
   ];
   for (const { merge, name, second, right } of cases) {
     const one = oneNode<Push>((setup) => createNode(setup, merge));
     // A round after each, so that it shows when the first value goes on being told.
-    const tells = [RUMOR, second].map((update, i) => {
+    const tells = [RED, second].map((update, i) => {
       one.tell(7 + i, pushOf(update));
       return one.round()[0]?.message.updates[0]?.value;
     });
-    const known = one.node.read('rumor')?.value;
+    const known = one.node.read('color')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
-      given: `this.merge is ${name}; it received ${updateText(RUMOR)}, then ${updateText(second)}`,
-      did: `held ${updateText(one.node.read('rumor'))}, and sent ${tells[1] === undefined ? 'nothing' : JSON.stringify(tells[1])}`,
+      given: `this.merge is ${name}; it received ${updateText(RED)}, then ${updateText(second)}`,
+      did: `held ${updateText(one.node.read('color'))}, and sent ${tells[1] === undefined ? 'nothing' : JSON.stringify(tells[1])}`,
       expected: `to hold and send ${updateText(right)}`,
       because:
         known === right.value
@@ -315,18 +313,18 @@ check('lets the given merge function decide what to store', () => {
           : 'step 03 plugs in your own merge. Does every update go through this.merge(this.known, …)?',
     }));
   }
-  for (const updates of [[later, OTHER], [OTHER, later]]) {
-    const one = knowing([RUMOR]);
+  for (const updates of [[later, LARGE], [LARGE, later]]) {
+    const one = knowing([RED]);
     one.tell(7, pushOf(...updates));
-    const values = ['rumor', 'other'].map((key) => one.node.read(key)?.value);
-    ensure(values.join() === 'a,b', () => ({
-      given: `this.merge is firstHeard; it held ${updateText(RUMOR)}, and received ${messageText(pushOf(...updates))}`,
-      did: `then held ${updatesText(['rumor', 'other'].flatMap((key) => one.node.read(key) ?? []))}`,
-      expected: updatesText([RUMOR, OTHER]),
+    const values = ['color', 'size'].map((key) => one.node.read(key)?.value);
+    ensure(values.join() === 'red,large', () => ({
+      given: `this.merge is firstHeard; it held ${updateText(RED)}, and received ${messageText(pushOf(...updates))}`,
+      did: `then held ${updatesText(['color', 'size'].flatMap((key) => one.node.read(key) ?? []))}`,
+      expected: updatesText([RED, LARGE]),
       because: 'a message can mix stale and new updates. this.merge decides for each one, and stores it for you',
     }));
   }
-  for (const { updates, text } of batchesOf('rumor')) {
+  for (const { updates, text } of batchesOf('color')) {
     const merged: Update[] = [];
     const recording: Merge = (known, incoming) => {
       merged.push(...incoming);
@@ -356,7 +354,7 @@ function begin(): Life {
 
 /** The next version of a key, which the node should know from now on. */
 function next({ knows }: Life, key: string): Update {
-  const update = { ...RUMOR, key, version: (knows.get(key)?.version ?? 0) + 1 };
+  const update = { ...RED, key, version: (knows.get(key)?.version ?? 0) + 1 };
   knows.set(key, update);
   return update;
 }
@@ -377,7 +375,7 @@ function getsPush(life: Life, choice: Choice): void {
 function getsWrite(life: Life, choice: Choice): void {
   const update = next(life, choice.of(['a', 'b']));
   life.story.happens(() => `a client wrote ${updatesText([update])}`);
-  life.one.node.write({ ...update });
+  life.one.write(update);
 }
 
 function playsRound({ story, one, knows }: Life): void {
@@ -389,7 +387,7 @@ function playsRound({ story, one, knows }: Life): void {
     expected: right.length === 0 ? 'no message' : `${messageText(pushOf(...right))} to nodes 1 and 2: the fanout is 2`,
     because:
       'in each round, every chosen peer gets everything that is in this.known right now' +
-      (isWhole && sent.length === 1 ? `. ${KEEP_SELF}` : ''),
+      (isWhole && toWhom(sent) === '1' ? `. ${KEEP_SELF}` : ''),
   }));
 }
 
@@ -401,18 +399,22 @@ exercises('push', 'handle');
 
 check('follows changes to the member list', () => {
   const members: NodeId[] = [];
-  const one = knowing([RUMOR], { members, fanout: 10 });
+  const one = knowing([RED], { members, fanout: 10 });
   for (const group of [[0, 1, 2, 3], [0, 1, 2, 70_000], [0, LARGE_ID], [0]]) {
     members.splice(0, members.length, ...group);
     const sent = one.round();
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({
-      given: `fanout 10; setup.members changed to [${listed(group)}], then a round began`,
+      given: `setup.members changed to [${listed(group)}], then a round began`,
       did: `sent to ${toWhom(sent) || 'no peers'}`,
       expected: group.length === 1 ? 'no message: there are no peers left' : `a message to ${listed(group.slice(1))}`,
       because: 'membership can change between rounds: read setup.members each time',
     }));
   }
 });
+
+// Their keys are out of alphabetical order, so that sorting in place shows.
+const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
+const OTHER: Update = { key: 'other', value: 'b', version: 3, writer: 5 };
 
 check('does not change its inputs', () => {
   const cases = [
@@ -437,7 +439,7 @@ check('does not change its inputs', () => {
 exercises('handle', 'push');
 
 check('ignores timers', () => {
-  const effects = knowing([RUMOR]).node.handle({ type: 'timer', id: 'anything' });
+  const effects = knowing([RED]).handle({ type: 'timer', id: 'anything' });
   ensure(Array.isArray(effects) && effects.length === 0, () => ({
     given: 'a timer fired',
     did: `returned ${brief(effects, 60)}`,

@@ -11,15 +11,16 @@ import { lostInAnObject, snapshot } from '../support/show.ts';
 import { deferInputChanges, guardInput, reportInputChanges } from '../support/guard-inputs.ts';
 import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure } from '../support/step-test.ts';
-import { NO_EVENT, trackCall } from '../support/test-input.ts';
+import { NO_EVENT } from '../support/test-input.ts';
 import { isUpdate, updatesText, updateText } from '../../src/host/node/notation.ts';
+import { traced } from '../support/traced.ts';
 
 deferInputChanges();
 
 /** Key, version and writer identify an update. Values are unique, and unrelated to the updates' order. */
-function update(version: number, writer = 4, key = 'rumor'): Update {
-  const letter = 'fbdace'[(5 * version + 7 * writer + key.length) % 6]!;
-  return { key, value: `${letter}${version}.${writer}`, version, writer };
+function color(version: number, writer = 4, key = 'color'): Update {
+  const name = ['white', 'gold', 'pink', 'blue', 'green', 'red'][(5 * version + 7 * writer + key.length) % 6]!;
+  return { key, value: `${name} ${version}.${writer}`, version, writer };
 }
 
 /** Compares by value, in order. */
@@ -33,14 +34,7 @@ const copies = (updates: readonly Update[]): Update[] => updates.map((one) => ({
 
 const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates.map((one) => [one.key, one]));
 
-/** Calls `isNewer` for a replica that holds `current`. */
-function judged(incoming: Update, current: Update | undefined): boolean {
-  const known = current === undefined ? knownFrom() : knownFrom(current);
-  return trackCall('isNewer', [incoming, current], {}, () => isNewer(incoming, current), {
-    known,
-    incoming: [incoming],
-  });
-}
+const { isNewer: judged, merge: recordedMerge } = traced({ isNewer, merge });
 
 /** The failure of a pair of calls. Its event is the call with the wrong answer. */
 function ensureOrdered(older: Update, newer: Update, because: (forward: unknown, backward: unknown) => string): void {
@@ -63,15 +57,16 @@ function ordered(older: Update, newer: Update, because: string): void {
   );
 }
 
-const NEVER_SETTLE = 'if each replaces the other, the last to arrive wins, and that differs from node to node';
-const FIRST_STAYS = 'if neither replaces the other, each replica keeps its first update and they never converge';
+const NEVER_SETTLE =
+  'each of the two replaces the other, so the last to arrive wins, and that differs from node to node';
+const FIRST_STAYS =
+  'neither of the two replaces the other, so each replica keeps its first update and they never converge';
 
 exercises('isNewer');
 
 check('prefers any update to none', () => {
-  const answer = judged(update(1, 0), undefined);
+  const answer = judged(color(1, 0), undefined);
   ensure(answer === true, {
-    given: `isNewer(${updateText(update(1, 0))}, undefined)`,
     did: `returned ${brief(answer)}`,
     expected: 'true',
     because: 'a replica with no value for a key must accept the first update it receives',
@@ -93,7 +88,7 @@ check('prefers the higher version, regardless of writer', () => {
       [2 * LARGE_ID - 1, 0],
     ] as const) {
       const because = 'compare versions first: the writer only breaks a tie';
-      ordered(update(older, first), update(newer, second), because);
+      ordered(color(older, first), color(newer, second), because);
     }
   }
 });
@@ -105,7 +100,7 @@ check('compares versions as numbers: 10 is greater than 9', () => {
     [99, 100],
     [9, 40_000],
   ] as const) {
-    ordered(update(older), update(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
+    ordered(color(older), color(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
   }
 });
 
@@ -121,13 +116,13 @@ check('breaks ties the same way in either argument order', () => {
   ] as const) {
     for (const version of [1, 2, 10, 40_000]) {
       const because = 'if the versions are equal, the higher writer ID wins';
-      ordered(update(version, lesser), update(version, greater), because);
+      ordered(color(version, lesser), color(version, greater), because);
     }
   }
 });
 
 check('says an update is not newer than itself', () => {
-  for (const known of [update(3), update(3, 0)]) {
+  for (const known of [color(3), color(3, 0)]) {
     const cases = [
       ['the same object', known],
       ['a copy of it', { ...known }],
@@ -138,8 +133,8 @@ check('says an update is not newer than itself', () => {
       ensure(answer === false, {
         given: `isNewer(${updateText(known)}, ${what})`,
         did: `returned ${brief(answer)}`,
-        expected: 'false: the same version by the same writer is the same update',
-        because: 'copies of an update arrive many times, and only the first is new',
+        expected: 'false',
+        because: 'the same version by the same writer is the same update. It arrives many times, and is new only once',
       });
     }
   }
@@ -151,10 +146,10 @@ check('compares version and writer, never the value', () => {
     ['', 'a'],
     ['a', ''],
   ] as const) {
-    const older = { ...update(1), value: was };
+    const older = { ...color(1), value: was };
     for (const newer of [
-      { ...update(2), value: is },
-      { ...update(1, 9), value: is },
+      { ...color(2), value: is },
+      { ...color(1, 9), value: is },
     ]) {
       ensureOrdered(
         older,
@@ -168,12 +163,11 @@ check('compares version and writer, never the value', () => {
 /** Calls `merge`, and fails unless it returns an array of updates. */
 function merged(known: Map<string, Update>, incoming: readonly Update[]): Update[] {
   const news: unknown = guardInput('the stored updates', [...known.values()], () =>
-    guardInput('incoming', incoming, () =>
-      trackCall('merge', [known, incoming], { known }, () => merge(known, incoming), { known, incoming }),
-    ),
+    guardInput('incoming', incoming, () => recordedMerge(known, incoming)),
   );
   ensure(Array.isArray(news) && news.every((one) => typeof one?.key === 'string'), () => ({
-    did: `merge(known, …) returned ${brief(news)}`,
+    did: `returned ${brief(news)}`,
+    general: ['expected'],
     expected: 'an array of the updates it stored, empty if there were none',
     because: 'step 04 loops over that array and spreads each update',
   }));
@@ -184,8 +178,8 @@ exercises('merge', 'isNewer');
 
 // This comes first, because code that mutates updates fails the other tests in confusing ways.
 check('does not modify any update or the incoming array', () => {
-  const known = [update(1, 4, 'held'), update(3, 4, 'other')];
-  const incoming = [update(5, 6, 'held'), update(2, 9, 'other'), update(1, 1, 'third'), update(2, 0, 'held')];
+  const known = [color(1, 4, 'held'), color(3, 4, 'other')];
+  const incoming = [color(5, 6, 'held'), color(2, 9, 'other'), color(1, 1, 'third'), color(2, 0, 'held')];
   const [objects, list] = [[...known, ...incoming], [...incoming]];
   const before = objects.map(snapshot);
   const texts = objects.map(updateText);
@@ -216,12 +210,12 @@ check('does not modify any update or the incoming array', () => {
 check('stores a newer update and returns it', () => {
   const known = new Map<string, Update>();
   const lists: (readonly Update[])[] = [];
-  const sameValue = { ...update(11, 1), value: update(10, 1).value };
-  for (const next of [update(1, 4), update(2, 0), update(2, 6), update(10, 1), sameValue]) {
+  const sameValue = { ...color(11, 1), value: color(10, 1).value };
+  for (const next of [color(1, 4), color(2, 0), color(2, 6), color(10, 1), sameValue]) {
     const knew = updatesText([...known.values()]);
     const incoming = [{ ...next }];
     const news = merged(known, incoming);
-    const now = known.get('rumor');
+    const now = known.get('color');
     ensure(isSame(now, next) && same(news, [next]), () => ({
       given: `it held ${knew}, and received ${updateText(next)}`,
       did: `then held ${updateText(now)}, and returned ${updatesText(news)}`,
@@ -237,32 +231,35 @@ check('stores a newer update and returns it', () => {
     });
     lists.push(news);
   }
-  for (const odd of [{ ...update(1, 4, 'empty'), value: '' }, update(1, 4, 'Rumor'), update(1, 4, 'constructor')]) {
+  for (const odd of [{ ...color(1, 4, 'empty'), value: '' }, color(1, 4, 'Color'), color(1, 4, 'constructor')]) {
     const news = merged(known, [{ ...odd }]);
     ensure(isSame(known.get(odd.key), odd) && same(news, [odd]), () => ({
       given: `it received ${updateText(odd)}, a new key`,
       did: `then held ${updateText(known.get(odd.key))}, and returned ${updatesText(news)}`,
       expected: 'to store and return that update',
-      because: lostInAnObject([odd.key]) ?? 'keys and values can be any string. Do you treat this one specially?',
+      because:
+        news.length > 1
+          ? 'return only what this call stored, because step 04 spreads all of it as news'
+          : (lostInAnObject([odd.key]) ?? 'keys and values can be any string. Do you treat this one specially?'),
     }));
   }
   known.clear();
-  const again = merged(known, [update(10, 1)]);
-  ensure(same(again, [update(10, 1)]), () => ({
-    given: `the map was cleared, then it received ${updateText(update(10, 1))} a second time`,
+  const again = merged(known, [color(10, 1)]);
+  ensure(same(again, [color(10, 1)]), () => ({
+    given: `the map was cleared, then it received ${updateText(color(10, 1))} a second time`,
     did: `returned ${updatesText(again)}`,
-    expected: updateText(update(10, 1)),
+    expected: updateText(color(10, 1)),
     because: "the map is the replica's only state: after a restart it is empty, and every update is new again",
   }));
 });
 
 check('ignores stale and duplicate updates', () => {
-  const best = update(10, 4);
-  for (const next of [update(9, 4), update(9, 20), update(10, 0), { ...best }, best]) {
+  const best = color(10, 4);
+  for (const next of [color(9, 4), color(9, 20), color(10, 0), { ...best }, best]) {
     const known = knownFrom(best);
     const news = merged(known, [next]);
     const now = updatesText([...known.values()]);
-    ensure(isSame(known.get('rumor'), best) && news.length === 0, () => ({
+    ensure(isSame(known.get('color'), best) && news.length === 0, () => ({
       given: `it held ${updateText(best)}, and received ${updateText(next)}`,
       did: `then held ${now}, and returned ${updatesText(news)}`,
       expected: `to keep ${updateText(best)} and return no updates`,
@@ -272,12 +269,12 @@ check('ignores stale and duplicate updates', () => {
 });
 
 check('returns exactly the new updates, in arrival order', () => {
-  const known = knownFrom(update(5, 4, 'a'), update(5, 4, 'c'), update(5, 4, 'e'), update(9, 4, 'f'));
+  const known = knownFrom(color(5, 4, 'a'), color(5, 4, 'c'), color(5, 4, 'e'), color(9, 4, 'f'));
   // All these updates have the same writer, so the message omits it, and their values.
   const versions = (updates: readonly Update[]): string =>
     updates.map(({ key, version }) => `${key} v${version}`).join(', ') || 'nothing';
   const knew = versions([...known.values()]);
-  const incoming = [update(4, 4, 'a'), update(2, 4, 'b'), update(5, 4, 'c'), update(6, 4, 'e'), update(1, 4, 'd')];
+  const incoming = [color(4, 4, 'a'), color(2, 4, 'b'), color(5, 4, 'c'), color(6, 4, 'e'), color(1, 4, 'd')];
   const right = [incoming[1]!, incoming[3]!, incoming[4]!];
   const news = merged(known, copies(incoming));
   const given = `it held ${knew}, and received ${versions(incoming)}, all by one writer`;
@@ -291,7 +288,7 @@ check('returns exactly the new updates, in arrival order', () => {
       ? 'step 04 spreads updates in this order: first in, first out'
       : 'a stale update says nothing about the next one, and only new updates are spread',
   }));
-  const newest = [update(5, 4, 'a'), update(5, 4, 'c'), update(9, 4, 'f'), ...right];
+  const newest = [color(5, 4, 'a'), color(5, 4, 'c'), color(9, 4, 'f'), ...right];
   ensure(known.size === newest.length && newest.every((one) => isSame(known.get(one.key), one)), () => ({
     given,
     did: `then held ${versions([...known.values()])}`,
@@ -312,7 +309,7 @@ check('returns exactly the new updates, in arrival order', () => {
 });
 
 check('keeps the newest of several updates in one array, in any order', () => {
-  const [one, two, three, other] = [update(1), update(2), update(2, 7), update(1, 4, 'other')];
+  const [one, two, three, other] = [color(1), color(2), color(2, 7), color(1, 4, 'other')];
   const cases = [
     [
       [one, two],
@@ -336,20 +333,20 @@ check('keeps the newest of several updates in one array, in any order', () => {
     const newest = right.at(-1)!;
     // An update that is superseded later in the same batch may be omitted.
     const stayed = right.filter((next) => next === newest || next === other);
-    ensure(isSame(known.get('rumor'), newest) && (same(news, right) || same(news, stayed)), () => ({
+    ensure(isSame(known.get('color'), newest) && (same(news, right) || same(news, stayed)), () => ({
       given: `it received ${updatesText(incoming)}`,
       did: `then held ${updatesText([...known.values()])}, and returned ${updatesText(news)}`,
       expected: `to hold ${updateText(newest)} and return ${updatesText(right)}`,
       because: 'store each newer update before you compare the next one',
     }));
   }
-  for (const { updates, newest, text } of batchesOf('rumor')) {
+  for (const { updates, newest, text } of batchesOf('color')) {
     const known = new Map<string, Update>();
     const news = merged(known, copies(updates));
     const isRising = news.every((next, i) => i === 0 || isNewer(next, news[i - 1]));
-    ensure(isSame(known.get('rumor'), newest) && isSame(news.at(-1), newest) && isRising, () => ({
+    ensure(isSame(known.get('color'), newest) && isSame(news.at(-1), newest) && isRising, () => ({
       given: `it received ${text}`,
-      did: `then held ${updateText(known.get('rumor'))}, and returned ${updatesText(news)}`,
+      did: `then held ${updateText(known.get('color'))}, and returned ${updatesText(news)}`,
       expected: `to hold ${updateText(newest)}, and to return no update that came after a newer one`,
       because: 'compare each update with the newest one so far, wherever that came in the array',
     }));
@@ -357,7 +354,7 @@ check('keeps the newest of several updates in one array, in any order', () => {
 });
 
 /** Covers a tie, a higher version from a lower writer ID, and a second key. */
-const ANY = [update(1, 4), update(1, 9), update(2, 0), update(1, 4, 'other')];
+const ANY = [color(1, 4), color(1, 9), color(2, 0), color(1, 4, 'other')];
 
 /** The state after merging these batches in order. */
 function after(...lists: readonly (readonly Update[])[]): Update[] {
@@ -437,3 +434,4 @@ check('all replicas converge after two concurrent writes', () => {
 
 // ---- An instructor's tests without an example go below. These names are kept for them.
 export { further, test };
+export const update = (version: number, writer = 4, key = 'rumor'): Update => color(version, writer, key);

@@ -26,14 +26,14 @@ checkGaps(() => start().node, RUMOR_CHECKS);
 
 type Rumors = OneNode<Push | Feedback>;
 
-const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
-const OTHER: Update = { key: 'other', value: 'b', version: 1, writer: 4 };
-const NEWER: Update = { ...RUMOR, value: 'c', version: 2 };
-/** The same version as {@link RUMOR} from a higher writer ID, so it wins the tie. */
-const TWIN: Update = { ...RUMOR, value: 'c', writer: 6 };
+const RED: Update = { key: 'color', value: 'red', version: 1, writer: 4 };
+const LARGE: Update = { key: 'size', value: 'large', version: 1, writer: 4 };
+const BLUE: Update = { ...RED, value: 'blue', version: 2 };
+/** The same version as {@link RED} from a higher writer ID, so it wins the tie. */
+const RIVAL: Update = { ...RED, value: 'blue', writer: 6 };
 
 /** Rumors that differ only in their keys. */
-const MANY: readonly Update[] = numbered(20).map((n) => ({ ...RUMOR, key: `rumor ${n}` }));
+const MANY: readonly Update[] = numbered(20).map((n) => ({ ...RED, key: `rumor ${n}` }));
 
 const start = (changes: Partial<NodeSetup> = {}): Rumors => oneNode<Push | Feedback>(createNode, changes);
 
@@ -46,7 +46,7 @@ function answer({ key, version, writer }: Update, news: boolean): Feedback {
 /** A node that has known `updates` for a while, and spreads them. */
 function spreading(updates: readonly Update[], changes: Partial<NodeSetup> = {}): Rumors {
   const one = start(changes);
-  for (const update of updates) one.node.write({ ...update });
+  for (const update of updates) one.write(update);
   one.round();
   return one;
 }
@@ -58,7 +58,7 @@ function sendRedundantFeedback(one: Rumors, update: Update, times: number): void
 
 const contacts = (times: number): string => `${times} redundant ${times === 1 ? 'push' : 'pushes'}`;
 
-const hot = ({ node }: Rumors): string => `${node.isHot('rumor') ? 'kept' : 'stopped'} spreading the rumor`;
+const hot = ({ node }: Rumors): string => `${node.isHot('color') ? 'kept' : 'stopped'} spreading the rumor`;
 
 /** The `news` flags of the feedback messages. */
 const newsOf = (sent: ReturnType<Rumors['tell']>): string =>
@@ -81,15 +81,14 @@ exercises('spread');
 check('pushes a rumor every round while it is hot', () => {
   for (const fanout of [1, 3]) {
     const one = start({ fanout, k: 2 });
-    one.node.write({ ...RUMOR });
+    one.write(RED);
     for (let round = 1; round <= 8; round++) {
       const sent = one.round();
-      const pushes = only('push', sent).filter(({ message }) => message.updates.some(({ key }) => key === 'rumor'));
+      const pushes = only('push', sent).filter(({ message }) => message.updates.some(({ key }) => key === 'color'));
       ensure(pushes.length === fanout && sent.length === fanout, () => ({
-        given: `fanout ${fanout}; a client wrote ${updateText(RUMOR)}, no feedback arrived, and round ${round} began`,
         did: told(sent),
         expected: `${fanout === 1 ? 'one push' : `${fanout} pushes`} with the rumor, and nothing else`,
-        because: one.node.isHot('rumor')
+        because: one.node.isHot('color')
           ? 'the rumor is still hot. Does spread return exactly what push returns, in every round?'
           : 'the rumor cooled without a redundant push. What removed it from this.hot?',
       }));
@@ -103,12 +102,13 @@ check('sends all hot rumors in one message to each peer', () => {
   const peers = new Set(sent.map(({ to }) => to)).size;
   const counts = sent.map(({ message }) => new Set(message.updates.map(({ key }) => key)).size);
   ensure(sent.length === 2 && peers === 2 && counts.every((count) => count === 4), () => ({
-    given: 'fanout 2 and four hot rumors, then a round began',
+    given: 'four hot rumors, then a round began',
     did:
       `sent ${sent.length} messages to ${peers} peers, ` +
       `with ${[...new Set(counts)].join(' or ') || 'no'} of the rumors in each`,
-    expected: '2 messages to 2 peers, with all four in each: call push once, with all hot updates',
-    because: 'the fanout limits your messages, no matter how many rumors you have',
+    expected: '2 messages to 2 peers, with all four in each',
+    because:
+      'the fanout limits your messages, no matter how many rumors you have. Call push once, with all hot updates',
   }));
   ensure(new Set(sent.flatMap(({ message }) => message.updates)).size === 8, {
     did: 'sent the same object to two peers',
@@ -132,21 +132,23 @@ exercises('hear');
 check('replies news: true when an update is new', () => {
   // Node 4 is the update's writer.
   for (const from of [7, 4]) {
-    const sent = start().tell(from, pushOf(RUMOR));
+    const sent = start().tell(from, pushOf(RED));
     const { key, version, writer, news } = (sent[0]?.message ?? {}) as Partial<Feedback>;
-    const right = key === 'rumor' && version === 1 && writer === 4 && news === true;
+    const right = key === 'color' && version === 1 && writer === 4 && news === true;
     ensure(sent.length === 1 && sent[0]!.to === from && sent[0]!.message.type === 'feedback' && right, () => ({
-      given: `it held nothing, and node ${from} pushed ${updateText(RUMOR)}`,
+      given: `it held nothing, and node ${from} pushed ${updateText(RED)}`,
       did: told(sent),
-      expected: `${isWellFormed(sent) ? messageText(answer(RUMOR, true)) : brief(answer(RUMOR, true))} to node ${from}`,
-      because: 'only you can tell the sender whether its push was useful',
+      expected: `${isWellFormed(sent) ? messageText(answer(RED, true)) : brief(answer(RED, true))} to node ${from}`,
+      because: isWellFormed(sent)
+        ? 'only you can tell the sender whether its push was useful'
+        : 'a Feedback has exactly these fields: type, key, version, writer and news',
     }));
   }
 });
 
 check('replies news: false when it has known the rumor for a round', () => {
   // Node 0 receives its own update from a peer.
-  const own = { ...RUMOR, writer: 0 };
+  const own = { ...RED, writer: 0 };
   const sent = spreading([own]).tell(8, pushOf(own));
   ensure(newsOf(sent) === 'false', () => ({
     given: `it had held ${updateText(own)} for a round, and node 8 pushed the same`,
@@ -154,8 +156,8 @@ check('replies news: false when it has known the rumor for a round', () => {
     expected: 'one reply to node 8, with news: false',
     because: "the sender's rumor cools only if it learns that the push was redundant",
   }));
-  const given = `it had held ${updateText(NEWER)} for a round, and node 7 pushed ${updateText(RUMOR)}`;
-  const replaced = tellStale(spreading([NEWER]), [RUMOR], given);
+  const given = `it had held ${updateText(BLUE)} for a round, and node 7 pushed ${updateText(RED)}`;
+  const replaced = tellStale(spreading([BLUE]), [RED], given);
   ensure(newsOf(replaced) !== 'true', () => ({
     given,
     did: told(replaced),
@@ -166,11 +168,11 @@ check('replies news: false when it has known the rumor for a round', () => {
 
 check('replies news: true to every sender in the round it learns a rumor', () => {
   const one = start();
-  one.tell(7, pushOf(RUMOR));
+  one.tell(7, pushOf(RED));
   for (const from of [8, 9]) {
-    const sent = one.tell(from, pushOf(RUMOR));
+    const sent = one.tell(from, pushOf(RED));
     ensure(newsOf(sent) === 'true', () => ({
-      given: `node 7 pushed ${updateText(RUMOR)}, then node ${from} did in the same round`,
+      given: `node 7 pushed ${updateText(RED)}, then node ${from} did in the same round`,
       did: told(sent),
       expected: `news: true for node ${from} too: go by what you knew when the round began`,
       because: 'you did not know the rumor when the round began, so both pushes were useful',
@@ -183,7 +185,7 @@ const tellStale = (one: Rumors, updates: readonly Update[], given: string): Retu
   inSituation(
     {
       given,
-      expected: `a reply with news: false: rumorAbout finds no hot rumor for ${updateText(updates[0])}`,
+      expected: 'a reply with news: false, even if rumorAbout finds no hot rumor',
       because: 'a stale or cooled update is not news. Tell the sender, or it keeps pushing',
     },
     () => one.tell(7, pushOf(...updates)),
@@ -196,11 +198,11 @@ const NOT_FRESH =
 check('replies to each update in a push, with the same key, version and writer', () => {
   // The newer version comes first. In the other order, both are new to code that learns one update at a time.
   const cases = [
-    [OTHER, [OTHER, RUMOR], RUMOR],
-    [NEWER, [RUMOR], undefined],
-    [NEWER, [NEWER, RUMOR], undefined],
-    [OTHER, [NEWER, RUMOR], NEWER],
-    [OTHER, [TWIN, RUMOR], TWIN],
+    [LARGE, [LARGE, RED], RED],
+    [BLUE, [RED], undefined],
+    [BLUE, [BLUE, RED], undefined],
+    [LARGE, [BLUE, RED], BLUE],
+    [LARGE, [RIVAL, RED], RIVAL],
   ] as const;
   for (const [known, updates, news] of cases) {
     const given = `it held ${updateText(known)}, and received ${messageText(pushOf(...updates))}`;
@@ -232,10 +234,10 @@ check('replies to each update in a push, with the same key, version and writer',
     expected: 'one reply for each update',
     because: 'a rumor that gets no feedback never cools',
   });
-  for (const { updates, newest, text } of batchesOf('rumor')) {
+  for (const { updates, newest, text } of batchesOf('color')) {
     const receiver = start();
     const replies = only('feedback', receiver.tell(7, pushOf(...updates))).map(({ message }) => message);
-    const held = receiver.node.read('rumor');
+    const held = receiver.node.read('color');
     const answered = replies.map((reply) => versionText(reply));
     const isAnswered = updates.every((update) => answered.includes(versionText(update)));
     ensure(held?.version === newest.version && held.writer === newest.writer && isAnswered, () => ({
@@ -252,17 +254,20 @@ exercises('losesInterest', 'judge');
 check('cools a rumor after exactly k redundant pushes in a row', () => {
   for (const k of [1, 2, 5]) {
     // A node's own write cools like any other rumor.
-    const rumor = { ...RUMOR, writer: k === 5 ? 0 : RUMOR.writer };
+    const rumor = { ...RED, writer: k === 5 ? 0 : RED.writer };
     const one = spreading([rumor], { k });
     for (let times = 1; times <= k; times++) {
       // One contact a round, as with fanout 1.
       one.round();
       sendRedundantFeedback(one, rumor, 1);
-      ensure(one.node.isHot('rumor') === times < k, () => ({
-        given: `k = ${k}, and ${contacts(times)}${times === 1 ? '' : ', one per round'}`,
+      ensure(one.node.isHot('color') === times < k, () => ({
+        given: `${contacts(times)}${times === 1 ? '' : ', one per round'}`,
         did: hot(one),
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
-        because: 'a rumor that cools too late adds traffic, and one that cools too early increases the residue',
+        because:
+          times < k
+            ? 'it cooled before k redundant pushes, so more nodes never hear it'
+            : 'a rumor that stays hot after k redundant pushes only adds traffic',
       }));
     }
     const sent = one.round();
@@ -279,37 +284,37 @@ check('cools a rumor after exactly k redundant pushes in a row', () => {
 exercises('judge', 'losesInterest');
 
 check('resets the counter after a useful push', () => {
-  const one = spreading([RUMOR], { k: 3 });
+  const one = spreading([RED], { k: 3 });
   const answers = [false, false, true, false, false, false];
   for (const [i, news] of answers.entries()) {
-    one.tell(2, answer(RUMOR, news));
+    one.tell(2, answer(RED, news));
     const isLast = i === answers.length - 1;
-    ensure(one.node.isHot('rumor') !== isLast, () => ({
-      given: `k = 3, and feedback with news: ${answers.slice(0, i + 1).join(', ')}`,
+    ensure(one.node.isHot('color') !== isLast, () => ({
+      given: `feedback with news: ${answers.slice(0, i + 1).join(', ')}`,
       did: hot(one),
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful push resets the counter to 0',
       because: isLast
-        ? 'all six replies came from node 2 in one round. Did you count each of the last three?'
+        ? 'all six replies came from one peer in one round. Did you count each of the last three?'
         : 'it stopped before k replies in a row had news: false. What is your counter after each reply?',
     }));
   }
 });
 
 check('keeps a cooled update, and replies news: false to it', () => {
-  const one = spreading([RUMOR], { k: 2 });
-  sendRedundantFeedback(one, RUMOR, 2);
-  const known = one.node.read('rumor');
-  ensure(known?.value === 'a', () => ({
-    given: `it held ${updateText(RUMOR)}, and that rumor cooled`,
+  const one = spreading([RED], { k: 2 });
+  sendRedundantFeedback(one, RED, 2);
+  const known = one.node.read('color');
+  ensure(known?.value === 'red', () => ({
+    given: `it held ${updateText(RED)}, and that rumor cooled`,
     did: `then held ${updateText(known)}`,
-    expected: `to keep ${updateText(RUMOR)}`,
+    expected: `to keep ${updateText(RED)}`,
     because: 'when a rumor cools, the node stops spreading the update but still stores it',
   }));
-  const given = `${updateText(RUMOR)} had cooled, then node 7 pushed it`;
-  const sent = tellStale(one, [RUMOR], given);
-  ensure(newsOf(sent) === 'false' && !one.node.isHot('rumor'), () => ({
+  const given = `${updateText(RED)} had cooled, then node 7 pushed it`;
+  const sent = tellStale(one, [RED], given);
+  ensure(newsOf(sent) === 'false' && !one.node.isHot('color'), () => ({
     given,
-    did: `${told(sent)}, and ${one.node.isHot('rumor') ? 'made it hot again' : 'left it cooled'}`,
+    did: `${told(sent)}, and ${one.node.isHot('color') ? 'made it hot again' : 'left it cooled'}`,
     gap: 'hear',
     expected: 'one reply to node 7, with news: false, and the rumor stays cooled',
     because: 'a cooled rumor is still known. If it became hot again, the gossip would never stop',
@@ -329,12 +334,12 @@ const tellLate = (one: Rumors, about: Update, news: boolean, given: string): Ret
 
 check('ignores feedback for a rumor that is not hot', () => {
   for (const [now, about] of [
-    [OTHER, RUMOR],
-    [NEWER, RUMOR],
-    [TWIN, RUMOR],
+    [LARGE, RED],
+    [BLUE, RED],
+    [RIVAL, RED],
   ] as const) {
     const one = spreading([now], { k: 1 });
-    const given = `k = 1; it was spreading ${updateText(now)}, and received ${messageText(answer(about, false))}`;
+    const given = `it was spreading ${updateText(now)}, and received ${messageText(answer(about, false))}`;
     tellLate(one, about, false, given);
     ensure(one.node.isHot(now.key), {
       given,
@@ -343,11 +348,11 @@ check('ignores feedback for a rumor that is not hot', () => {
       because: 'the rumor may be replaced while feedback is in flight: compare key, version and writer',
     });
   }
-  const cooled = spreading([RUMOR], { k: 1 });
-  sendRedundantFeedback(cooled, RUMOR, 1);
-  const given = `${updateText(RUMOR)} had cooled, then it received ${messageText(answer(RUMOR, true))}`;
-  tellLate(cooled, RUMOR, true, given);
-  ensure(!cooled.node.isHot('rumor'), {
+  const cooled = spreading([RED], { k: 1 });
+  sendRedundantFeedback(cooled, RED, 1);
+  const given = `${updateText(RED)} had cooled, then it received ${messageText(answer(RED, true))}`;
+  tellLate(cooled, RED, true, given);
+  ensure(!cooled.node.isHot('color'), {
     given,
     did: 'made the rumor hot again',
     expected: 'the rumor stays cooled: if rumorAbout finds no rumor, ignore the feedback',
@@ -356,21 +361,21 @@ check('ignores feedback for a rumor that is not hot', () => {
 });
 
 check('cools each rumor independently', () => {
-  const [a, b, c] = ['a', 'b', 'c'].map((key) => ({ ...RUMOR, key })) as [Update, Update, Update];
+  const [a, b, c] = ['a', 'b', 'c'].map((key) => ({ ...RED, key })) as [Update, Update, Update];
   const one = spreading([a, b, c], { k: 2 });
   for (const rumor of [a, c, b]) sendRedundantFeedback(one, rumor, 1);
   one.tell(5, answer(c, true));
   sendRedundantFeedback(one, b, 1);
   const left = only('push', one.round()).flatMap(({ message }) => message.updates.map(({ key }) => `'${key}'`));
   ensure(left.sort().join() === "'a','c'", () => ({
-    given: "k = 2; key 'a' had one redundant push, 'b' two, and 'c' one followed by a useful one; then a round began",
+    given: "key 'a' had one redundant push, 'b' two, and 'c' one followed by a useful one; then a round began",
     did: `pushed ${left.join(' and ') || 'nothing'}`,
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others are just starting to spread',
   }));
   sendRedundantFeedback(one, a, 1);
   ensure(!one.node.isHot('a'), {
-    given: "k = 2; key 'a' had two redundant pushes, and in between, 'b' cooled and 'c' was news",
+    given: "key 'a' had two redundant pushes, and in between, 'b' cooled and 'c' was news",
     did: "kept spreading 'a'",
     expected: "'a' cooled: it has had two in a row",
     because: "each rumor has its own counter. Does feedback for one rumor change another's?",
@@ -392,7 +397,7 @@ interface Model {
 }
 
 /** Oldest first. The node wrote the last one itself, then lost it in a restart. */
-const VERSIONS: readonly Update[] = [RUMOR, TWIN, { ...NEWER, value: '', writer: 0 }];
+const VERSIONS: readonly Update[] = [RED, RIVAL, { ...BLUE, value: '', writer: 0 }];
 
 const isHot = ({ known, unnecessary, k }: Model): boolean => known !== undefined && unnecessary < k;
 
@@ -403,13 +408,11 @@ function begin(choice: Choice): Model {
 }
 
 function ensureHotness(model: Model): void {
-  const { story, one, k, peers, known, unnecessary } = model;
-  story.ensure(one.node.isHot('rumor') === isHot(model), () => ({
-    given: `k = ${k}, and ${peers + 1} ${peers === 0 ? 'node' : 'nodes'}`,
+  const { story, one, known, unnecessary } = model;
+  story.ensure(one.node.isHot('color') === isHot(model), () => ({
     did: `treated the rumor as ${isHot(model) ? 'cooled' : 'hot'}`,
     expected:
-      `${isHot(model) ? 'hot' : 'cooled'}: ` +
-      `${updateText(known ?? RUMOR)} has had ${contacts(unnecessary)} in a row`,
+      `${isHot(model) ? 'hot' : 'cooled'}: ` + `${updateText(known ?? RED)} has had ${contacts(unnecessary)} in a row`,
     because: 'only feedback for this exact update counts, and only a newer update makes the key hot again',
   }));
 }
@@ -427,7 +430,6 @@ function getsPush(model: Model, choice: Choice): void {
   const sent = model.one.tell(from, pushOf(update));
   const news = update === model.known && model.fresh;
   model.story.ensure(newsOf(sent) === String(news), () => ({
-    given: update.writer === 0 ? 'it is node 0' : undefined,
     did: told(sent),
     gap: 'hear',
     expected: `one reply, with news: ${news}`,
@@ -440,17 +442,17 @@ function getsPush(model: Model, choice: Choice): void {
 }
 
 function getsOtherKey(model: Model): void {
-  model.story.happens(() => `node 1 pushed ${updateText(OTHER)}`);
+  model.story.happens(() => `node 1 pushed ${updateText(LARGE)}`);
   model.hasOther = true;
-  model.one.tell(1, pushOf(OTHER));
+  model.one.tell(1, pushOf(LARGE));
 }
 
 function forgets(model: Model): void {
   const node = model.one.node as Partial<StoringNode<Push | Feedback>>;
   // Forget only cooled rumors, so that no counter is cut short. Older starters may have no `forget`.
   if (isHot(model) || node.forget === undefined) return;
-  model.story.happens(() => "forget('rumor') removed the key, as step 07 will do");
-  node.forget('rumor');
+  model.story.happens(() => "forget('color') removed the key, as step 07 will do");
+  node.forget('color');
   model.known = undefined;
 }
 
@@ -470,11 +472,10 @@ function playsRound(model: Model): void {
   model.story.happens(() => 'a round began');
   model.fresh = false;
   const calls = only('push', model.one.round()).filter(
-    ({ message }) => model.hasOther !== true || message.updates.some(({ key }) => key === 'rumor'),
+    ({ message }) => model.hasOther !== true || message.updates.some(({ key }) => key === 'color'),
   ).length;
   const right = isHot(model) ? Math.min(model.fanout, model.peers) : 0;
   model.story.ensure(calls === right, () => ({
-    given: `k = ${model.k}, and fanout ${model.fanout}`,
     did: `pushed the rumor to ${calls} of its ${model.peers} peers`,
     gap: 'spread',
     expected: `${right} of them: ${isHot(model) ? 'the rumor is still hot' : 'the rumor is not hot'}`,
@@ -507,7 +508,7 @@ check('matches the residue and traffic in the 1987 paper', () => {
   for (const [figure, what, published, least, max] of figures) {
     const median = medianRun(runs, (each) => each[figure]);
     ensure(median[figure] >= least && median[figure] <= max, () => ({
-      given: `k = 1, and the median of ${RUNS} runs with 100 nodes`,
+      given: `the median of ${RUNS} runs with 100 nodes`,
       did: `${median[figure]} ${what}`,
       expected: `about ${published}; ${least} to ${max} is normal variation`,
       because: 'this figure depends on which pushes count as useful, and how many redundant ones cool a rumor',
@@ -526,13 +527,13 @@ function toss(changes: Partial<NodeSetup>, probability: number, when: string, pl
   let lost = 0;
   for (const n of numbered(50)) {
     const one = start({ random: seeded(n), ...changes });
-    for (const rumor of MANY) one.node.write({ ...rumor });
+    for (const rumor of MANY) one.write(rumor);
     play(one);
     lost += MANY.filter(({ key }) => !one.node.isHot(key)).length;
   }
   const [least, max] = successBounds(1000, probability);
   ensure(lost >= least && lost <= max, () => ({
-    given: `k = ${changes.k}, and 1000 trials`,
+    given: `1000 trials`,
     did: `cooled the rumor in ${lost} of them ${when}`,
     expected: `about ${1000 * probability} times; ${Math.ceil(least)} to ${Math.floor(max)} is normal variation`,
     because: 'flip the coin once per redundant push; it cools the rumor with probability 1/k',
@@ -553,16 +554,14 @@ exercises('hear', 'judge');
 for (const decay of ['blind-counter', 'blind-coin'] as const) {
   check(`bonus: ${decay}: sends no feedback and ignores any it receives`, () => {
     const one = start({ decay, k: 1 });
-    const sent = one.tell(7, pushOf(RUMOR));
+    const sent = one.tell(7, pushOf(RED));
     ensure(sent.length === 0, () => ({
-      given: `decay '${decay}', and node 7 pushed ${updateText(RUMOR)}`,
       did: told(sent),
       expected: 'nothing sent: blind means no feedback',
       because: 'replying to every push doubles the traffic, which this variant avoids',
     }));
-    sendRedundantFeedback(one, RUMOR, 1);
-    ensure(one.node.isHot('rumor'), {
-      given: `decay '${decay}', k = 1, and feedback with news: false`,
+    sendRedundantFeedback(one, RED, 1);
+    ensure(one.node.isHot('color'), {
       did: hot(one),
       expected: 'still hot: it has not been pushed yet',
       because: 'each push is counted when it is sent, so feedback would count it twice',
@@ -581,12 +580,9 @@ check('bonus: blind-counter: cools a rumor after k pushes, useful or not', () =>
   ] as const;
   for (const [changes, expected, why] of cases) {
     const one = start({ decay: 'blind-counter', ...changes });
-    one.node.write({ ...RUMOR });
+    one.write(RED);
     const sent = pushesIn(5, one);
-    const { k, fanout = 1 } = changes as Partial<NodeSetup>;
-    const group = 'members' in changes ? ', in a cluster of two' : '';
     ensure(sent === expected, {
-      given: `k = ${k} and fanout ${fanout}${group}`,
       did: `sent ${sent} pushes in rounds 1 to 5`,
       expected: `${expected}: ${why}`,
       because: sent.startsWith('0')
@@ -601,7 +597,7 @@ check('bonus: blind-counter: lets several rumors cool in the same round', () => 
   const one = spreading(rumors, { decay: 'blind-counter', k: 1 });
   const left = rumors.filter(({ key }) => one.node.isHot(key));
   ensure(left.length === 0, {
-    given: 'k = 1, and four rumors that it has pushed once',
+    given: 'four rumors that it has pushed once',
     did: `kept spreading ${left.length} of them`,
     expected: 'all four cooled',
     because: 'each has had its one push. Are you removing from an array while looping over it?',
@@ -610,10 +606,9 @@ check('bonus: blind-counter: lets several rumors cool in the same round', () => 
 
 check('bonus: blind-coin: every push cools the rumor with probability 1/k', () => {
   const one = start({ decay: 'blind-coin', k: 1 });
-  one.node.write({ ...RUMOR });
+  one.write(RED);
   const sent = pushesIn(3, one);
   ensure(sent === '1, 0, 0', {
-    given: 'k = 1',
     did: `sent ${sent} pushes in rounds 1 to 3`,
     expected: '1, 0, 0: with probability 1/1 the first push is the last',
     because: 'send the rumor first, then flip the coin',
@@ -624,3 +619,7 @@ check('bonus: blind-coin: every push cools the rumor with probability 1/k', () =
 
 // ---- An instructor's tests without an example go below. These names are kept for them.
 export { further, test };
+export const RUMOR: Update = { key: 'rumor', value: 'a', version: 1, writer: 4 };
+export const OTHER: Update = { ...RUMOR, key: 'other', value: 'b' };
+export const NEWER: Update = { ...RUMOR, value: 'c', version: 2 };
+export const TWIN: Update = { ...RUMOR, value: 'c', writer: 6 };

@@ -35,21 +35,29 @@ const TIMEOUT = 300;
 
 const start = (changes: Partial<NodeSetup> = {}): Detector => oneNode<AnyMessage>(createNode, changes);
 
-/** Starts a round and returns its single ping. `where` describes the cluster in failure messages. */
-function probe(one: Detector, where = ''): { readonly target: NodeId; readonly ping: Ping } {
+/** Starts a round and returns its single ping. */
+function probe(one: Detector): { readonly target: NodeId; readonly ping: Ping } {
   const sent = one.round();
   const pings = only('ping', sent);
   const { to, message } = pings[0] ?? {};
   const { id } = one.node;
   ensure(pings.length === 1 && to !== undefined && to !== id && typeof message?.seq === 'number', () => ({
-    given: `a round began on node ${id}${where}`,
     did: told(sent),
     expected: 'one ping to one peer, with a sequence number',
-    because:
-      to === id ? 'the live list includes the node itself' : 'if a node is never probed, its failure goes unnoticed',
+    because: whyOtherPings(one, pings),
   }));
   // Copy the message, in case the code mutates it later.
   return { target: to!, ping: { ...message! } };
+}
+
+function whyOtherPings({ node, timers }: Detector, pings: readonly Sent<Ping>[]): string {
+  const [ping] = pings;
+  if (pings.length > 1) return 'a node probes one peer per round, so that its load stays the same in any cluster';
+  if (ping?.to === node.id) return 'the live list includes the node itself';
+  if (ping?.to !== undefined) return 'the sequence number tells which ping an ack is for';
+  if (timers.set.length === 0 || ping !== undefined)
+    return 'while any peer is alive, every round needs a ping to one of them';
+  return 'every round needs a ping. If a pass has no live peer left, only dead ones or your own ID, start a new pass';
 }
 
 /** The expected ack for a ping. */
@@ -79,12 +87,8 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
   check(`pings one other node when a round begins (${probeOrder})`, () => {
     // Code that can pick itself will do so in one of 30 two-node clusters, except with probability 2^−30.
     for (const n of numbered(30)) {
-      const { ping } = probe(
-        start({ probeOrder, id: 3, members: [3, 4], random: seeded(n) }),
-        ' in a cluster of two, 3 and 4',
-      );
+      const { ping } = probe(start({ probeOrder, id: 3, members: [3, 4], random: seeded(n) }));
       ensure(ping.origin === 3, {
-        given: 'a round began on node 3',
         did: `sent ${messageText(ping)}`,
         expected: 'a ping with origin: 3, your own ID',
         because: 'the origin says which node is waiting for the ack',
@@ -94,7 +98,6 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
     ensure(
       only('ping', sent).some(({ to }) => to === 0),
       {
-        given: 'its only peer is node 0, and a round began',
         did: `${told(sent)}, although it does ping if that peer is node 4`,
         expected: 'a ping to node 0, the only peer',
         because: '0 is a valid node ID, but an `if` treats 0 as false',
@@ -114,7 +117,7 @@ for (const probeOrder of ['round-robin', 'random'] as const) {
       given,
       did: `${told(sent)}${set === '' ? '' : `, and set the timer ${set}`}`,
       expected,
-      because: 'a node must keep running even if all its peers die',
+      because: 'with no live peer there is no target, so there is no probe',
     });
   });
 }
@@ -173,11 +176,11 @@ check('probes every peer once before probing any twice', () => {
     const twice = order.find((peer, i) => order.indexOf(peer) < i);
     const left = numbered(7).filter((peer) => peer !== 3 && !order.includes(peer));
     ensure(twice === undefined, {
-      given: `node 3 of nodes 0 to 6, in rounds ${pass * 6 + 1} to ${(pass + 1) * 6}`,
+      given: `every ping was acked; rounds ${pass * 6 + 1} to ${(pass + 1) * 6}`,
       did: `pinged ${list(order)}: node ${twice} twice, but not ${list(left)}`,
       about: new RegExp(`^send ping to ${twice} `),
       expected: 'each of the six peers once in every pass of six rounds',
-      because: 'the longer a peer goes unprobed, the longer its failure goes unnoticed',
+      because: 'a pass gives each peer one turn, which limits how long a failure can go unnoticed',
     });
   }
   for (const size of [3, 40]) {
@@ -266,7 +269,7 @@ check("with probeOrder 'random', can ping any peer in any round, even twice in a
   const turns = targets(start({ members: numbered(5), probeOrder: 'random', random: seeded(5) }), 100);
   const repeats = turns.filter((peer, i) => i % 4 !== 0 && peer === turns[i - 1]).length;
   ensure(repeats > 0 && new Set(turns).size === 4, {
-    given: 'four peers, and 100 rounds',
+    given: '100 rounds',
     did:
       `pinged ${turns.slice(0, 8).join(', ')} …, and ` +
       (repeats === 0 ? 'repeated no peer within a pass of four' : `only ${new Set(turns).size} different peers`),
@@ -292,22 +295,40 @@ check('answers a ping with an ack that has the same seq and origin', () => {
       given: `node ${from} sent ${messageText({ type: 'ping', seq: 7, origin })}${again}`,
       did: told(sent),
       expected: `${messageText({ type: 'ack', seq: 7, origin })} to node ${from}`,
-      because: first === undefined || sent.length > 1 ? ANYBODY : whyOtherAck(first, from, origin),
+      because: whyOtherAck(sent, from, origin),
     });
   }
 });
 
-const ANYBODY = 'always reply, even if the sender is not in your live list';
+const ANYBODY = 'always reply, whether or not the sender is in your live list';
 
-function whyOtherAck({ to, message }: Sent<Ack>, from: NodeId, origin: NodeId): string {
-  if (to === from && message.seq === 7) {
-    return (
-      `the origin is the node that started the probe: node ${origin}, not you. ` +
-      `That is how the ack finds its way back`
-    );
+function whyOtherAck(sent: readonly Sent<AnyMessage>[], from: NodeId, origin: NodeId): string {
+  const [ack] = only('ack', sent);
+  if (sent.length === 0) return `without an ack, the sender takes you for dead, so ${ANYBODY}`;
+  if (ack === undefined || sent.length > 1) return 'a ping gets exactly one reply, which is an ack';
+  if (ack.to !== from) {
+    return ack.to === origin
+      ? "the sender is a proxy, and the origin's own link to you may be down: reply to the proxy"
+      : 'an ack goes back to the node that sent the ping';
   }
-  if (from === origin) return 'seq tells the sender which ping this ack is for';
-  return `node ${from} is a proxy for node ${origin}, whose link to you may be down: reply to the proxy`;
+  if (ack.message.seq !== 7) return 'seq tells the origin which of its pings this ack is for';
+  return 'the origin is the node that started the probe. Keep it, so that the ack finds its way back';
+}
+
+function whyOtherProxyPing(sent: readonly Sent<AnyMessage>[], target: NodeId): string {
+  const [ping] = only('ping', sent);
+  if (sent.length === 0)
+    return 'the sender cannot reach the target, so try for it, whether or not you know either node';
+  if (sent.length > 1 || ping?.to !== target)
+    return 'a proxy sends one ping to the target, and nothing else until the ack comes';
+  if (ping.message.seq !== 7) return 'the node that asked is waiting for an ack with its own seq, so pass that on';
+  return 'the node that asked is waiting for the ack. Make it the origin, so you need not remember who asked';
+}
+
+function whyOtherForward(sent: readonly Sent<AnyMessage>[], origin: NodeId): string {
+  if (sent.length > 1) return 'one ack in, one ack out: only its origin is waiting for it';
+  if (sent[0]?.to === origin) return 'the origin recognizes its ack by the seq and origin, so pass it on unchanged';
+  return "an ack's origin says which node is waiting for it. Its seq and its sender do not";
 }
 
 check('still probes a peer that has pinged it', () => {
@@ -319,7 +340,7 @@ check('still probes a peer that has pinged it', () => {
     one.tell(caller, { type: 'ping', seq: 7, origin: caller });
     const after = targets(one, 3);
     ensure(after.includes(caller), {
-      given: `four peers; it pinged node ${first}, then got a ping from node ${caller}`,
+      given: `it pinged node ${first}, then got a ping from node ${caller}`,
       did: `next pinged ${list(after)}`,
       about: /^ping from/,
       expected: `node ${caller} among them: it has not been probed in this pass`,
@@ -342,12 +363,7 @@ check('pings the target of a ping-req', () => {
       given: `node ${from} sent ${messageText({ type: 'ping-req', seq: 7, target })}`,
       did: told(sent),
       expected: `${messageText({ type: 'ping', seq: 7, origin: from })} to node ${target}`,
-      because:
-        sent.length === 0
-          ? ANYBODY
-          : from === LARGE_ID
-            ? WHY_LARGE_ID
-            : `node ${from} is waiting for an ack with seq 7. Make it the origin, so you need not remember who asked`,
+      because: from === LARGE_ID ? WHY_LARGE_ID : whyOtherProxyPing(sent, target),
     });
   }
 });
@@ -362,10 +378,7 @@ check('forwards an ack to its origin', () => {
       given: `it had pinged node 6 for nodes 4 and 0, then got ${messageText({ type: 'ack', seq: 7, origin })}`,
       did: told(sent),
       expected: `the same ack to node ${origin}`,
-      because:
-        first?.to === origin
-          ? `node ${origin} recognizes its ack by the origin`
-          : `the origin says who is waiting for this ack: node ${origin}. Several nodes may use the same seq at once`,
+      because: whyOtherForward(sent, origin),
     });
   }
 });
@@ -390,7 +403,8 @@ check('never modifies a message it received or sent', () => {
     const at = now.findIndex((message, i) => snapshot(message) !== before[i]);
     ensure(at === -1, () => ({
       given: `it ${which} ${before[at]}`,
-      did: `later changed that object to ${snapshot(now[at]!)}`,
+      did: `changed a message object after it ${which} it`,
+      general: ['did', 'expected'],
       about: NO_EVENT,
       expected: 'a new object for each message you send',
       because: 'a message may still be in flight, or in use by other code',
@@ -432,7 +446,7 @@ check('starts an indirect probe after the timeout, and not before', () => {
       because: ignored
         ? whyTimerIgnored(one, ping.seq, { isUnrecorded, isMisnamed })
         : ids === ''
-          ? `a node has no clock, only timers. Does ${sets} one, with after: setup.pingTimeout?`
+          ? `a node has no clock, only timers. Does ${sets} one, with after: this.setup.pingTimeout?`
           : whyNoPingReq(sent, target),
     });
   }
@@ -455,32 +469,41 @@ function whyNoPingReq(sent: readonly Sent<AnyMessage>[], target: NodeId): string
   }
   return pings.every(({ to }) => to === target)
     ? 'a second ping takes the same link as the first, and that link may be the problem'
-    : `a ping is answered by its receiver. To have a proxy probe node ${target}, send it a ping-req`;
+    : 'a ping is answered by its receiver. To have a proxy probe the target, send it a ping-req';
 }
 
 check('keeps responsive peers in `this.alive`', () => {
   for (const probeOrder of ['round-robin', 'random'] as const) {
     const one = start({ probeOrder, id: 3, members: numbered(5), fanout: 4 });
+    let hasChangedSeq = false;
     for (let round = 1; round <= 9; round++) {
       const pings = only('ping', one.round());
-      one.wait(TIMEOUT);
+      const requests = only('ping-req', one.wait(TIMEOUT));
+      hasChangedSeq ||= requests.some(({ message }) => message.seq !== pings[0]?.message.seq);
       for (const { to, message } of pings) answered(one, to, message);
     }
-    one.node.write({ key: 'rumor', value: 'a', version: 1, writer: 3 });
+    one.write({ key: 'rumor', value: 'a', version: 1, writer: 3 });
     const called = only('push', one.round())
       .map(({ to }) => to)
       .sort((a, b) => a - b);
     ensure(called.join() === '0,1,2,4', {
-      given:
-        `node 3 of nodes 0 to 4, fanout 4, probeOrder '${probeOrder}'; for nine rounds, ` +
-        `every peer acked after the timeout`,
+      given: 'for nine rounds, every peer acked after the timeout',
       did: `then pushed a new rumor to ${list(called)}`,
       about: /^alive removed/,
       expected: 'a push to nodes 0, 1, 2 and 4: the live list unchanged',
-      because: 'rumors use the live list, too. Do you remove nodes from that array, perhaps through another variable?',
+      because: whyPeersLost(one, hasChangedSeq),
     });
   }
 });
+
+function whyPeersLost(one: Detector, hasChangedSeq: boolean): string {
+  if (deadFor(one).length === 0) {
+    return 'rumors use the live list, too. Do you remove nodes from that array, perhaps through another variable?';
+  }
+  return hasChangedSeq
+    ? "the ping-reqs had a new seq, so the target's own late ack no longer counted. A probe keeps its seq"
+    : 'a peer was declared dead although it acked. An ack counts until the next round begins, even after the timeout';
+}
 
 check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   // With eight proxies among nine peers, code that includes the target, or filters it out too late, is caught in one of
@@ -506,10 +529,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
       const asked = only('ping-req', sent).map(({ to }) => to);
       const others = numbered(size).filter((peer) => peer !== 0 && peer !== target);
       const right = Math.min(proxies, others.length);
-      const given =
-        `node 0 of nodes 0 to ${size - 1}, ` +
-        `${proxies} ${proxies === 1 ? 'proxy' : 'proxies'}${probeOrder === 'random' ? ', random targets' : ''}; ` +
-        `node ${target} did not ack${isBuried ? ', and was reported dead' : ''}`;
+      const given = `node ${target} did not ack${isBuried ? ', and was reported dead' : ''}`;
       ensure(
         asked.every((peer) => others.includes(peer)),
         {
@@ -517,7 +537,9 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
           did: `asked ${list(asked)} to ping it`,
           about: /^send ping-req/,
           expected: `neither node ${target} (the target) nor node 0 (itself)`,
-          because: 'the target cannot be its own proxy, and you have already pinged it directly',
+          because: asked.includes(target)
+            ? 'the target cannot be its own proxy, and you have already pinged it directly'
+            : 'a proxy is another live peer, which has its own route to the target',
         },
       );
       ensure(asked.length === right && new Set(asked).size === right && sent.length === right, {
@@ -539,7 +561,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
                 ? 'asking the same proxy twice tries the same route twice'
                 : asked.length === right - 1
                   ? `one proxy is missing. Remove the target first, then pick. ${KEEP_SELF}`
-                  : '`proxies` says how many to ask',
+                  : '`this.setup.proxies` says how many to ask, and every live peer but the target can be one',
       });
       ensure(
         only('ping-req', sent).every(({ message }) => message.target === target && message.seq === ping.seq),
@@ -568,7 +590,7 @@ check('ignores the timer of an earlier ping', () => {
       because: 'step 06 uses IDs of that form for its own timers, so this one would never reach your step 05',
     });
     for (const id of earlier) {
-      const sent = one.node.handle({ type: 'timer', id });
+      const sent = one.handle({ type: 'timer', id });
       ensure(sent.length === 0 && deadFor(one).length === 0, () => ({
         given:
           `its current ping has seq ${ping.seq} and timer '${present}'; ` +
@@ -625,10 +647,10 @@ check('gives a peer until the next round to answer', () => {
     [' with proxies = 0', { proxies: 0 }],
   ] as const) {
     const one = start(changes);
-    const { target } = probe(one, where);
+    const { target } = probe(one);
     one.wait(999);
     ensure(deadFor(one).length === 0, {
-      given: `it pinged node ${target}${where}, and got no ack`,
+      given: `it pinged node ${target}, and got no ack`,
       did: `declared ${list(deadFor(one))} dead before the round was over`,
       gap: 'askOthers',
       expected: 'no peer declared dead before the next round',
@@ -641,13 +663,15 @@ check('gives a peer until the next round to answer', () => {
     const isForgotten = 'askOthers' in one.node && 'probe' in one.node && one.node.probe === undefined;
     one.round();
     ensure(deadFor(one).join() === String(target), {
-      given: `it pinged node ${target}${where}, got no ack, then a round began`,
+      given: `it pinged node ${target}, got no ack, then a round began`,
       did: `considered ${list(deadFor(one))} dead`,
       gap: isForgotten ? 'askOthers' : undefined,
       expected: `node ${target}, which has not answered`,
       because: isForgotten
         ? '`this.probe` was cleared although no ack came, so the probe never failed. Only an ack ends it early'
-        : 'the probe has failed. Besides telling your peers, you have to mark it dead yourself',
+        : deadFor(one).length > 0
+          ? 'only the target of the failed probe is dead'
+          : 'the probe has failed. Besides telling your peers, you have to mark it dead yourself',
     });
   }
 });
@@ -744,10 +768,11 @@ check('keeps its probe order after it declares a node dead', () => {
   ensure(
     living.every((peer) => reached.includes(peer)),
     {
-      given: `fanout 4; it pinged node ${target}, heard that it is dead, then declared it dead too`,
+      given: `it pinged node ${target}, heard that it is dead, then declared it dead too`,
       did: `gossiped only to ${list(reached)}`,
       expected: `${list(living)} still in the live list`,
-      because: 'a rumor may remove the peer first. Then indexOf returns -1, and splice removes another node',
+      because:
+        'a rumor may remove the peer first, and declaring it dead must then remove no other. Did indexOf return -1?',
     },
   );
 });
@@ -764,7 +789,7 @@ check('ignores an ack for an earlier ping', () => {
     given: 'an ack arrived that it was no longer waiting for',
     did: told(sent),
     expected: 'nothing sent',
-    because: 'networks can delay and duplicate messages',
+    because: 'an ack whose origin is your own ID has arrived. If it is late or a duplicate, drop it',
   });
   one.wait(999);
   one.round();
@@ -773,7 +798,7 @@ check('ignores an ack for an earlier ping', () => {
     did: `counted ping ${second.ping.seq} as answered`,
     about: /^ack from/,
     expected: `node 1 dead: ping ${second.ping.seq} has no ack`,
-    because: 'node 1 was alive when it answered the earlier ping. It may have died since',
+    because: 'the peer was alive when it answered the earlier ping. It may have died since',
   });
   const busy = start({ members: [0, 1] });
   const earlier = numbered(11).map(() => {
@@ -789,7 +814,7 @@ check('ignores an ack for an earlier ping', () => {
     did: `counted ping ${latest.seq} as answered`,
     about: /^probe .* → undefined/,
     expected: `node 1 dead: ping ${latest.seq} has no ack`,
-    because: "compare sequence numbers exactly. As strings, '12' starts with '1' and sorts before '9'",
+    because: "only the current probe's seq counts. Compare it exactly, and as a number",
   });
 });
 
@@ -898,7 +923,9 @@ function ensureSent({ story }: Model, sent: readonly Sent<AnyMessage>[], to: Nod
     did: told(sent),
     expected: `${messageText(right)} to node ${to}`,
     because:
-      'always ack and always act as a proxy, even while you wait for an ack yourself, or think that a node is dead',
+      sent.length === 0
+        ? 'always ack and always act as a proxy, even while you wait for an ack yourself, or think that a node is dead'
+        : 'the reply depends only on the message and its sender, never on your own probe or beliefs',
   }));
 }
 
@@ -939,7 +966,7 @@ const HAPPENINGS = {
       target,
       ping: { seq },
     } = probe;
-    story.now(() => `998 ms passed without an ack (pingTimeout is ${setup.pingTimeout})`);
+    story.now(() => `998 ms passed without an ack`);
     if (setup.pingTimeout > 998) return ensureSilent(model, sent, 'the timeout has not expired');
     // A target that was reported dead in the meantime needs no indirect probe.
     if (!living.has(target) && sent.length === 0) return;
@@ -960,7 +987,9 @@ const HAPPENINGS = {
           ? 'does it work for other nodes? An `if` treats 0 as false'
           : sent.some(({ to }) => model.dead.has(to))
             ? 'a peer that you consider dead cannot be a proxy'
-            : 'only an ack completes a probe. The problem may be just this link, so try an indirect probe',
+            : sent.length === 0
+              ? 'only an ack completes a probe. The problem may be just this link, so try an indirect probe'
+              : "up to `proxies` live peers, other than the target, each get one ping-req with the probe's seq",
     }));
   },
 
@@ -993,10 +1022,11 @@ const HAPPENINGS = {
         living.peers.length === 0
           ? 'no ping: by now it should consider all peers dead'
           : `one ping to one of ${living.peers.join(', ')}, with a new seq and origin ${setup.id}`,
-      because:
-        living.peers.length === 0
-          ? 'do not ping peers you consider dead'
-          : 'ping in every round, whatever happened in the last one',
+      because: pings.some(({ to }) => model.dead.has(to))
+        ? 'do not ping peers you consider dead'
+        : pings.length === 0
+          ? whyOtherPings(one, pings)
+          : 'each round has one probe of a live peer, with its own seq',
     }));
     const pushes = only('push', sent);
     const isTold = pushes.some(({ message }) => message.updates.some(({ key }) => key === `dead/${silent?.target}`));
@@ -1042,7 +1072,7 @@ const HAPPENINGS = {
     const old = choice.of(model.probes);
     if (old?.timer === undefined || old === waiting(model)) return;
     model.story.happens(() => `the timer '${old.timer}', set with seq ${old.ping.seq}, fired late`);
-    const effects = model.one.node.handle({ type: 'timer', id: old.timer });
+    const effects = model.one.handle({ type: 'timer', id: old.timer });
     ensureSilent(model, effects, 'timers fire late on a busy machine');
   },
 

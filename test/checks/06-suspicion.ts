@@ -17,6 +17,7 @@ import { EventLog, checkSequences, type Choice } from '../support/event-sequence
 import { RoundRobinCheck } from '../support/round-robin.ts';
 import { asRoutine } from '../support/test-input.ts';
 import { messageText, updatesText, updateText } from '../../src/host/node/notation.ts';
+import { traced } from '../support/traced.ts';
 
 deferInputChanges();
 checkGaps(() => start().node, SUSPICION_CHECKS);
@@ -133,9 +134,8 @@ check('builds updates whose versions increase with incarnation and state', () =>
   ] as const) {
     for (const state of STATES) {
       const right = memberUpdate(member, incarnation, state);
-      const made = statement(member, incarnation, state);
+      const made = traced({ statement }).statement(member, incarnation, state);
       ensure(same(made, right) && Object.keys(made).length === 4, () => ({
-        given: `statement(${member}, ${incarnation}, '${state}')`,
         did: `returned ${brief(made, 100)}`,
         expected: brief(right, 100),
         because: member === LARGE_ID ? WHY_LARGE_ID : whyOtherStatement(made, right),
@@ -159,36 +159,41 @@ function whyOtherStatement(made: Update | undefined, right: Update): string {
 exercises('hear');
 
 /** Every pair of a stored and an incoming update: all states, with a lower, equal or higher incarnation. */
-const UPDATE_PAIRS = STATES.flatMap((held) =>
-  STATES.flatMap((heard) =>
-    [0, 1, 2].map((incarnation) => [memberUpdate(0, 1, held), memberUpdate(0, incarnation, heard)] as const),
-  ),
-);
+const updatePairs = (peer: NodeId) =>
+  STATES.flatMap((held) =>
+    STATES.flatMap((heard) =>
+      [0, 1, 2].map((incarnation) => [memberUpdate(peer, 1, held), memberUpdate(peer, incarnation, heard)] as const),
+    ),
+  );
+
+const OWN_BELIEFS =
+  "`this.beliefs` must agree with the stored update. `bury` and `welcome` change only the detector's own map";
 
 check('lets your merge decide which of two membership updates wins', () => {
-  for (const [held, heard] of UPDATE_PAIRS) {
-    const one = start({ id: 3 });
+  for (const [held, heard] of [...updatePairs(3), ...updatePairs(0)]) {
+    const peer = held.writer;
+    const one = start({ id: peer === 0 ? 3 : 0 });
     hears(one, held);
     hears(one, heard);
     const holds = heard.version > held.version ? heard : held;
-    const belief = one.node.beliefs?.get(0);
+    const belief = one.node.beliefs?.get(peer);
     ensure(belief === (holds.value === 'alive' ? undefined : holds.value), () => ({
       given: `it heard ${updateText(held)}, then ${updateText(heard)}`,
-      did: `held ${knownOf(one, 0)}, with ${belief === undefined ? 'no entry' : `'${belief}'`} in \`beliefs\``,
+      did: `held ${knownOf(one, peer)}, with ${belief === undefined ? 'no entry' : `'${belief}'`} in \`beliefs\``,
       expected: `${stored(holds)}, with ${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`} in \`beliefs\``,
       because:
         one.node.read(holds.key)?.version !== holds.version
           ? 'your merge has already picked the winner. An update about a peer calls for no update of your own'
           : (belief as string) === 'alive'
             ? '`beliefs` lists only suspect and dead peers'
-            : 'the right update is stored, and `beliefs` must agree with it',
+            : OWN_BELIEFS,
     }));
   }
 });
 
 check('gives a suspect `suspicionTimeout` to refute', () => {
   for (const suspicionTimeout of [TIMEOUT, 700]) {
-    const { node } = start({ suspicionTimeout, members: numbered(30) });
+    const node = start({ suspicionTimeout, members: numbered(30) });
     const effects = node.handle({ type: 'message', from: 8, message: pushOf(memberUpdate(42, 0, 'suspect')) });
     const timers = effects.filter((effect) => effect.type === 'timer');
     ensure(timers.length > 0 && timers.every(({ after }) => after === suspicionTimeout), {
@@ -196,7 +201,7 @@ check('gives a suspect `suspicionTimeout` to refute', () => {
       did:
         `set ` +
         `${timers.map(({ id, after }) => `the timer ${brief(id)} of ${String(after)} ms`).join(' and ') || 'no timer'}`,
-      expected: `a timer of ${suspicionTimeout} ms: \`setup.suspicionTimeout\``,
+      expected: `a timer of ${suspicionTimeout} ms: \`this.setup.suspicionTimeout\``,
       because:
         timers.length === 0
           ? 'the node that first suspected it may crash and lose its timer, so every node sets its own'
@@ -238,19 +243,16 @@ check('contacts every peer that is not dead', () => {
         `${member === 42 ? '; that node was not in its member list' : ''}`,
       did: `sent node ${member} ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       about: /^push from/,
-      expected:
-        value === 'dead'
-          ? "nothing: the detector's `bury` takes a peer off its live list"
-          : "ping and push: the detector's `welcome` puts a peer on its live list",
+      expected: value === 'dead' ? 'nothing' : 'pings and pushes',
       because: WHY_CALL[value as State],
     }));
   }
 });
 
 const WHY_CALL: Readonly<Record<State, string>> = {
-  alive: 'this node is new, has restarted, or was a false positive. From now on, treat it like any other peer',
-  suspect: 'a suspect that gets no messages never hears about the suspicion and cannot refute it',
-  dead: 'messages to dead nodes are wasted, as step 05 showed',
+  alive: "a peer that is new or alive again is contacted like any other. The detector's `welcome` sees to that",
+  suspect: "a suspect that gets no messages cannot refute. The detector's `welcome` keeps it on the live list",
+  dead: "messages to a dead node are wasted. The detector's `bury` takes it off the live list",
 };
 
 check('refutes a suspicion with a higher incarnation', () => {
@@ -266,14 +268,13 @@ check('refutes a suspicion with a higher incarnation', () => {
     [
       memberUpdate(3, 700, 'suspect'),
       701,
-      '700 may be from before a restart: a refutation with a lower incarnation loses',
+      'that incarnation may be from before a restart. A refutation must exceed it, or it loses',
     ],
   ] as const;
   for (const [heard, incarnation, because] of story) {
     hears(one, heard);
     const right = memberUpdate(3, incarnation, 'alive');
     ensure(same(one.node.read('member/3'), right), {
-      given: `node 3 heard ${updateText(heard)}, about itself`,
       did: `then held ${knownOf(one, 3)}`,
       expected: stored(right),
       because: heard.value === 'alive' ? because : (whyOtherRefutation(one.node.read('member/3'), heard) ?? because),
@@ -346,9 +347,11 @@ check('piggybacks the latest update about the target on every ping', () => {
         did: told(sent),
         expected: 'that update on the ping',
         because:
-          also !== ''
-            ? 'a node can only refute what it has heard, and the rumor and earlier pings may be lost'
-            : `node 0 can only refute what it has heard, so a ping must tell it that it is ${state}`,
+          carried(sent).length > 0
+            ? 'a ping carries the stored update about its target, which only the target can refute'
+            : also !== ''
+              ? 'a node can only refute what it has heard, and the rumor and earlier pings may be lost'
+              : 'the target can only refute what it has heard, so a ping must tell it that it is suspect or dead',
       });
     }
   }
@@ -365,7 +368,7 @@ check('piggybacks the latest update about itself on every ack', () => {
       given: `node 4 pinged node 3 with ${stored(memberUpdate(3, 2, 'suspect'))}${also}`,
       did: told(sent),
       expected: `an ack with ${stored(right)}`,
-      because: 'the node that suspects you gets your refutation right away, even if it misses the rumor',
+      because: 'an ack carries your own latest update, so that a node that suspects you gets the refutation at once',
     });
   }
 });
@@ -412,7 +415,7 @@ check("spreads a suspicion with the suspect's latest incarnation", () => {
       because:
         nothingNew && incarnation === 0
           ? 'the other nodes find out only through an update, which you have to write'
-          : 'that is the incarnation that failed the probe. Only the node itself may start a new one',
+          : "a suspicion uses the peer's latest known incarnation: a lower one loses, and only the peer may raise it",
     });
     const pushed = carried(only('push', sent));
     ensure(
@@ -439,17 +442,24 @@ check('pings the suspect again right away, piggybacking the suspicion', () => {
       given: `node ${silent}, its only peer, failed a probe for the ${time} time`,
       did: told(sent),
       expected: `the regular ping and one more, both with ${stored(right)}`,
-      because:
-        pings.length > 2
-          ? 'one extra ping is enough. If it is lost, the next failed probe sends another'
-          : time === 'second'
-            ? 'the first ping may have been lost, so the peer may not know that it is suspect'
-            : only('push', sent).length > 1
-              ? 'a push gets only feedback. It takes a ping to bring the refutation straight back, on the ack'
-              : 'the rumor may take rounds to reach a suspect. The sooner it finds out, the sooner it can refute',
+      because: whyOtherNotice(one, sent, right, time === 'second'),
     });
   }
 });
+
+function whyOtherNotice(one: Node, sent: readonly Sent<SuspicionMessage>[], right: Update, isRepeat: boolean): string {
+  const held = one.node.read(right.key);
+  if (held?.value === 'dead') return 'another failed probe does not end a suspicion. Only its timeout does';
+  if (!same(held, right))
+    return 'a suspicion stays in the incarnation that failed the probe. Only the peer may raise that';
+  const pings = only('ping', sent).filter(({ to }) => to === right.writer);
+  if (pings.length > 2) return 'one extra ping is enough. If it is lost, the next failed probe sends another';
+  if (pings.length === 2) return 'a ping tells the peer only if the suspicion is piggybacked on it';
+  if (isRepeat) return 'the first ping may have been lost, so the peer may not know that it is suspect';
+  return only('push', sent).length > 1
+    ? 'a push gets only feedback. It takes a ping to bring the refutation straight back, on the ack'
+    : 'the rumor may take rounds to reach a suspect. An extra ping lets it refute at once';
+}
 
 // ---- condemn
 exercises('condemn', 'hear', 'suspect');
@@ -484,7 +494,7 @@ check('declares a suspect dead when the timeout expires, and not before', () => 
           ? 'your own suspicion needs a timer too. If you call the code that creates it, return its effects'
           : timers.includes(timerId) || !('condemn' in one.node)
             ? whyNotCondemned(one, silent)
-            : `the timer ID in \`hear\` must name the member and the version of the suspicion: '${timerId}'`,
+            : 'the timer ID in `hear` must be `timerId` of the member and of the version of its suspicion',
     });
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
@@ -495,7 +505,7 @@ check('declares a suspect dead when the timeout expires, and not before', () => 
         `and pushed ${[...new Set(carried(only('push', sent)).map(updateText))].join(', ') || 'nothing'}`,
       about: SUSPICION,
       expected: `nothing to node ${silent}, and a push with ${stored(right)} to others`,
-      because: 'stop contacting a dead node, and tell your peers',
+      because: wasted.length > 0 ? WHY_CALL.dead : 'the other nodes find out only if you spread the update',
     });
   }
 });
@@ -507,7 +517,7 @@ function whyNotCondemned(one: Node, peer: NodeId): string {
   if (beliefOf(one, peer) === 'dead') {
     return 'the update still says suspect. A node that missed the suspicion has no timer, so it must hear of the death';
   }
-  return 'a node that really is dead never refutes, so you cannot wait forever';
+  return 'the timer of an unrefuted suspicion fired, and no newer update was stored that says dead';
 }
 
 check('does not let an old timer end a new suspicion', () => {
@@ -518,7 +528,7 @@ check('does not let an old timer end a new suspicion', () => {
     [42, 2],
     [LARGE_ID, 0],
   ] as const) {
-    const one = start({ id: 3 });
+    const one = start({ id: member === 0 ? 3 : 0 });
     const suspicions = [first, first + 1].map((each) => updateText(memberUpdate(member, each, 'suspect')));
     const story = `it heard ${suspicions.join(', and 1,000 ms later ')}`;
     hears(one, memberUpdate(member, first, 'suspect'));
@@ -549,7 +559,8 @@ check('does not let an old timer end a new suspicion', () => {
       expected: stored(right),
       about: SUSPICION,
       gap: hasTimers ? undefined : 'hear',
-      because: whyNoTimers ?? 'the second suspicion timed out without a refutation',
+      because:
+        whyNoTimers ?? 'the second suspicion timed out without a refutation, so the peer is dead in that incarnation',
     });
   }
 });
@@ -729,7 +740,7 @@ const HAPPENINGS = {
     const from = choice.of([8, ...numbered(5).filter((peer) => peer !== setup.id)]);
     story.happens(() => `it heard ${updateText(update)}${update.writer === setup.id ? ' about itself' : ''}`);
     applyToModel(model, update);
-    if (way === 'write') one.node.write({ ...update });
+    if (way === 'write') one.write(update);
     const carrier = {
       ping: { type: 'ping', seq: 77, origin: from },
       // A late ack: its number is lower than that of any ping, so it ends no probe.

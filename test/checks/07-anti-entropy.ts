@@ -28,14 +28,14 @@ const PATIENCE = 600_000;
 
 const USUAL = { fanout: 2, repairEvery: 3, budget: 10_000, graceRounds: 1000, suspicionTimeout: PATIENCE };
 
-const start = (changes: Partial<NodeSetup> = {}): Node => oneNode<RepairMessage>(createNode, { ...USUAL, ...changes });
+const start = (changes: Partial<NodeSetup> = {}): Node => oneNode<RepairMessage>(createNode, { ...USUAL, ...changes }, { nodes: 10, ...changes });
 
 const updateOf = (key: string, version = 1, writer: NodeId = 4): Update => ({ key, value: `${key} ${version}`, version, writer });
 
 /** A node that has known `updates` for a while, so that nothing of them is hot any more. */
 function knowing(updates: readonly Update[], changes: Partial<NodeSetup> = {}): Node {
   const one = start(changes);
-  for (const update of updates) one.node.write({ ...update });
+  for (const update of updates) one.write(update);
   cool(one, updates);
   return one;
 }
@@ -90,8 +90,8 @@ function comparison(one: Node): { readonly to: NodeId; readonly message: Digest 
   ensure(digest !== undefined, {
     did: 'sent no digest in 20 rounds',
     about: NO_EVENT,
-    expected: 'one every `setup.repairEvery` rounds, even if you know nothing yet',
-    because: 'you only get what you missed if you send a digest, even an empty one',
+    expected: 'one every `this.setup.repairEvery` rounds, even if you know nothing yet',
+    because: 'a sync starts with a digest, every `repairEvery` rounds, whatever the node holds',
   });
   return digest!;
 }
@@ -126,7 +126,7 @@ check('puts every known key in the digest, without values', withOddKey('__proto_
   if (odd === ORDINARY_KEY) return;
   const many = manyUpdates();
   const one = start();
-  for (const update of many) one.node.write(update);
+  for (const update of many) one.write(update);
   const count = comparison(one).message.versions.length;
   ensure(count === many.length, {
     given: `it held ${many.length} keys`,
@@ -137,7 +137,7 @@ check('puts every known key in the digest, without values', withOddKey('__proto_
   });
   const changing = start();
   for (const update of [updateOf('a', 9), updateOf('a', 10), updateOf('a', 10, 5)]) {
-    changing.node.write(update);
+    changing.write(update);
     const entries = comparison(changing).message.versions;
     ensure(versionsOf(entries) === versionText(update), {
       given: `it stored ${updateText(update)}, which replaced any earlier version`,
@@ -168,10 +168,9 @@ check('sends a digest to one other node every `repairEvery` rounds', () => {
       when.push(...digests.map(() => at));
     }
     const right = when.length === 4 && when.every((at, i) => i === 0 || at - when[i - 1]! === repairEvery);
-    const given = `repairEvery ${repairEvery}${members.length === 2 ? ' and one other node' : ''}`;
     const digests = when.length === 0 ? 'no digest' : `${when.length === 1 ? 'a digest in round' : 'digests in rounds'} ${when.slice(0, 12).join(', ')}`;
     ensure(right, () => ({
-      given: `${given}; ${4 * repairEvery} rounds`,
+      given: `${4 * repairEvery} rounds`,
       did: `sent ${digests}`,
       about: NO_EVENT,
       expected: `four digests, ${repairEvery === 1 ? 'one per round' : `${repairEvery} rounds apart`}`,
@@ -191,12 +190,13 @@ function countsRoundsTwice(): boolean {
 
 function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
   if (repairEvery === 1 && when.length === 0) return 'any round number % 1 is 0, never 1. What do you compare it with?';
-  if (when.length === 0) return `send a digest even when nothing has changed. ${KEEP_SELF}`;
+  if (when.length === 0) return `a sync is due every \`repairEvery\` rounds, even with a single peer. ${KEEP_SELF}`;
   if (when.length < 4 && when.every((at) => at % repairEvery === 0)) {
     return 'a digest was due but not sent. Do you skip it when nothing has changed, or when you happen to pick yourself?';
   }
-  if (new Set(when).size < when.length) return 'a digest goes to one peer; `setup.fanout` is for rumors';
-  return 'more digests waste traffic, and fewer leave replicas stale for longer';
+  if (new Set(when).size < when.length) return 'a digest goes to one peer; `this.setup.fanout` is for rumors';
+  if (when.length === 4) return 'syncs are exactly `repairEvery` rounds apart';
+  return `a sync is due once every \`repairEvery\` rounds. ${when.length > 4 ? 'More of them waste traffic' : 'With fewer, replicas stay stale for longer'}`;
 }
 
 check('eventually syncs with every peer, and never with itself', () => {
@@ -211,11 +211,11 @@ check('eventually syncs with every peer, and never with itself', () => {
   });
   // One of three missing in 60 draws: 3·(2/3)^60 = 8e-11.
   ensure(chosen.size === 3, {
-    given: 'node 0 of four, and 60 syncs',
+    given: '60 syncs',
     did: `picked only ${[...chosen].sort().join(', ')}`,
     about: NO_EVENT,
     expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
-    because: chosen.size === 2 && !chosen.has(3) ? `you never repair a peer you never pick. Do you pick just one? ${KEEP_SELF}` : 'you never repair a peer you never pick. If selectPeers returns several, the first is often the same one',
+    because: chosen.size === 2 && !chosen.has(3) ? `you never repair a peer you never pick. Do you pick just one? ${KEEP_SELF}` : 'you never repair a peer you never pick. Pick one at random for each sync, with `selectPeers(…, 1, …)`',
   });
   // Two random sequences of 12 picks among 29 peers match with probability below 1e-16.
   const [first, second] = [1, 2].map((n) => {
@@ -235,7 +235,7 @@ check('eventually syncs with every peer, and never with itself', () => {
 check('also syncs with peers it considers dead', () => {
   for (const [state, version] of [['dead', 3], ['suspect', 2]] as const) {
     const one = start({ members: [0, 3] });
-    one.node.write({ key: 'member/3', value: state, version, writer: 3 });
+    one.write({ key: 'member/3', value: state, version, writer: 3 });
     const to = nextDigest(one)?.to;
     ensure(to === 3, {
       given: `it considered its only peer, node 3, ${state}`,
@@ -247,7 +247,7 @@ check('also syncs with peers it considers dead', () => {
   }
   // Code may favor live peers. If one sync in ten goes to a dead one, 300 all miss it with probability 2e-14.
   const one = start({ members: [0, 3, 4], repairEvery: 1 });
-  one.node.write({ key: 'member/3', value: 'dead', version: 3, writer: 3 });
+  one.write({ key: 'member/3', value: 'dead', version: 3, writer: 3 });
   ensure(syncsWith(one, 3), {
     given: `it considered node 3 dead and node 4 alive, for ${MAX_SYNCS} syncs`,
     did: 'never sent node 3 a digest',
@@ -269,7 +269,7 @@ function syncsWith(one: Node, peer: NodeId): boolean {
 check('syncs with members it learned about through gossip', () => {
   // It begins alone, as each node of a real cluster does.
   const one = start({ members: [0], repairEvery: 1 });
-  one.node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
+  one.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
   ensure(nextDigest(one) !== undefined, {
     given: 'it started alone, then heard of node 3',
     did: 'sent no digest in 20 rounds',
@@ -277,7 +277,7 @@ check('syncs with members it learned about through gossip', () => {
     expected: 'a digest to node 3: every membership update names a member',
     because: 'members come and go; the list that a node starts with is soon out of date',
   });
-  one.node.write({ key: 'member/42', value: 'dead', version: 3, writer: 42 });
+  one.write({ key: 'member/42', value: 'dead', version: 3, writer: 42 });
   for (const peer of [42, 3]) {
     ensure(syncsWith(one, peer), () => ({
       given: 'it knew node 3, then heard that node 42 is dead',
@@ -291,7 +291,7 @@ check('syncs with members it learned about through gossip', () => {
 
 /** Only selects a message. */
 function picksNewMember(one: Node): boolean {
-  one.node.write({ key: 'member/43', value: 'alive', version: 1, writer: 43 });
+  one.write({ key: 'member/43', value: 'alive', version: 1, writer: 43 });
   return syncsWith(one, 43);
 }
 
@@ -302,7 +302,7 @@ check('sends no digest when it is alone', () => {
     given: 'it has no peers, and a sync is due',
     did: told(sent),
     expected: 'nothing',
-    because: 'with no peers, selectPeers returns an empty array',
+    because: 'with no peers, there is no node to sync with, and selectPeers returns an empty array',
   });
 });
 
@@ -317,10 +317,11 @@ const outline = (sent: readonly Sent<RepairMessage>[]): string =>
 function whyOthers(missed: readonly string[]): string {
   const lost = lostInAnObject(missed);
   if (lost !== undefined) return lost;
-  if (missed.includes('mine')) return 'the digest has no entry for `mine`, so the other node needs it. Do you loop over what you offer, or only over the digest?';
+  if (missed.includes('mine')) return 'the peer needs every key that its digest lacks. Do you loop over what you offer, or only over the digest?';
   return ONLY_NEWER;
 }
 
+const ONCE = 'a delta names each key at most once';
 const ONLY_NEWER =
   'only the newer side sends. As in step 03, the higher version wins, then the higher writer ID, and anything beats a missing key';
 
@@ -334,12 +335,12 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
   const sent = one.tell(6, digest);
   const { updates, wanted } = delta(sent);
   ensure(sent.length === 1 && sent[0]!.to === 6 && sent[0]!.message.type === 'delta', {
-    given: 'node 6 sent a digest that is ahead on some keys, and behind on others',
+    given: `it held ${versionsOf(known)}, and node 6 sent ${messageText(digest)}`,
     did: outline(sent),
     about: NO_EVENT,
     gap: 'answer',
     expected: 'one message, a delta to node 6',
-    because: sent.length === 0 ? 'the replicas differ, and only your reply can tell the peer how' : 'one delta has room for both directions: your newer updates, and the keys that you want',
+    because: sent.length > 1 ? 'one delta has room for both directions: your newer updates, and the keys that you want' : 'the replicas differ, and only a delta to the sender of the digest can tell it how',
   });
   const toZero = one.tell(0, digest);
   ensure(toZero.length === 1 && toZero[0]!.to === 0, {
@@ -362,18 +363,18 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
   };
   ensure(keys(updates) === names(newerHere), () => {
     const { key, how, given, times } = firstWrong(updates.map((update) => update.key), newerHere);
-    return { given, did: `sent a delta whose \`updates\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`updates\``, because: whyOthers([key]) };
+    return { given, did: `sent a delta whose \`updates\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`updates\``, because: how === 'repeats' ? ONCE : whyOthers([key]) };
   });
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
     did: `put ${brief(updates.find((update) => !known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))))} into a delta`,
     about: NO_EVENT,
     expected: 'the full stored updates, including values',
-    because: 'the other node stores what you send',
+    because: 'the other node stores what you send, so it needs whole updates, with their values',
   });
   const newerThere = ['newer-there', 'theirs', 'tie-lost'];
   ensure(names(wanted) === names(newerThere), () => {
     const { key, how, given, times } = firstWrong(wanted, newerThere);
-    return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, because: key === 'theirs' ? 'you have no entry for that key, so you need it. Do you loop over the digest, or only over what you hold?' : ONLY_NEWER };
+    return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, because: how === 'repeats' ? ONCE : key === 'theirs' ? 'you need every key that you have no entry for. Do you loop over the digest, or only over what you hold?' : ONLY_NEWER };
   });
 }));
 
@@ -418,8 +419,9 @@ check('stores the updates in a delta, and sends the wanted ones', () => {
 function whyOtherReply(sent: readonly Sent<RepairMessage>[]): string {
   const { updates, wanted } = delta(sent);
   if (sent.length > 1 || sent.some(({ message }) => message.type !== 'delta')) return 'a sync has at most three messages, and the last is one delta';
-  if (!updates.some(({ key }) => key === 'mine')) return 'node 6 is behind on the keys that it wants, and stays behind unless you send them';
-  return wanted.length > 0 ? 'this is the last message of the sync. If it wants keys, the peer has to send a fourth' : 'node 6 has compared already, and needs only the keys that it wants';
+  if (!updates.some(({ key }) => key === 'mine')) return 'the peer is behind on the keys that it wants, and stays behind unless you send them';
+  if (sent[0]!.to !== 6) return 'the reply goes to the node that sent the delta';
+  return wanted.length > 0 ? 'this is the last message of the sync. If it wants keys, the peer has to send a fourth' : 'the peer has compared already, and needs only the keys that it wants';
 }
 
 check('applies the membership updates in a delta', () => {
@@ -435,7 +437,7 @@ check('applies the membership updates in a delta', () => {
   });
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
-    given: 'suspicionTimeout is 2,000 ms; a delta marked node 4 suspect, then four rounds passed',
+    given: 'a delta marked node 4 suspect, then four rounds passed',
     did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'}`,
     about: /^delta from/,
     expected: "dead: your step 06 node's `write` also sets the suspicion timer",
@@ -477,7 +479,7 @@ check('ends a sync after three messages', () => {
     given: `it received ${messageText(deltaOf([updateOf('b')]))}`,
     did: told(sent),
     expected: 'nothing',
-    because: 'if you answer every delta, the sync never ends',
+    because: 'a delta that wants nothing is the last message of a sync. If you answer it, the sync may never end',
   });
 });
 
@@ -551,10 +553,11 @@ function ensureDelta({ story, one }: Life, sent: readonly Sent<RepairMessage>[],
   story.ensure(sent.length === count && sent.every((each) => each.to === to) && same && known, () => ({
     did: told(sent),
     expected: count === 0 ? 'nothing sent' : `${messageText(deltaOf(right, wanted))} to node ${to}`,
-    because: right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}. ${LEFT_OUT}` : because,
+    because: sent.length === 0 && right.length === 0 ? 'a delta is needed even if it has only wanted keys' : right.some(({ key }) => !updates.some((update) => update.key === key)) ? `${because}. ${LEFT_OUT}` : because,
   }));
   story.ensure(updates.every((update) => update !== one.node.read(update.key)), () => ({
     did: 'put a stored update object into a delta',
+    general: ['did', 'expected'],
     gap: 'delta',
     expected: 'a copy of each update: `{ ...update }`',
     because: 'two nodes must not share an object',
@@ -582,7 +585,7 @@ const HAPPENINGS = {
       did: told(sent),
       gap: 'repair',
       expected: `one digest every ${setup.repairEvery === 1 ? 'round' : `${setup.repairEvery} rounds`}, to node ${[...others].join(' or ')}`,
-      because: 'only the round number decides when a digest is due',
+      because: sent.every(({ to }) => others.has(to)) ? 'only the round number decides when a digest is due' : 'a digest goes to another member',
     }));
     const versions = sent[0]?.message.versions ?? [...knows.values()];
     const same = versions.length === knows.size && versions.every((entry) => !isLater(entry, knows.get(entry.key)) && !isLater(knows.get(entry.key)!, entry));
@@ -590,7 +593,7 @@ const HAPPENINGS = {
       did: `sent a digest with ${versionsOf(versions)}`,
       gap: 'repair',
       expected: versionsOf([...knows.values()]),
-      because: 'if you leave a key out, the other node thinks you need it',
+      because: 'a digest lists the current version of every key that you hold, including a recent tombstone',
     }));
   },
 
@@ -599,7 +602,7 @@ const HAPPENINGS = {
     const update = anyUpdate(life, choice);
     life.story.happens(() => withNote(`it received ${updateText(update)}`, [update]));
     learns(life, update);
-    life.one.node.write({ ...update });
+    life.one.write(update);
   },
 
   digest(life: Life, choice: Choice): void {
@@ -677,7 +680,7 @@ exercises('offered', 'repair');
 
 check('bonus: deletes: offers a tombstone until it is older than `graceRounds`', () => {
   const one = knowing([updateOf('other')], { graceRounds: 6, repairEvery: 1 });
-  one.node.write(GONE('list', 2));
+  one.write(GONE('list', 2));
   const ages: number[] = [];
   for (let at = 1; at <= 12; at++) {
     const inDigest = comparison(one).message.versions.some(({ key }) => key === 'list');
@@ -691,9 +694,9 @@ check('bonus: deletes: offers a tombstone until it is older than `graceRounds`',
     if (inDigest) ages.push(at - 1);
   }
   ensure(ages.join() === '0,1,2,3,4,5,6', {
-    given: 'graceRounds 6',
+    given: 'a tombstone, then 12 rounds',
     did: `offered a tombstone ${ages.length === 0 ? 'at no age' : `at ages ${ages.join(', ')}`}`,
-    expected: 'at ages 0 to 6: left out once its age is greater than `setup.graceRounds`',
+    expected: 'at ages 0 to 6: left out once its age is greater than `this.setup.graceRounds`',
     because: 'a node that was away for `graceRounds` rounds must still get the tombstone. After that, it expires',
   });
 });
@@ -702,18 +705,18 @@ exercises('compare', 'answer');
 
 check('bonus: deletes: does not ask for a key it still knows but no longer offers', () => {
   const one = knowing([], { graceRounds: 6, repairEvery: 1 });
-  one.node.write(GONE('list', 2));
+  one.write(GONE('list', 2));
   for (let at = 1; at <= 10; at++) round(one);
   for (const there of [updateOf('list', 1), GONE('list', 2)]) {
     const { updates, wanted } = delta(one.tell(6, digestOf(there)));
     ensure(updates.length === 0, {
-      given: `graceRounds 6; it held a tombstone of age 9, and a digest had ${versionText(there)}`,
+      given: `it held a tombstone of age 9, and a digest had ${versionText(there)}`,
       did: `sent ${updatesText(updates)}`,
       expected: 'nothing: it is no longer offered',
       because: 'a tombstone that is offered forever can never be dropped',
     });
     ensure(wanted.length === 0, {
-      given: `graceRounds 6; it held ${updateText(GONE('list', 2))}, a tombstone of age 9, and a digest had ${versionText(there)}`,
+      given: `it held ${updateText(GONE('list', 2))}, a tombstone of age 9, and a digest had ${versionText(there)}`,
       did: `asked for ${names(wanted)}`,
       expected: 'nothing: compare each entry with what you hold, not with what you offer',
       because: 'otherwise you ask for it every time, though you already have it',
@@ -737,7 +740,7 @@ check('bonus: budget: sends at most `budget` updates in a message, oldest first 
   one.tell(6, deltaOf(known));
   const stored = known.filter(({ key }) => one.node.read(key) !== undefined).length;
   ensure(stored === known.length, {
-    given: `a budget of 8, and a delta with ${known.length} updates`,
+    given: `a delta with ${known.length} updates`,
     did: `stored ${stored} of them`,
     expected: 'all of them',
     because: 'the budget only limits what you send. The other node may have a larger one',
@@ -746,7 +749,7 @@ check('bonus: budget: sends at most `budget` updates in a message, oldest first 
   for (const request of [digestOf(), deltaOf([], known.map(({ key }) => key))]) {
     const sent = delta(one.tell(6, request));
     ensure(sent.updates.length === 8, {
-      given: 'a budget of 8',
+      given: `it held ${known.length} updates, and node 6 needed them all`,
       did: `sent ${sent.updates.length} updates in one delta`,
       expected: '8: the rest follow in later syncs',
       because: 'a datagram holds about 1,400 bytes',
@@ -756,7 +759,7 @@ check('bonus: budget: sends at most `budget` updates in a message, oldest first 
       did: `left out ${updateText(gap)}, but sent ${updateText(sent.updates.find(({ writer, version }) => writer === gap!.writer && version > gap!.version)!)}`,
       expected: 'the lowest versions of each writer first, without a gap',
       because:
-        'your digest lists every key, so a gap would be noticed. Scuttlebutt lists only the last version of each writer, and would never notice',
+        "send each writer's lowest versions first. Scuttlebutt's digest has only the last one, and would never notice a gap",
     }));
   }
 });
@@ -778,21 +781,21 @@ check('bonus: budget: skips no version when it asks for updates', () => {
   // In the order in which they are known, versions go up and down.
   const known = numbered(30).map((n) => updateOf(`key ${n}`, 1 + ((n * 7) % 30), n % 2));
   const [a, b] = [0, 1].map((id) => start({ id, members: [0, 1], budget: 8 })) as [Node, Node];
-  for (const update of known) a.node.write(update);
+  for (const update of known) a.write(update);
   exchange(a, b);
   const come = known.filter(({ key }) => b.node.read(key) !== undefined);
   ensure(come.length === 8, {
-    given: 'a budget of 8, and a sync of a full replica with an empty one',
+    given: 'a sync of a full replica with an empty one',
     did: `transferred ${come.length} of 30 updates`,
     expected: '8: use the whole budget',
     because: 'a datagram holds about 1,400 bytes; the rest follow in the next sync',
   });
   const gap = gapIn(come, known);
   ensure(gap === undefined, () => ({
-    given: 'a budget of 8, and a sync of a full replica with an empty one',
+    given: 'a sync of a full replica with an empty one',
     did: `skipped ${updateText(gap)}, but transferred a higher version by that writer`,
     expected: 'no gaps: the lowest versions of each writer come first, in both directions',
-    because: '`setup.budget` limits updates, not wanted keys: request them all, and the peer sends the oldest first',
+    because: '`this.setup.budget` limits updates, not wanted keys: request them all, and the peer sends the oldest first',
   }));
 });
 

@@ -14,6 +14,7 @@ import { check, exercises, further, test } from '../support/checks.ts';
 import { ensure, inSituation } from '../support/step-test.ts';
 import { ALMOST, anyMessage, MESSAGES, spoiled } from '../support/wire-messages.ts';
 import { messageText, updatesText, updateText } from '../../src/host/node/notation.ts';
+import { Explained } from '../support/ensure.ts';
 
 checkGaps(() => alone().member, MEMBER_CHECKS);
 
@@ -43,7 +44,7 @@ function decoded(bytes: Uint8Array, what: string): RepairMessage | undefined {
     answer = decode(bytes);
   } catch (error) {
     if (error instanceof Error && error.message.startsWith('TODO')) throw error;
-    ensure(false, { given: what, did: `decode threw ${brief(error, 100)}`, expected: 'undefined', because: MUST_NOT_THROW });
+    throw new Explained({ given: what, did: `threw ${brief(error, 100)}`, expected: 'no error: undefined for anything but a valid message', because: MUST_NOT_THROW }, { cause: error });
   }
   return answer;
 }
@@ -97,13 +98,13 @@ check('decodes only the given bytes, not the buffer around them', () => {
   ensure(sameValue(answer, message), () => ({
     given: `the bytes of ${messageText(message)} in the middle of a larger buffer`,
     did: `decode returned ${brief(answer, 100)}`,
-    expected: 'the message: decode `bytes` itself, since `bytes.buffer` can be larger',
-    because: 'a socket hands out parts of one large buffer; the rest belongs to other datagrams',
+    expected: 'the message',
+    because: 'a socket hands out parts of one large buffer. Decode `bytes` itself, not `bytes.buffer`',
   }));
 });
 
 check('rejects messages that are almost valid', () => {
-  for (const [text, why] of ALMOST) refused(bytesOf(text), text === '' ? 'an empty datagram' : text, `${why}; your node trusts whatever decode returns`);
+  for (const [text, why] of ALMOST) refused(bytesOf(text), `${text === '' ? 'an empty datagram' : text} (${why})`, 'your node trusts whatever decode returns, so a message needs a known type and exactly the fields in SHAPES');
 });
 
 check('rejects truncated messages and invalid UTF-8', () => {
@@ -160,7 +161,7 @@ function roundsOf(milliseconds: number): number[] {
     {
       given: 'a member that waits for its first round',
       expected: 'one call to world.after, then nothing until the timer fires',
-      because: 'does waitForRound call itself outside the `world.after` callback? Then it never waits',
+      because: 'waitForRound only sets a timer. The round, and the next wait, belong inside the `world.after` callback',
     },
     () => alone({ answer }, network),
   );
@@ -175,7 +176,7 @@ check('runs one round after another', () => {
   ensure(times.length >= 90 && times.length <= 112, {
     did: `ran ${times.length} ${times.length === 1 ? 'round' : 'rounds'} in 100 seconds${times.length > 0 ? `, the first after ${Math.round(times[0]!)} ms` : ''}`,
     expected: 'about a hundred: each schedules the next one',
-    because: times.length === 0 ? 'no round event reached the node. Does a `world.after` callback pass one on?' : times.length < 90 ? '`world.after` calls back once. For another round, call it again' : 'each wait must lead to exactly one round, and one next wait',
+    because: times.length === 0 ? 'no round event reached the node. Does a `world.after` callback pass one on?' : times.length === 1 ? '`world.after` calls back once. For another round, call it again' : 'each wait lasts about `ROUND`, and leads to exactly one round and one next wait',
   });
 });
 
@@ -252,7 +253,7 @@ function ensureCarriedOut(on: Happening): void {
     given: `the node answered a ${on} with messages to 5 (dead), 8 (suspect), 0 and 4`,
     did: `sent ${sent.map(({ to, message }) => `a ${(message as RepairMessage | undefined)?.type} to ${brief(to)}`).join(', ') || 'nothing'}`,
     expected: 'all four, immediately and in that order: world.send(to, encode(message))',
-    because: failsOnlyForRounds ? 'this works for other events. Does `waitForRound` pass its round event to `this.happen`?' : (left ?? WHY_CARRIED_OUT[on]),
+    because: failsOnlyForRounds ? 'this works for other events. Does `waitForRound` pass its round event to `this.happen`?' : (left ?? (sent.length === 0 ? WHY_CARRIED_OUT[on] : 'each send effect becomes one datagram to its `to`, with its encoded message, in order')),
   });
 }
 
@@ -297,7 +298,7 @@ check('passes each timer to the node when it is due, with the right ID', () => {
     given: 'the node asked for the timers late (4,500 ms), soon (300 ms) and same (300 ms)',
     did: due.length === 0 ? 'fired none' : `fired ${due.slice(0, 5).map(([id, after]) => `${id} after ${after} ms`).join(', ')}`,
     expected: 'soon and same after 300 ms, late after 4,500, each once: { type: \'timer\', id }',
-    because: sameValue(due.map(([id]) => id), expected.map(([id]) => id)) ? 'the node specifies the delay in `effect.after`' : 'the ID tells the node which ping or suspicion the timer was for',
+    because: 'each timer effect comes back to the node once, after `effect.after`, as a timer event with the same ID',
   });
 });
 
@@ -320,7 +321,7 @@ check('sets every timer the node asks for, after any kind of event', () => {
 exercises('join');
 
 const OWN = { key: 'member/3', value: 'alive', version: 1, writer: 3 };
-const RUMOR = { key: 'rumor', value: 'a', version: 2, writer: 3 };
+const RED = { key: 'color', value: 'red', version: 2, writer: 3 };
 const lines = (sent: Place['sent']): string => (sent.length === 0 ? 'sent nothing' : sent.slice(0, 2).map(({ at, to, bytes }) => `sent ${messageText(valueIn(bytes))} to ${brief(to)} after ${Math.round(at)} ms`).join('; ') + (sent.length > 2 ? `, and ${sent.length - 2} more` : ''));
 
 check('announces itself when it joins', () => {
@@ -333,20 +334,20 @@ check('announces itself when it joins', () => {
       given: `node ${id} joined with ${seeds.length === 0 ? 'no seed nodes' : 'a seed node'}${pinged ? ', just after a ping from node 5' : ''}`,
       did: `wrote ${updatesText(written)} to its node`,
       expected: `${updateText(own)}: statement(its own ID, 0, 'alive')`,
-      because: id === 0 ? ZERO : 'this update tells the other members that there is a new node to contact',
+      because: id === 0 ? ZERO : 'one update, alive in incarnation 0, tells the other members that there is a new node to contact',
     });
   }
 });
 
 check('sends its digest to a seed node immediately', () => {
-  const { member, place } = alone({ known: [RUMOR] });
+  const { member, place } = alone({ known: [RED] });
   member.join(['a', 'b']);
-  const versions = [RUMOR, OWN].map(({ key, version, writer }) => ({ key, version, writer }));
+  const versions = [RED, OWN].map(({ key, version, writer }) => ({ key, version, writer }));
   const [first] = place.sent;
   const message = first && (valueIn(first.bytes) as RepairMessage | undefined);
   const right = place.sent.length === 1 && first!.to === 'a' && message?.type === 'digest' && sameValue(new Set(message.versions.map(canonical)).size, 2) && versions.every((one) => message.versions.some((other) => sameValue(one, other)));
   ensure(right, {
-    given: `node 3 holds ${updateText(RUMOR)}, and joins with seed nodes 'a' and 'b'`,
+    given: `node 3 holds ${updateText(RED)}, and joins with seed nodes 'a' and 'b'`,
     did: lines(place.sent),
     expected: `only ${messageText({ type: 'digest', versions })} to 'a'`,
     because: whyOtherFirstAttempt(place.sent),
@@ -374,13 +375,14 @@ check('tries one seed node per round until it gets a reply', () => {
       given: `seed nodes ${seeds.join(', ')}, and no reply for 20 seconds`,
       did: `tried ${asked.length} ${asked.length === 1 ? 'time' : 'times'}: ${asked.slice(0, 4).join(', ')}${asked.length > 4 ? ' …' : ''}`,
       expected: 'one attempt per round, until a peer answers',
-      because: asked.length > 42 ? 'a reply takes time to arrive' : 'a seed node may be down, or a datagram lost: keep trying until you get a reply',
+      because: asked.length > 42 ? 'a reply takes time to arrive, so wait a round between attempts' : 'a seed node may be down, or a datagram lost: try once per round until you get a reply',
     });
     const apart = place.sent.map(({ at }, i) => at - (place.sent[i - 1]?.at ?? at)).slice(1);
     ensure(apart.every((wait) => wait >= 500 && wait <= 2_000), {
+      given: `seed nodes ${seeds.join(', ')}, and no reply`,
       did: `tried ${asked.slice(0, 7).join(', ')} …`,
       expected: 'about 1,000 ms between digests',
-      because: 'a reply takes time to arrive',
+      because: 'attempts are one round apart',
     });
   }
   const { network, member, place } = alone();
@@ -412,22 +414,22 @@ check('stops retrying after a reply', () => {
   ensure(place.sent.length === 1, {
     given: 'node 5 replied within half a second',
     did: `kept retrying: ${place.sent.length} digests in 5.5 seconds`,
-    expected: 'one digest: check this.answered right before you send each one',
-    because: 'one reply is enough: from then on, your step 07 syncs with the other members',
+    expected: 'one digest',
+    because: 'one reply is enough, and your step 07 takes over. Check `this.answered` right before each attempt',
   });
 });
 
 check('builds a new digest for each attempt', () => {
   const { network, member, node, place } = alone();
   member.join(['a']);
-  node.write(RUMOR);
+  node.write(RED);
   network.pass(1.5 * ROUND);
   const second = place.sent[1] && (valueIn(place.sent[1].bytes) as RepairMessage | undefined);
-  ensure(second?.type === 'digest' && second.versions.some(({ key }) => key === RUMOR.key), {
-    given: `a client wrote ${updateText(RUMOR)} after the first digest`,
+  ensure(second?.type === 'digest' && second.versions.some(({ key }) => key === RED.key), {
+    given: `a client wrote ${updateText(RED)} after the first digest`,
     did: `retried with ${second === undefined ? 'nothing' : messageText(second)}`,
-    expected: "a digest that includes that key: read the node's state on each attempt",
-    because: 'the seed node can only ask for keys that are in your digest',
+    expected: 'a digest that includes that key',
+    because: "the seed node can only ask for keys that are in your digest, so read the node's state on each attempt",
   });
 });
 
@@ -460,14 +462,23 @@ function left(part: Partial<Part>, network?: SmallNetwork): { readonly sent: rea
 
 const OWN_NODE_REFUTES = 'your own node would not spread that update: step 06 refutes it, and announces that the node is alive';
 
+function whyOtherLeave(sent: { readonly message: unknown } | undefined): string {
+  if (sent === undefined) return 'without a graceful leave, peers take many rounds to detect that the node is gone';
+  const { type, updates } = Object(sent.message) as { type?: string; updates?: Update[] };
+  if (type !== 'push') return 'a leave message is a rumor, so send it as an encoded push';
+  if (updates?.length !== 1) return 'a leave message has only that one update, so that it fits a datagram in a cluster of any size';
+  if (updates[0]?.key !== OWN.key || updates[0].value !== 'dead') return 'the update says that this node itself is dead';
+  return 'peers would ignore an older incarnation, and a newer one would count against the node when it rejoins';
+}
+
 check('declares itself dead on leaving, in its current incarnation', () => {
   for (const [known, version] of [[1, 3], [4, 6], [2, 3], [undefined, 3]] as const) {
     const own = known === undefined ? [] : [about(3, ['alive', 'suspect', 'dead'][(known - 1) % 3]!, known)];
     const { sent, written, events } = inSituation(
       {
-        given: 'a node leaves, and holds no membership update about itself',
-        expected: 'a leave message anyway, in incarnation 0: `this.node.read` returns undefined for an unknown key',
-        because: 'a node may be stopped right after it starts, before it has joined',
+        given: `node 3 holds ${updatesText(own)} about itself, and leaves`,
+        expected: 'a leave message',
+        because: known === undefined ? 'a node may leave before it has joined, and `this.node.read` then returns undefined. That is incarnation 0' : 'leaving must not fail, or peers have to detect that the node is gone',
       },
       () => left({ known: [...own, ...others(7)] }),
     );
@@ -476,7 +487,7 @@ check('declares itself dead on leaving, in its current incarnation', () => {
       given: `node 3 holds ${own.length === 0 ? 'nothing about itself yet' : `{${updatesText(own)}}`}, and leaves`,
       did: sent.length === 0 ? `${written.length > 0 ? `wrote {${updatesText(written)}} to its own node, and ` : ''}sent nothing` : `sent ${messageText((sent.find(({ message }) => !sameValue(message, gone)) ?? sent[0]!).message)}`,
       expected: messageText(gone),
-      because: sent.length === 0 ? (written.length > 0 ? OWN_NODE_REFUTES : 'without a graceful leave, peers take many rounds to detect that the node is gone') : (sent[0]!.message as RepairMessage | undefined)?.type !== 'push' ? 'a leave message is a rumor, so send it as a push' : 'peers would ignore an older incarnation, and a newer one would count against the node when it rejoins',
+      because: sent.length === 0 && written.length > 0 ? OWN_NODE_REFUTES : whyOtherLeave(sent.find(({ message }) => !sameValue(message, gone))),
     });
     // Writing it is harmless only if the node gets no chance to send its refutation.
     ensure(written.length === 0 || events.length === 0, {
@@ -728,3 +739,4 @@ check('a node that leaves gracefully is never suspected', () => {
 
 // ---- An instructor's tests without an example go below. These names are kept for them.
 export { further, test };
+export const RUMOR = { ...RED, key: 'rumor', value: 'a' };

@@ -3,22 +3,22 @@ import type { Update } from '../../src/gossip/types.ts';
 import { updatesText } from '../../src/host/node/notation.ts';
 
 const VERSIONS = [
-  { version: 1, writer: 4 },
-  { version: 2, writer: 4 },
-  { version: 3, writer: 1 },
-  { version: 3, writer: 4 },
+  { value: 'blue', version: 1, writer: 4 },
+  { value: 'green', version: 2, writer: 4 },
+  { value: 'pink', version: 3, writer: 1 },
+  { value: 'red', version: 3, writer: 4 },
 ];
 
 export interface Batch {
   readonly updates: readonly Update[];
   readonly newest: Update;
-  /** Such as `"1.4" v1 by 4 and "3.1" v3 by 1`. */
+  /** Such as `"blue" v1 by 4 and "pink" v3 by 1`. */
   readonly text: string;
 }
 
 /** Every sequence of two to four versions of `key`, repeats included, shortest first. */
 export function batchesOf(key: string): Batch[] {
-  const all = VERSIONS.map((each): Update => ({ key, value: `${each.version}.${each.writer}`, ...each }));
+  const all = VERSIONS.map((each): Update => ({ key, ...each }));
   const batches: Batch[] = [];
   let sequences = all.map((update) => [update]);
   for (let length = 2; length <= 4; length++) {

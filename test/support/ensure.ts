@@ -4,14 +4,17 @@ import { noteFailure } from './gap-checks.ts';
 import { currentInput, noteCheck } from './test-input.ts';
 import type { EndlessError } from '../../src/host/watchdog/cpu-limit.ts';
 import type { FailedInput } from '../../src/runner/tests/outcome.ts';
+import { currentTranscript, type Transcript } from './transcript.ts';
 
 /** What a failure tells the learner. `replay` is called only when the test fails, because it may write a file. */
 export interface Explanation extends Omit<Told, 'replay'> {
-  readonly replay?: () => string;
+  readonly replay?: () => string | undefined;
   /** The failure is about the last event with a line that matches. Without it, about the last event. */
   readonly about?: RegExp;
   /** The gap that this failure points to, if it is not the first one that the test declares. */
   readonly gap?: string | undefined;
+  /** The parts that name no value of this case, and so also describe the test's example. `because` always must. */
+  readonly general?: readonly ('did' | 'expected')[];
 }
 
 export class Explained extends Error {
@@ -19,6 +22,7 @@ export class Explained extends Error {
   // Vitest prints an error's public fields.
   readonly #explanation: Explanation;
   readonly #input: FailedInput;
+  readonly #transcript = currentTranscript();
 
   constructor(explanation: Explanation, options?: ErrorOptions) {
     super(explanationText({ ...explanation, replay: explanation.replay?.() }), options);
@@ -32,6 +36,10 @@ export class Explained extends Error {
 
   get explanation(): Explanation {
     return this.#explanation;
+  }
+
+  get transcript(): Transcript | undefined {
+    return this.#transcript;
   }
 
   get input(): FailedInput {
@@ -76,13 +84,13 @@ export function inSituation<T>(now: Situation, body: () => T): T {
   }
 }
 
-export function explainEndless({ message, because }: EndlessError): Explained {
+export function explainEndless(error: EndlessError): Explained {
   const stoppedIn = situation ?? {
     expected: 'to return immediately',
-    because: `${because}: check the exit condition of each loop`,
+    because: `${error.because}: check the exit condition of each loop`,
   };
   situation = undefined;
-  return explainedIn(stoppedIn, message);
+  return explainedIn(stoppedIn, error.message, { cause: new Error(error.message) });
 }
 
 function explainedIn({ when, given, ...rest }: Situation, did: string, options?: ErrorOptions): Explained {

@@ -2,6 +2,7 @@
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { ensure, inSituation, type Explanation } from './step-test.ts';
+import { inOrder } from './transcript.ts';
 
 /** The random choices for one event. They stay the same when shrinking removes earlier events. */
 export class Choice {
@@ -70,19 +71,9 @@ export class EventLog {
     this.#past = past;
   }
 
-  /** Describes the setup, and then the most recent events in order. Repeats are counted. */
+  /** Describes the events in order. */
   words(): string {
-    const events: { text: string; count: number }[] = [];
-    for (const text of [...this.#before, this.#now].map((words) => words())) {
-      if (events.at(-1)?.text === text) events.at(-1)!.count++;
-      else events.push({ text, count: 1 });
-    }
-    const earlier = events
-      .splice(0, Math.max(0, events.length - MAX_EVENTS_SHOWN))
-      .reduce((sum, { count }) => sum + count, 0);
-    const texts = events.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`));
-    if (earlier > 0) texts.unshift(`${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`);
-    return texts.join(', then ');
+    return inOrder([...this.#before, this.#now].map((words) => words()));
   }
 
   /** Like `ensure`, but adds the log to the failure message, after any setup in `given`. */
@@ -94,8 +85,6 @@ export class EventLog {
   }
 }
 
-/** Keeps failure messages short. */
-const MAX_EVENTS_SHOWN = 6;
 /** The most random choices that any event needs. */
 const CHOICES = 5;
 /** The search stops after this many failures, and reports the shortest. */

@@ -18,11 +18,11 @@ export function reportInputChanges(): void {
 }
 
 /** For an example, whose check reports the same change with its own values. */
-export function ignoringInputChanges(body: () => void): void {
+export function ignoringInputChanges<T>(body: () => T): T {
   const before = deferred;
   deferred = {};
   try {
-    body();
+    return body();
   } finally {
     deferred = before;
   }

@@ -22,8 +22,8 @@ export function ensureEveryQuarter(role: string, picks: readonly NodeId[], size:
   const missed = numbered(4).findIndex((quarter) => picks.every((peer) => Math.floor(peer / width) !== quarter));
   const from = missed * width;
   ensure(missed === -1, () => ({
-    given: `${size} nodes`,
-    did: `picked ${picks.length} ${role}, but none from ${from} to ${from + width - 1}`,
+    given: `${picks.length} picks among ${size} nodes`,
+    did: `picked no ${role} from ${from} to ${from + width - 1}`,
     about: NO_EVENT,
     expected: 'picks from every part of the cluster',
     because: 'the choice has to be uniform in a cluster of any size',

@@ -5,6 +5,9 @@ import type * as Step from '../../steps/08-cluster/cluster.ts';
 import { playedNode, type Part } from './played-node.ts';
 import { createSetup } from './simulation/single-node.ts';
 import { SmallNetwork } from './small-world.ts';
+import { messageText, updatesText } from '../../src/host/node/notation.ts';
+import { SENT } from './one-node.ts';
+import { literal, observe, Transcript } from './transcript.ts';
 
 type Event = GossipEvent<RepairMessage>;
 
@@ -38,28 +41,70 @@ export function driveMember(run: typeof Step.run, { replies = {}, ...part }: Mem
   const place = network.open(3);
   const events: { at: number; event: Event }[] = [];
   const eventsOf: DrivenMember['events'] = (type) => events.filter(({ event }) => event.type === type);
+  const seen = new Set<string>();
   function answer(event: Event): Effect<RepairMessage>[] {
     events.push({ at: Math.round(network.now()), event });
-    return eventsOf(event.type).length === 1 ? [...(replies[event.type] ?? [])] : [];
+    const isFirst = !seen.has(event.type);
+    seen.add(event.type);
+    return isFirst ? [...(replies[event.type] ?? [])] : [];
   }
   const { node, written } = playedNode({ id: 3, answer, ...part });
-  const member = run(node, place.world);
+  const transcript = new Transcript(() => setupText({ replies, ...part }));
+  const member = transcript.record(undefined, () => run(node, place.world));
 
-  function sentBy(action: () => void): Datagram[] {
+  function sentBy(event: string, action: () => void): Datagram[] {
     const before = place.sent.length;
-    action();
-    return place.sent.slice(before).map(({ to, bytes }) => ({ to, message: parse(bytes) }));
+    transcript.record(() => event, action);
+    const sent = place.sent.slice(before).map(({ to, bytes }) => ({ to: to as NodeId, message: parse(bytes) }));
+    return observe(sent, SENT);
   }
 
   return {
-    join: (seeds) => sentBy(() => member.join(seeds)),
-    leave: () => sentBy(() => member.leave()),
-    wait: (milliseconds) => sentBy(() => network.pass(milliseconds)),
-    receive: (from, message) => sentBy(() => place.hear(from, new TextEncoder().encode(JSON.stringify(message)))),
-    write: (update) => node.write(update),
-    written,
-    events: eventsOf,
+    join: (seeds) => sentBy(`join(${literal(seeds)})`, () => member.join(seeds)),
+    leave: () => sentBy('leave()', () => member.leave()),
+    wait: (milliseconds) => sentBy(`${milliseconds} ms passed`, () => network.pass(milliseconds)),
+    receive: (from, message) =>
+      sentBy(`node ${from} sent ${messageText(message)}`, () =>
+        place.hear(from, new TextEncoder().encode(JSON.stringify(message))),
+      ),
+    write: (update) =>
+      transcript.record(
+        () => `a client wrote ${updatesText([update])}`,
+        () => node.write(update),
+      ),
+    get written() {
+      return observe(written, { did: () => `wrote ${updatesText(written)} to its node`, expected: updatesText });
+    },
+    events: (type) => observe(eventsOf(type), { did: (handled) => `gave its node ${eventsText(type, handled)}` }),
   };
+}
+
+const MAX_EVENTS_SHOWN = 4;
+
+function eventsText(type: string, events: ReturnType<DrivenMember['events']>): string {
+  if (events.length === 0) return `no ${type} event`;
+  const texts = events
+    .slice(0, MAX_EVENTS_SHOWN)
+    .map(({ at, event }) => `${type === 'round' ? '' : `${literal(event)} `}at ${at} ms`);
+  const count = `${events.length} ${type} ${events.length === 1 ? 'event' : 'events'}`;
+  return `${count}: ${texts.join(', ')}${events.length > MAX_EVENTS_SHOWN ? ' …' : ''}`;
+}
+
+function setupText({ replies = {}, known = [], beliefs = new Map() }: MemberOptions): string {
+  const effectText = (effect: Effect): string =>
+    effect.type === 'send'
+      ? `${messageText(effect.message)} to node ${effect.to}`
+      : `the timer '${effect.id}' of ${effect.after} ms`;
+  const [own, peers] = [known.filter(({ writer }) => writer === 3), known.filter(({ writer }) => writer !== 3)];
+  const facts = [
+    ...own.map((update) => `holds ${updatesText([update])}`),
+    ...(peers.length > 0 ? [`knows nodes ${literal(peers.map(({ writer }) => writer))}`] : []),
+    ...Array.from(beliefs, ([peer, belief]) => `considers node ${peer} ${belief}`),
+    ...Object.entries(replies).map(
+      ([type, effects]) => `answers its first ${type} with ${effects.map(effectText).join(' and ')}`,
+    ),
+  ];
+  return `your node 3 ${facts.join(', and ')}`.trim();
 }
 
 /** Bytes that are not JSON count as an undefined message. */
@@ -74,6 +119,8 @@ function parse(bytes: Uint8Array): RepairMessage {
 /** A member with a real node, as if in a process of its own. */
 export interface Process {
   readonly node: StoringNode<RepairMessage>;
+  write(update: Update): void;
+  read(key: string): string | undefined;
   belief(peer: NodeId): 'unknown' | 'alive' | 'suspect' | 'dead';
   leave(): void;
   kill(): void;
@@ -89,21 +136,46 @@ export interface Network {
 export function createNetwork(step: Pick<typeof Step, 'createNode' | 'run'>, { loss = 0 } = {}): Network {
   const network = new SmallNetwork();
   network.loss = loss;
+  const transcript = new Transcript(() => `a network with ${100 * loss}% loss`);
   const nodeIn = (id: NodeId, { random }: World): StoringNode<RepairMessage> =>
     step.createNode(createSetup({ id, members: [id], random, fanout: 2, k: 3 }));
   return {
     start(id, seeds) {
       const place = network.open(id);
       const node = nodeIn(id, place.world);
-      const member = step.run(node, place.world);
-      member.join(seeds);
+      const member = transcript.record(undefined, () => step.run(node, place.world));
+      transcript.record(
+        () => `node ${id} joined through ${literal(seeds)}`,
+        () => member.join(seeds),
+      );
       return {
         node,
-        belief: (peer) => (node.read(`member/${peer}`) ? (node.beliefs?.get(peer) ?? 'alive') : 'unknown'),
-        leave: () => member.leave(),
-        kill: () => place.kill(),
+        write: (update) =>
+          transcript.record(
+            () => `node ${id} wrote ${updatesText([update])}`,
+            () => node.write(update),
+          ),
+        read: (key) => observe(node.read(key)?.value, { did: (value) => `left node ${id} holding ${literal(value)}` }),
+        belief(peer) {
+          const belief = node.read(`member/${peer}`) ? (node.beliefs?.get(peer) ?? 'alive') : 'unknown';
+          return observe(belief, { did: () => `left node ${id} considering node ${peer} ${belief}`, expected: String });
+        },
+        leave: () =>
+          transcript.record(
+            () => `node ${id} left`,
+            () => member.leave(),
+          ),
+        kill: () =>
+          transcript.record(
+            () => `node ${id} was killed`,
+            () => place.kill(),
+          ),
       };
     },
-    wait: (milliseconds) => network.pass(milliseconds),
+    wait: (milliseconds) =>
+      transcript.record(
+        () => `${milliseconds} ms passed`,
+        () => network.pass(milliseconds),
+      ),
   };
 }

@@ -1,4 +1,4 @@
-import type { CreateNode, GossipEvent, GossipNode, Message, NodeId, NodeSetup } from '../../src/gossip/types.ts';
+import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId, NodeSetup, Update } from '../../src/gossip/types.ts';
 import { brief } from '../../src/platform/text/brief.ts';
 import { ROUND } from '../../src/host/node/round.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../src/sim/knobs.ts';
@@ -7,7 +7,8 @@ import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
 import { trackNode } from './test-input.ts';
-import { deliveriesText, messageText } from '../../src/host/node/notation.ts';
+import { deliveriesText, messageText, updateText } from '../../src/host/node/notation.ts';
+import { membersText, settingTexts, Transcript } from './transcript.ts';
 
 /** A message that a node has sent. */
 export interface Sent<M extends Message> {
@@ -24,20 +25,29 @@ export interface OneNode<M extends Message> {
   wait(milliseconds: number): Sent<M>[];
   /** Delivers a message. */
   tell(from: NodeId, message: M): Sent<M>[];
+  /** Applies a client's write. */
+  write(update: Update): void;
+  read(key: string): Update | undefined;
+  /** Passes an event straight to the node, and returns its effects as they are. */
+  handle(event: GossipEvent<M>): Effect<M>[];
+  readonly transcript: Transcript;
   /** The simulated time, in milliseconds. */
   now(): number;
   /** The ids of all timers that it has set so far, and of those that have gone off. */
   readonly timers: { readonly set: readonly string[]; readonly gone: readonly string[] };
 }
 
-/** Node 0 of ten, unless `changes` says otherwise. */
-export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: Partial<NodeSetup> = {}): OneNode<M> {
+/** Node 0 of ten, unless `changes` says otherwise. A failure names the settings in `shown`. */
+export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: Partial<NodeSetup> = {}, shown: object = { nodes: 10, ...changes }): OneNode<M> {
   const standard = { id: 0, members: numbered(10), random: seeded(1), ...nodeKnobs(KNOB_DEFAULTS) };
   const setup = { ...standard, ...changes };
   let timers: { readonly id: string; readonly due: number }[] = [];
   const ids: { set: string[]; gone: string[] } = { set: [], gone: [] };
   let now = 0;
-  const { node, noteEvent } = trackNode(setup.id, () => createNode(setup), () => now);
+  /** The target of this round's ping, until any ack arrives. */
+  let unacked: NodeId | undefined;
+  const transcript = new Transcript(() => setupText(setup.id, shown));
+  const { node, noteEvent } = transcript.record(undefined, () => trackNode(setup.id, () => createNode(setup), () => now));
 
   const handle = (event: GossipEvent<M>): Sent<M>[] => {
     const effects = guardInput('setup.members', setup.members, () => {
@@ -73,7 +83,59 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
   };
   const tell = (from: NodeId, message: M): Sent<M>[] =>
     guardInput('an incoming message', message, () => handle({ type: 'message', from, message }));
-  return { node, round, wait, tell, now: () => now, timers: ids };
+  const handleDirectly = (event: GossipEvent<M>): Effect<M>[] => {
+    noteEvent();
+    return node.handle(event);
+  };
+  return {
+    node,
+    transcript,
+    now: () => now,
+    timers: ids,
+    round() {
+      const event = unacked === undefined ? 'a round began' : `a round began with no ack from node ${brief(unacked)}`;
+      const sent = transcript.record(() => event, round, SENT);
+      unacked = sent.findLast(({ message }) => message.type === 'ping')?.to;
+      return sent;
+    },
+    wait(milliseconds) {
+      const due = timers.filter((timer) => timer.due <= now + milliseconds);
+      const event = (): string => [`${milliseconds} ms passed`, ...due.map(({ id }) => `its timer ${brief(id)} fired`)].join(' and ');
+      return transcript.record(event, () => wait(milliseconds), SENT);
+    },
+    tell(from, message) {
+      if (message.type === 'ack') unacked = undefined;
+      return transcript.record(eventText({ type: 'message', from, message }), () => tell(from, message), SENT);
+    },
+    handle: (event) => transcript.record(eventText(event), () => handleDirectly(event), { did: effectsText }),
+    write: (update) => transcript.record(() => `a client wrote ${updateText(update)}`, () => node.write({ ...update })),
+    read: (key) => transcript.record(undefined, () => node.read(key), { did: (update) => `then held ${updateText(update)}` }),
+  };
+}
+
+export const SENT = { did: (sent: readonly Sent<Message>[]): string => told(sent), noun: 'message' };
+
+function setupText(id: NodeId, shown: Partial<NodeSetup> & { readonly nodes?: number }): string {
+  const { id: _id, members, nodes, ...others } = shown;
+  const settings = settingTexts(others);
+  if (members !== undefined) settings.unshift(`members: ${membersText(members)}`);
+  else if (nodes !== undefined) settings.unshift(`nodes: ${nodes}`);
+  return `your node ${id}${settings.length === 0 ? '' : ` (${settings.join(', ')})`}`;
+}
+
+function eventText(event: GossipEvent): () => string {
+  if (event.type === 'round') return () => 'a round began';
+  if (event.type === 'timer') return () => `the timer ${brief(event.id)} fired`;
+  // The code may change the message.
+  const message = { ...event.message };
+  return () => `node ${event.from} sent ${messageText(message)}`;
+}
+
+function effectsText(effects: unknown): string {
+  const isValid = Array.isArray(effects) && effects.every((effect) => effect?.type === 'send' || effect?.type === 'timer');
+  if (!isValid) return `returned ${brief(effects)}`;
+  const timers = effects.filter(({ type }) => type === 'timer').map(({ id, after }) => `the timer ${brief(id)} of ${after} ms`);
+  return `${told(effects.filter(({ type }) => type === 'send'))}, and set ${timers.join(' and ') || 'no timer'}`;
 }
 
 /** What was sent, as a failure says it. Equal messages are written once, and at most `most` different ones. */

@@ -2,9 +2,10 @@
 import type { TestContext } from 'vitest';
 import { classifyTodo } from '../../src/host/failure/failure.ts';
 import { forbidWorld } from '../../src/host/node/forbid-globals.ts';
+import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { failingEventIn } from '../../src/recording/events/failing-event.ts';
-import { explanationIn } from '../../src/runner/tests/explanation.ts';
+import { explanationText } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
 import {
   EXAMPLES_ONLY_VARIABLE,
@@ -16,11 +17,13 @@ import {
   type FailureDetails,
   type StepTestMeta,
 } from '../../src/runner/tests/outcome.ts';
-import { explained, Explained, explainEndless } from './ensure.ts';
+import { explained, Explained, explainEndless, type Explanation } from './ensure.ts';
+import { explainExample, watchAssertions } from './explain-example.ts';
 import { findGapFault, type GapFault } from './gap-checks.ts';
 import { ignoringInputChanges } from './guard-inputs.ts';
 import { underEachOuterSeed } from './seed.ts';
-import { currentInput, trackingInputs, type Tracking } from './test-input.ts';
+import { captureInput, noteReplay, trackingInputs, type Tracking } from './test-input.ts';
+import { currentTranscript, type Transcript } from './transcript.ts';
 
 export interface StepTest {
   readonly title: string;
@@ -33,22 +36,32 @@ export interface StepTest {
 /** What a part of a test threw, and for which input. */
 interface Thrown {
   readonly error: unknown;
-  readonly input: FailedInput;
-}
-
-interface TestFailure extends Required<Pick<FailureDetails, 'exercises' | 'input'>>, Pick<FailureDetails, 'example'> {
-  readonly error: unknown;
-  /** Runs the failed part again, without output. Undefined unless it fails in the same way. */
+  readonly transcript: Transcript | undefined;
+  readonly inputAt: (about?: RegExp) => FailedInput;
+  /** Runs that part again, without output. Undefined unless it fails in the same way. */
   readonly repeat: (options: AttemptOptions) => Thrown | undefined;
 }
 
-interface AttemptOptions extends Tracking {
-  readonly prepare?: () => void;
-  readonly timeShare?: number;
+/** A test's failure, as the learner gets it. */
+interface TestFailure extends Pick<FailureDetails, 'example'> {
+  /** The part of the test that it describes. */
+  readonly thrown: Thrown;
+  readonly given: string | undefined;
+  /** Undefined if the error speaks for itself. */
+  readonly explanation: Explanation | undefined;
+  readonly exercises: readonly string[];
+  /** The fault is in another gap than the line that threw. */
+  readonly isAttributed?: boolean;
 }
 
-/** An example only shows its check's rule, so it gets this share of the time before an infinite loop is suspected. */
-const EXAMPLE_TIME_SHARE = 0.1;
+interface AttemptOptions extends Tracking {
+  readonly isExample?: boolean;
+  readonly prepare?: () => void;
+}
+
+/** After an example had to be stopped, its check gets only this share of the time to find out why. */
+const DIAGNOSIS_TIME_SHARE = 0.1;
+const FURTHER_CASE = 'a further case';
 const TEST_FRAME = /^ +at .*\.test\.ts:\d+:\d+\)?$/m;
 
 /** Once a test had to be stopped, the others would only keep the learner waiting. */
@@ -61,37 +74,59 @@ export function runTest(test: StepTest, context: TestContext, declaration: Error
   const found = findFailure(test);
   if (found === undefined) return;
   const isBonus = test.title.startsWith(FURTHER);
-  if (isBonus && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined) {
-    context.skip(`open bonus task: ${messageOf(found.error)}`);
-  }
-  const { error, exercises, input, example } = isBonus ? found : report(test.title, found);
-  (context.task.meta as StepTestMeta).failure = { exercises, input, example };
-  throw error instanceof Error ? withTestFrame(error, declaration) : error;
+  const isFirst = !isBonus && !hasReportedFailure && !hasStopped && !isTodo(found.thrown.error);
+  hasReportedFailure ||= isFirst;
+  const fault = isFirst ? findGapFault((prepare) => found.thrown.repeat({ prepare })?.error) : undefined;
+  const failure = fault === undefined ? found : attributed(found, fault);
+  const error = errorOf(failure, declaration);
+  if (isBonus && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined)
+    context.skip(`open bonus task: ${messageOf(error)}`);
+
+  const { thrown, explanation, exercises, example } = failure;
+  const input = thrown.inputAt(explanation?.about);
+  // The learner gets the message first, without waiting for its event or for the other tests.
+  if (!isBonus) tellFailure(test.title, error, { exercises, input, example });
+  (context.task.meta as StepTestMeta).failure = {
+    exercises,
+    example,
+    input: isFirst ? withEvent(input, failure) : input,
+  };
+  throw error;
 }
 
 function findFailure({ title, body, example, gaps }: StepTest): TestFailure | undefined {
-  const failureOf = (part: () => void, { error, input }: Thrown): TestFailure => ({
-    error,
-    input,
-    exercises: startingWith(error instanceof Explained ? error.explanation.gap : undefined, gaps),
-    repeat(options) {
-      const again = attempt(title, part, { ...options, isQuiet: true });
-      return again !== undefined && messageOf(again.error) === messageOf(error) ? again : undefined;
-    },
-  });
-  if (hasStopped) return failureOf(notRun, attempt(title, notRun)!);
-  let inExample: Thrown | undefined;
-  if (example)
-    ignoringInputChanges(
-      () => void (inExample = attempt(title, example, { timeShare: EXAMPLE_TIME_SHARE, inspect: '{}' })),
-    );
-  hasStopped = false;
+  if (hasStopped) return failureOf(attempt(title, notRun)!, gaps);
+  const inExample = example && ignoringInputChanges(() => attempt(title, example, { isExample: true }));
   if (inExample === undefined && process.env[EXAMPLES_ONLY_VARIABLE] !== undefined) return undefined;
-  const inCheck = underEachOuterSeed(() => attempt(title, hasStopped ? notRun : body));
-  if (inCheck !== undefined)
-    return { ...failureOf(body, inCheck), example: example && (inExample ? 'failed' : 'passed') };
-  const alone = inExample && attempt(title, example!);
-  return alone && { ...failureOf(example!, alone), example: 'failed alone' };
+  const inCheck = underEachOuterSeed(() => attempt(title, body, { isQuiet: inExample !== undefined }));
+  if (inExample !== undefined) return failureOfExample(inExample, inCheck, gaps);
+  if (inCheck === undefined) return undefined;
+  const failure = failureOf(inCheck, gaps);
+  if (example === undefined) return failure;
+  return { ...failure, example: 'passed', given: [FURTHER_CASE, failure.given].filter(Boolean).join(': ') };
+}
+
+function failureOf(thrown: Thrown, gaps: readonly string[]): TestFailure {
+  const { error, transcript } = thrown;
+  const explanation = error instanceof Explained ? error.explanation : undefined;
+  const parts = explanation?.given === undefined ? [transcript?.given()] : [transcript?.setup?.(), explanation.given];
+  const given = parts.filter(Boolean).join('; ') || undefined;
+  return { thrown, given, explanation, exercises: startingWith(explanation?.gap, gaps) };
+}
+
+function failureOfExample(thrown: Thrown, inCheck: Thrown | undefined, gaps: readonly string[]): TestFailure {
+  const { error, transcript } = thrown;
+  const diagnosis = inCheck?.error;
+  const canExplain = error instanceof Error && transcript !== undefined && diagnosis instanceof Explained;
+  const failure = failureOf(thrown, gaps);
+  const explanation = (canExplain ? explainExample(error, transcript, diagnosis) : undefined) ?? failure.explanation;
+  return {
+    thrown,
+    given: transcript?.given(),
+    explanation,
+    exercises: startingWith(explanation?.gap, gaps),
+    example: inCheck === undefined ? 'failed alone' : 'failed',
+  };
 }
 
 function notRun(): never {
@@ -103,11 +138,13 @@ function notRun(): never {
 }
 
 function attempt(title: string, part: () => void, options: AttemptOptions = {}): Thrown | undefined {
-  const { prepare, timeShare = 1 } = options;
+  const { prepare, isExample } = options;
+  const timeShare = hasStopped ? DIAGNOSIS_TIME_SHARE : 1;
   beat(title);
   // Stopping a loop skips the `finally` blocks inside it, so the globals are restored from outside.
   let restoreWorld: (() => void) | undefined;
-  const stopTracking = trackingInputs(title, options);
+  const stopTracking = trackingInputs(isExample ? `example: ${title}` : title, options);
+  const stopWatching = isExample ? watchAssertions() : undefined;
   try {
     stopIfEndless(timeShare * patienceSeconds() * 1000, () => {
       restoreWorld = forbidWorld();
@@ -118,53 +155,73 @@ function attempt(title: string, part: () => void, options: AttemptOptions = {}):
   } catch (thrown) {
     if (thrown instanceof EndlessError) hasStopped = true;
     const error = thrown instanceof EndlessError ? explainEndless(thrown) : thrown;
-    return { error, input: error instanceof Explained ? error.input : currentInput() };
+    const repeat: Thrown['repeat'] = (changes) => {
+      const run = (): Thrown | undefined => attempt(title, part, { ...changes, isExample, isQuiet: true });
+      const again = isExample ? ignoringInputChanges(run) : run();
+      return again !== undefined && messageOf(again.error) === messageOf(error) ? again : undefined;
+    };
+    if (error instanceof Explained) return { error, repeat, transcript: error.transcript, inputAt: () => error.input };
+    const transcript = currentTranscript();
+    if (error instanceof NodeFault && transcript?.replay !== undefined) noteReplay(transcript.replay());
+    return { error, repeat, transcript, inputAt: captureInput() };
   } finally {
     restoreWorld?.();
+    stopWatching?.();
     stopTracking();
   }
 }
 
-/** Reports a failure without waiting for the other tests. The first one also gets its faulty gap and its event. */
-function report(title: string, found: TestFailure): TestFailure {
-  const isFirst = !hasReportedFailure && !hasStopped && classifyTodo(messageOf(found.error)) === undefined;
-  hasReportedFailure ||= isFirst;
-  const fault = isFirst ? findGapFault((prepare) => found.repeat({ prepare })?.error) : undefined;
-  const failure = fault === undefined ? found : attributed(found, fault);
-  const { error, exercises, input, example } = failure;
-  tellFailure(title, error, { exercises, input, example });
-
-  // This comes after the report, so it does not delay the message.
+/** Repeats the failure with its node recorded, if watch mode wants to draw the failing event. */
+function withEvent(input: FailedInput, { thrown, explanation }: TestFailure): FailedInput {
   const card = process.env[FAILING_EVENT_VARIABLE];
-  if (!isFirst || card === undefined || input.inspect === undefined) return failure;
-  const history = failure.repeat({ inspect: withCard(input.inspect, JSON.parse(card)) })?.input.histories?.at(-1);
-  return { ...failure, input: { ...input, event: history && failingEventIn(history) } };
+  if (card === undefined || input.inspect === undefined) return input;
+  const again = thrown.repeat({ inspect: withCard(input.inspect, JSON.parse(card)) });
+  const history = again?.inputAt(explanation?.about).histories?.at(-1);
+  return { ...input, event: history && failingEventIn(history) };
 }
 
-/** Points a failure to the faulty gap. That drops the line that threw, which may be in a correct one. */
+/** Points a failure to the faulty gap. */
 function attributed(failure: TestFailure, { gap, problem, isMissingArray }: GapFault): TestFailure {
-  const error = failure.error as Error;
-  const told = explanationIn(error.message);
-  // A test has the better explanation for the gap that it is about, but sees a missing array only in `handle`.
-  if (told !== undefined && error.cause === undefined && failure.exercises[0] === gap && !isMissingArray)
-    return failure;
+  const { thrown, explanation } = failure;
+  const error = thrown.error as Error;
   const exercises = startingWith(gap, failure.exercises);
+  // A test has the better explanation for the gap that it is about, but sees a missing array only in `handle`.
+  const isExplained = explanation !== undefined && causeOf(thrown) === undefined;
+  if (isExplained && failure.exercises[0] === gap && !isMissingArray) return failure;
   // A plain `expect` says what it compared, which is not an error in the learner's code.
-  if (error.name === 'AssertionError') return { ...failure, exercises };
-  const { replay, ...symptom } = told ?? { did: `threw ${error.name}: ${error.message}`, expected: 'no error' };
+  if (explanation === undefined && error.name === 'AssertionError') return { ...failure, exercises };
+  const symptom = explanation ?? { did: `threw ${error.name}: ${error.message}`, expected: 'no error' };
   const because = `check \`${gap}\` first: it ${problem}`;
-  return {
-    ...failure,
-    exercises,
-    error: explained({ ...symptom, because, replay: replay === undefined ? undefined : () => replay }),
-  };
+  return { ...failure, exercises, explanation: { ...symptom, because }, isAttributed: true };
 }
 
-/** Vitest shows the code that a stack points to, so this adds the line of the test file that `source` names. */
-function withTestFrame(error: Error, source: Error): Error {
-  const frame = TEST_FRAME.test(error.stack ?? '') ? undefined : TEST_FRAME.exec(source.stack ?? '')?.[0];
-  if (frame !== undefined && !Object.isFrozen(error)) error.stack += `\n${frame}`;
-  return error;
+/** What the learner's code threw, if it did. Its stack has the line. */
+function causeOf({ error, transcript }: Thrown): unknown {
+  if (error instanceof Explained) return error.cause;
+  return transcript?.isInCode ? error : undefined;
+}
+
+/** Vitest shows the code that a stack points to, so this one leads to the test file. */
+function errorOf({ thrown, given, explanation, isAttributed }: TestFailure, declaration: Error): unknown {
+  const original = thrown.error;
+  if (!(original instanceof Error)) return original;
+  const frame = TEST_FRAME.exec(`${original.stack}\n${declaration.stack}`)?.[0] ?? '';
+  if (explanation !== undefined) {
+    const cause = isAttributed ? undefined : causeOf(thrown);
+    const error = new Explained({ ...explanation, given }, cause === undefined ? {} : { cause });
+    error.stack += `\n${frame}`;
+    return error;
+  }
+  const { name, cause, stack = '' } = original;
+  const message =
+    given === undefined || isTodo(original) ? original.message : `${original.message}\n${explanationText({ given })}`;
+  // The original's own fields have what Vitest needs for a diff.
+  const error = new Error(message, cause === undefined ? {} : { cause });
+  return Object.assign(error, original, { name, message, stack: stack.includes(frame) ? stack : `${stack}\n${frame}` });
+}
+
+function isTodo(error: unknown): boolean {
+  return classifyTodo(messageOf(error)) !== undefined;
 }
 
 function startingWith(gap: string | undefined, gaps: readonly string[]): readonly string[] {

@@ -1,5 +1,6 @@
 import type { Random } from '../../src/gossip/types.ts';
 import { seeded } from './seed.ts';
+import { named } from './transcript.ts';
 
 /** Randomness that plays back fractions from a script, over and over, and counts the draws. */
 export interface ScriptedRandom extends Random {
@@ -27,7 +28,7 @@ export function stuckAt(fraction: number): Random {
   const free = seeded(1);
   let draws = 0;
   const next = (): number => (draws++ < 20 ? fraction : free.next());
-  return { next, int: (below) => Math.floor(next() * below) };
+  return named(`stuckAt(${fraction})`, { next, int: (below) => Math.floor(next() * below) });
 }
 
 /** The ends of the range and values between: an off-by-one shows at one of them. */

@@ -1,4 +1,5 @@
 import { SeededRandom } from '../../src/host/node/random.ts';
+import { named } from './transcript.ts';
 
 /**
  * A test that passes under some seeds only has passed by luck. RUMOR_OUTER_SEED moves the seeds of
@@ -23,7 +24,7 @@ export function seeds(count: number): number[] {
 
 /** A stream of random numbers of its own. */
 export function seeded(n: number): SeededRandom {
-  return new SeededRandom(seed(n));
+  return named(`seeded(${n})`, new SeededRandom(seed(n)));
 }
 
 /**

@@ -8,6 +8,7 @@ import { INSPECT_VARIABLE, type FailedInput } from '../../src/runner/tests/outco
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { CardField } from '../../src/recording/cards/card.ts';
 import type { Update } from '../../src/gossip/types.ts';
+import { currentTranscript, setCurrentTranscript } from './transcript.ts';
 
 const MAX_LINES = 200;
 const MAX_LINE_LENGTH = 2000;
@@ -59,6 +60,7 @@ export function trackingInputs(testTitle: string, tracking: Tracking): () => voi
   const wanted = JSON.parse(inspect ?? '{}') as { title?: string; serials?: number[]; card?: CardField[] };
   isQuiet = tracking.isQuiet === true;
   replay = undefined;
+  setCurrentTranscript(undefined);
   title = testTitle;
   inspected = wanted.title === title ? wanted.serials! : [];
   card = wanted.card;
@@ -71,7 +73,7 @@ export function trackingInputs(testTitle: string, tracking: Tracking): () => voi
 }
 
 /** The code has thrown in a simulation, which this `play` command repeats. */
-export function noteReplay(command: string): void {
+export function noteReplay(command: string | undefined): void {
   replay = command;
 }
 
@@ -88,6 +90,8 @@ function keep(text: string): string {
 
 /** A check has passed, so the next call of a function has a new input. */
 export function noteCheck(): void {
+  const transcript = currentTranscript();
+  if (transcript !== undefined) transcript.isChecked = true;
   isChecked = true;
   eventsSinceCheck = 0;
 }
@@ -156,10 +160,11 @@ export function trackNode<N extends { readonly handle: unknown }>(
   };
 }
 
-/** Runs events that only keep a test going, such as the ack that ends each round. A failure does not open on them. */
+/** Delivers the ack for a round's ping, which only keeps a test going. A failure does not open on it. */
 export function asRoutine(events: () => void): void {
   isRoutine = true;
   events();
+  currentTranscript()?.countAckedRound();
   // If the code threw or hung, this stays set, and the failure is about that event after all.
   isRoutine = false;
 }
@@ -168,19 +173,23 @@ export function asRoutine(events: () => void): void {
 function focusedHistory(
   { recorder, routine }: Pick<TestNode, 'recorder' | 'routine'>,
   about: RegExp | undefined,
+  isLong: boolean,
 ): NodeHistory | undefined {
-  if (recorder === undefined || isRoutine) return recorder?.history;
+  if (recorder === undefined) return undefined;
   const { history } = recorder;
   const named = history.events.findLastIndex(
     (event) => about?.test(event.title) || event.details.some(({ text }) => about?.test(text)),
   );
   const focus = named === -1 ? history.events.findLastIndex((_, index) => !routine?.has(index)) : named;
-  const isSummary = named === -1 && (about !== undefined || eventsSinceCheck > MAX_EVENTS_PER_CHECK);
+  const isSummary = named === -1 && (about !== undefined || isLong);
   return { ...history, focus, isSummary, isCall: routine === undefined };
 }
 
-/** The input consists of the node that acted last, and of any others that were in use at the same time. */
-export function currentInput(about?: RegExp): FailedInput {
+/**
+ * The input consists of the node that acted last, and of any others that were in use at the same time. The returned
+ * function picks the event to show, and may be called after another test has run.
+ */
+export function captureInput(): (about?: RegExp) => FailedInput {
   const last = latest;
   const others = nodes.filter((node) => last !== undefined && node !== last && node.usedUntil >= last.serial);
   const involved = last === undefined ? [] : [...others, last];
@@ -188,12 +197,22 @@ export function currentInput(about?: RegExp): FailedInput {
   const count = lineCount - firstLine;
   const kept = count === 0 ? [] : lines.slice(-Math.min(count, MAX_LINES));
   const recorded = last === undefined && latestCall !== undefined ? [latestCall] : involved;
-  const histories = recorded.flatMap((node) => focusedHistory(node, about) ?? []);
-  return {
+  const isInRoutine = isRoutine;
+  const isLong = eventsSinceCheck > MAX_EVENTS_PER_CHECK;
+  const input = {
     printed: kept,
     printedCount: count,
     ...(replay !== undefined && { replay }),
     ...(recorded.length > 0 && { inspect: JSON.stringify({ title, serials: recorded.map((node) => node.serial) }) }),
-    ...(histories.length > 0 && { histories }),
   };
+  return (about) => {
+    const histories = recorded.flatMap(
+      (node) => (isInRoutine ? node.recorder?.history : focusedHistory(node, about, isLong)) ?? [],
+    );
+    return histories.length === 0 ? input : { ...input, histories };
+  };
+}
+
+export function currentInput(about?: RegExp): FailedInput {
+  return captureInput()(about);
 }

@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
@@ -55,8 +56,8 @@ async function inWatchMode({ root }: Workshop) {
 async function inBrowser(workshop: Workshop) {
   const build =
     "import('./web/build/build.ts').then(async (web) => fs.writeFileSync('out.js', await web.buildRunner()))";
-  const env = { ...process.env, NODE_PATH: join(ROOT, 'web', 'node_modules') };
-  execFileSync(process.execPath, ['--import', 'tsx', '-e', build], { cwd: workshop.root, env });
+  symlinkSync(join(ROOT, 'web', 'node_modules'), join(workshop.root, 'web', 'node_modules'), 'junction');
+  execFileSync(process.execPath, ['--import', 'tsx', '-e', build], { cwd: workshop.root });
   const browser = await launch();
   onTestFinished(() => browser.close());
   const page = await browser.newPage();

@@ -32,11 +32,12 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
 
   const { title, message = '' } = failed;
   const explanation = explanationIn(message);
-  const failure = card(title, explanation ? renderExplanation(explanation, replays) : el('p', {}, message));
+  const parts = explanation
+    ? [renderExplanation(explanation, replays)]
+    : message.split('\n').map((text) => el('p', {}, text));
+  const failure = card(failed.skipped ? `Skipped: ${title}` : title, ...parts);
   const events = hasEvents(failed) ? eventsButton(lesson, failed, replays) : '';
   failure.prepend(el('div', { class: 'failure-actions' }, sourceButton(lesson, failed), events));
-  if (failed.example === 'passed')
-    counts.prepend(el('p', {}, 'The example in this test passes. A further case fails.'));
   return [failure, counts];
 }
 

@@ -1,5 +1,5 @@
 import type { Mistake } from '../../course/content/variants.ts';
-import { explanationIn } from '../../runner/tests/explanation.ts';
+import { explanationIn, partOf } from '../../runner/tests/explanation.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 
 const MOST_LINES = 10;
@@ -10,7 +10,8 @@ const LIBRARY = /\b(vitest|fast-check|chai|AssertionError|node_modules|fc\.asser
 /** What is wrong with the explanation of a failure, as the learner reads it. */
 export function messageProblems({ message = '', place }: TestOutcome): string[] {
   const lines = message.split('\n');
-  const longest = Math.max(...lines.map((line) => line.length));
+  // "given" lists every event that it takes to reproduce the failure.
+  const longest = Math.max(...lines.filter((line) => partOf(line) !== 'given').map((line) => line.length));
   const library = LIBRARY.exec(message)?.[0];
   const problems: string[] = [];
   if (lines.length > MOST_LINES) problems.push(`is ${lines.length} lines long; ${MOST_LINES} are allowed`);
@@ -18,7 +19,15 @@ export function messageProblems({ message = '', place }: TestOutcome): string[] 
   if (STACK_FRAME.test(message)) problems.push('has a stack frame in it');
   if (library !== undefined) problems.push(`mentions ${JSON.stringify(library)}, an implementation detail of the tests`);
   if (explanationIn(message) === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
+  const stranger = nodeOnlyInReason(message);
+  if (stranger !== undefined) problems.push(`names ${stranger} only in its reason, which must also fit the test's example`);
   return problems;
+}
+
+function nodeOnlyInReason(message: string): string | undefined {
+  const { because = '', ...evidence } = explanationIn(message) ?? {};
+  const numbers: readonly string[] = Object.values(evidence).join(' ').match(/\d+/g) ?? [];
+  return [...because.matchAll(/\bnode (\d+)/g)].find(([, id]) => !numbers.includes(id!))?.[0];
 }
 
 /** A starter: every test fails, and says which gap is open. */

@@ -140,7 +140,8 @@ function fieldEntries(node: ReadableNode, name: string): CardEntry[] {
 
 function peersText(peers: readonly unknown[]): string {
   if (peers.length > MAX_NAMED_PEERS) return `${peers.length} peers`;
-  return peers.map((peer) => brief(peer)).join(', ') || 'none';
+  // Without the brackets, a single ID would look like a count.
+  return brief(peers);
 }
 
 const LAYERS = new WeakMap<object, readonly object[]>();

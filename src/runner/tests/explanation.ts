@@ -24,7 +24,7 @@ const WIDTH = 11;
 const INDENT = ' '.repeat(WIDTH);
 
 /** The message of a failure: between processes, and in files, an explanation is a text. */
-export function explanationText(explanation: Explanation): string {
+export function explanationText(explanation: Partial<Explanation>): string {
   const rows = LABELS.map(([part, label]) => [label, explanation[part]] as const).filter(([, text]) => text !== undefined);
   return rows.map(([label, text]) => label.padEnd(WIDTH) + text!.replaceAll('\n', `\n${INDENT}`)).join('\n');
 }

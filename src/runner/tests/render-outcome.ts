@@ -16,8 +16,6 @@ const BLANK: Line = [];
 const STANDS_IN = 'The reference solution fills in the other gaps until you write them.';
 const PRIMER = 'TypeScript in ten minutes: docs/typescript.md';
 const TEST_LABEL = '    test       ';
-/** Otherwise the learner would read an example that their code passes, and not see what is wrong. */
-const FURTHER_CASE = 'its example passes';
 const EXCERPT_WIDTH = 100;
 const MIN_EXCERPT = 20;
 
@@ -70,13 +68,11 @@ export function failureLines(test: TestOutcome, telling: Telling = {}): Line[] {
 }
 
 /** The message of a step's test, and where to read that test. */
-export function testExplanation({ message = '', place, failure, declared, example }: TestOutcome, telling: Telling): Line[] {
+export function testExplanation({ message = '', place, failure, declared }: TestOutcome, telling: Telling): Line[] {
   const lines = explanation(message, place, telling, failure);
   if (declared === undefined) return lines;
   const source = join(line(TEST_LABEL), line(placeWithin(declared, (telling.width ?? Infinity) - TEST_LABEL.length), 'place'));
-  const note = line(` (${FURTHER_CASE})`, 'dim');
-  const hasRoom = columnsOf(textOf(source) + textOf(note)) <= (telling.width ?? Infinity);
-  return lines.toSpliced(-1, 0, example === 'passed' && hasRoom ? join(source, note) : source);
+  return lines.toSpliced(-1, 0, source);
 }
 
 /** Whether this line of a rendered failure names its test's source. */

@@ -3,12 +3,14 @@ import { replayCommand } from '../../../src/course/scenario/replay.ts';
 import type { CreateNode, Message, NodeId } from '../../../src/gossip/types.ts';
 import { withoutWorld } from '../../../src/host/node/forbid-globals.ts';
 import { asReceived, NodeFault } from '../../../src/host/node/node-fault.ts';
+import { nodesText } from '../../../src/host/node/notation.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { FailedRun } from '../../../src/runner/tests/own-tests.ts';
 import { noOtherFields, object, probability, refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';
 import { KNOB_NAMES, MOST_MS, type Knobs } from '../../../src/sim/knobs.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
+import { literal, observe, settingTexts, Transcript } from '../transcript.ts';
 import { reportFailures, setLatestRun } from './failure-report.ts';
 import { Script, type LinkChange } from './script.ts';
 import { beliefOf, checkKey, checkType, subjectOf } from './subject.ts';
@@ -45,13 +47,18 @@ export interface MessageFilter<T> {
 export function createCluster<M>(createNode: NodeFactory<M>, options: ClusterOptions = {}): Cluster<M> {
   reportFailures('createCluster');
   const subject = subjectOf('createCluster', createNode, options, OPTIONS);
-  return new Cluster(subject, subject.sendsJson ? jsonNodes(createNode as CreateReplica) : (createNode as CreateNode));
+  return new Cluster(
+    subject,
+    subject.sendsJson ? jsonNodes(createNode as CreateReplica) : (createNode as CreateNode),
+    options,
+  );
 }
 
 /** Time passes only in `run`. Writes and faults take effect at the start of the next round. */
 export class Cluster<M = unknown> {
   readonly #subject: Subject;
   readonly #simulation: Simulation<Message>;
+  readonly #transcript: Transcript;
   readonly #script = new Script();
   readonly #crashed = new Set<NodeId>();
   /** The messages sent in each round, from round 1 on. */
@@ -59,7 +66,9 @@ export class Cluster<M = unknown> {
   /** The node that a replay selects. */
   #selected: NodeId = 0;
 
-  constructor(subject: Subject, createNode: CreateNode) {
+  constructor(subject: Subject, createNode: CreateNode, options: ClusterOptions) {
+    this.#transcript = new Transcript(() => ['a cluster', ...settingTexts(options)].join(', '));
+    this.#transcript.replay = () => this.#describe().replay;
     this.#subject = subject;
     this.#simulation = withoutWorld(() => new Simulation(subject.scenario, createNode, (event) => this.#log(event)));
     this.#select();
@@ -75,6 +84,13 @@ export class Cluster<M = unknown> {
     wholeNumber('run: rounds', rounds, 1, MAX_ROUNDS);
     this.#select();
     if (this.round + rounds > MAX_ROUNDS) throw new ScenarioError(`run: a cluster is limited to ${MAX_ROUNDS} rounds`);
+    this.#transcript.record(
+      () => `${rounds} ${rounds === 1 ? 'round' : 'rounds'} passed`,
+      () => this.#play(rounds),
+    );
+  }
+
+  #play(rounds: number): void {
     try {
       withoutWorld(() => {
         for (let i = 0; i < rounds; i++) {
@@ -95,6 +111,7 @@ export class Cluster<M = unknown> {
     if (typeof value !== 'string') refuse('write: value', value, 'a string');
     if (version !== undefined) wholeNumber('write: version', version, 1, Number.MAX_SAFE_INTEGER);
     this.#script.write(node, key, value, version);
+    this.#transcript.note(`node ${node} wrote ${key}=${JSON.stringify(value)}`);
   }
 
   /** Stops a node. Its timers, and the messages sent to it, are lost. */
@@ -103,6 +120,7 @@ export class Cluster<M = unknown> {
     this.#checkNoPendingWrite('crash', node);
     this.#crashed.add(node);
     this.#script.changeNode('crash', node);
+    this.#transcript.note(`node ${node} crashed`);
   }
 
   /** Resumes a crashed node, with the state that it had. */
@@ -110,6 +128,7 @@ export class Cluster<M = unknown> {
     this.#checkId('recover: node', node);
     if (!this.#crashed.delete(node)) throw new ScenarioError(`recover: node ${node} has not crashed`);
     this.#script.changeNode('recover', node);
+    this.#transcript.note(`node ${node} recovered`);
   }
 
   /** Replaces a node, crashed or not, with a new one that has no state. */
@@ -118,6 +137,7 @@ export class Cluster<M = unknown> {
     this.#checkNoPendingWrite('restart', node);
     this.#crashed.delete(node);
     this.#script.changeNode('restart', node);
+    this.#transcript.note(`node ${node} restarted`);
   }
 
   /** Drops every message between two groups. A node in neither group can still reach both. */
@@ -128,24 +148,28 @@ export class Cluster<M = unknown> {
     const shared = from.find((node) => to.includes(node));
     if (shared !== undefined) throw new ScenarioError(`partition: node ${shared} is in both groups`);
     this.#script.changeLinks('partition', { from, to, loss: 1 });
+    this.#transcript.note(`the links between ${nodesText(from)} and ${nodesText(to)} went down`);
   }
 
   /** Drops each message on these links with a probability from 0 to 1. */
   setLoss(loss: number, links: Links = {}): void {
     probability('setLoss: loss', loss);
     this.#script.changeLinks('loss', { ...this.#links('setLoss', links), loss });
+    this.#transcript.note(`setLoss(${loss}, ${literal(links)})`);
   }
 
   /** Makes each message on these links take this long. */
   setLatency(milliseconds: number, links: Links = {}): void {
     wholeNumber('setLatency: milliseconds', milliseconds, 1, MOST_MS);
     this.#script.changeLinks('latency', { ...this.#links('setLatency', links), latency: milliseconds });
+    this.#transcript.note(`setLatency(${milliseconds}, ${literal(links)})`);
   }
 
   /** Undoes every `partition`, `setLoss` and `setLatency`. Crashed nodes stay down. */
   heal(...none: never[]): void {
     if (none.length > 0) throw new ScenarioError('heal takes no arguments: it restores every link');
     this.#script.heal();
+    this.#transcript.note('the network healed');
   }
 
   /** The value that a node has for `key`. */
@@ -159,7 +183,15 @@ export class Cluster<M = unknown> {
 
   /** The distinct values that running nodes have for `key`, sorted. A cluster that has converged has one. */
   values(key: string): (string | undefined)[] {
-    return this.#survey(this.#running(), (node) => this.read(node, key));
+    const text = (values: readonly unknown[]): string =>
+      values.map((value) => JSON.stringify(value) ?? 'nothing').join(' or ');
+    return observe(
+      this.#survey(this.#running(), (node) => this.read(node, key)),
+      {
+        did: (values) => `left the nodes holding ${text(values)}`,
+        expected: (values) => `${text(values)} on every node`,
+      },
+    );
   }
 
   /** What `node` believes about `peer`. */
@@ -174,7 +206,13 @@ export class Cluster<M = unknown> {
   beliefsAbout(peer: NodeId): PeerState[] {
     this.#checkId('beliefsAbout: peer', peer);
     const others = this.#running().filter((node) => node !== peer);
-    return this.#survey(others, (node) => this.belief(node, peer));
+    return observe(
+      this.#survey(others, (node) => this.belief(node, peer)),
+      {
+        did: (states) => `left the other nodes considering node ${peer} ${states.join(' or ')}`,
+        expected: (states) => `all of them to consider it ${states.join(' or ')}`,
+      },
+    );
   }
 
   /** The messages sent so far, oldest first, including those that were lost. */

@@ -4,6 +4,7 @@ import { SeededRandom } from '../../../src/host/node/random.ts';
 import { beat } from '../../../src/runner/tests/heartbeat.ts';
 import { refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';
 import { reportFailures, setLatestRun } from './failure-report.ts';
+import { named } from '../transcript.ts';
 
 const MAX_SEEDS = 10_000;
 /** The simulator numbers its own streams from 0, so a test's choices are independent of the network's. */
@@ -47,5 +48,5 @@ export function forEachSeed(count: number, body: (seed: number) => void): void {
 /** A seeded generator, to pass to `selectPeers` or to choose faults with. */
 export function createRandom(seed: number = current): Random {
   wholeNumber('createRandom: seed', seed, 0, Number.MAX_SAFE_INTEGER);
-  return new SeededRandom(seed, TEST_STREAM);
+  return named(`createRandom(${seed})`, new SeededRandom(seed, TEST_STREAM));
 }

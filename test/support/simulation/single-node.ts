@@ -2,12 +2,14 @@ import { jsonNodes, type CreateReplica } from '../../../src/course/challenge/jso
 import type { CreateNode, Message, NodeId, NodeSetup, Update } from '../../../src/gossip/types.ts';
 import { withoutWorld } from '../../../src/host/node/forbid-globals.ts';
 import { asReceived } from '../../../src/host/node/node-fault.ts';
+import { updateText } from '../../../src/host/node/notation.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { EventRecorder } from '../../../src/recording/events/event-recorder.ts';
 import { object, refuse, wholeNumber } from '../../../src/sim/checks.ts';
 import { KNOB_DEFAULTS, MOST_MS, nodeKnobs, type Knobs } from '../../../src/sim/knobs.ts';
-import { oneNode, type OneNode } from '../one-node.ts';
+import { oneNode, told, type OneNode } from '../one-node.ts';
 import { numbered } from '../show.ts';
+import { observe, type Wording } from '../transcript.ts';
 import { reportFailures, setLatestRun } from './failure-report.ts';
 import { createRandom } from './seeds.ts';
 import { specifiedStep } from './running-test.ts';
@@ -34,6 +36,8 @@ export interface DrivenNode<M = unknown> {
   /** Applies a client's write at once. */
   write(update: Update): void;
   read(key: string): string | undefined;
+  /** The whole update, of which `read` returns the value. */
+  stored(key: string): Update | undefined;
   /** Whether the node is still spreading its update for `key`. */
   isHot(key: string): boolean;
   belief(peer: NodeId): PeerState;
@@ -54,7 +58,7 @@ export function driveNode<M>(createNode: NodeFactory<M>, options: NodeOptions = 
   // A step's tests record a node only when they repeat a failure.
   const recorded: CreateNode = isInSpecification ? create : (setup) => recorder.create(() => create(setup));
   const setup = { id, members, random: new SeededRandom(seed), ...nodeKnobs(scenario) };
-  const driver: OneNode<Message> = call(() => oneNode(sendsJson ? withoutLabels(recorded) : recorded, setup));
+  const driver: OneNode<Message> = call(() => oneNode(sendsJson ? withoutLabels(recorded) : recorded, setup, options));
   now = driver.now;
 
   function call<T>(action: () => T): T {
@@ -62,8 +66,13 @@ export function driveNode<M>(createNode: NodeFactory<M>, options: NodeOptions = 
     return withoutWorld(action);
   }
 
+  function look<T>(read: () => T, wording: Wording<T>): T {
+    return call(() => driver.transcript.record(undefined, read, wording));
+  }
+
   function sentBy(action: () => Outgoing<Message>[]): Outgoing<M>[] {
-    return call(action).map(({ to, message }) => ({ to, message: asReceived(message) as M }));
+    const sent = call(action);
+    return (sendsJson ? sent.map(({ to, message }) => ({ to, message: asReceived(message) })) : sent) as Outgoing<M>[];
   }
 
   function checkPeer(name: string, peer: NodeId): void {
@@ -98,19 +107,33 @@ export function driveNode<M>(createNode: NodeFactory<M>, options: NodeOptions = 
       const { key, value, version, writer } = Object(update) as Update;
       const isValid = typeof key === 'string' && typeof value === 'string' && [version, writer].every(Number.isInteger);
       if (!isValid) refuse('write: update', update, '{ key, value, version, writer }');
-      call(() => driver.node.write({ ...update }));
+      call(() => driver.write(update));
     },
     read(key) {
       checkKey('read', key);
-      return call(() => driver.node.read(key)?.value);
+      const update = call(() => driver.read(key));
+      return observe(update?.value, {
+        did: () => `then held ${updateText(update)}`,
+        expected: (value) => `to hold ${JSON.stringify(value) ?? 'nothing'}`,
+      });
+    },
+    stored(key) {
+      checkKey('stored', key);
+      return call(() => driver.read(key));
     },
     isHot(key) {
       checkKey('isHot', key);
-      return call(() => driver.node.isHot(key));
+      return look(() => driver.node.isHot(key), {
+        did: (isHot) => `${isHot ? 'kept' : 'stopped'} spreading the rumor about ${key}`,
+        expected: (isHot) => (isHot ? 'the rumor still hot' : 'the rumor cooled'),
+      });
     },
     belief(peer) {
       checkPeer('belief: peer', peer);
-      return call(() => beliefOf(driver.node, peer));
+      return look(() => beliefOf(driver.node, peer), {
+        did: (state) => `considered node ${peer} ${state}`,
+        expected: (state) => `node ${peer} ${state}`,
+      });
     },
   };
 }
@@ -127,7 +150,10 @@ export function ofType<M, T extends MessageType<M>>(
 ): Outgoing<MessageOfType<M, T>>[] {
   if (!Array.isArray(sent)) refuse('ofType: the second argument', sent, 'an array of sent messages');
   checkType('ofType', type, stepOfTest());
-  return sent.filter(({ message }) => message?.type === type);
+  const matches = sent.filter(({ message }) => message?.type === type);
+  // Without a match, what the node sent instead may be the mistake.
+  const did = (): string => (matches.length > 0 || sent.length === 0 ? told(matches) : `${told(sent)}, but no ${type}`);
+  return observe(matches, { did, noun: type });
 }
 
 /** `oneNode` checks the fields of the course's messages. Step 09 may reuse a name such as `push` with other fields. */
