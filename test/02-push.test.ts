@@ -154,7 +154,8 @@ test('ignores timers', () => {
 test('eventually reaches every node, even with 50% message loss', () => {
   const cluster = createCluster(createNode, { nodes: 10, loss: 0.5 });
   cluster.write(0, 'color', 'red');
-  cluster.run(100);
+  do cluster.run(5);
+  while (cluster.values('color').length > 1 && cluster.round < 300);
   expect(cluster.values('color')).toEqual(['red']); // The distinct values on all nodes.
 });
 

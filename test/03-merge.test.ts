@@ -114,7 +114,8 @@ test('all replicas converge after two concurrent writes', () => {
   const cluster = createCluster(createNode, { nodes: 6 });
   cluster.write(0, 'color', 'red'); // Both writes get version 1.
   cluster.write(4, 'color', 'blue');
-  cluster.run(50);
+  do cluster.run(5);
+  while (cluster.values('color').length > 1 && cluster.round < 150);
   expect(cluster.values('color')).toEqual(['blue']); // The distinct values on all nodes.
 });
 

@@ -1,10 +1,10 @@
 // Step 07: anti-entropy. Each test shows one example, and test/checks runs further cases under the same title.
 // `driveNode` creates node 0, and the test plays its peers. `round` and `receive` return what the node sent.
-// `digestsIn` runs some rounds in which every ping is acked, and returns the digests that the node sent.
+// `digestsIn` and `nextDigest` run rounds in which every ping is acked, and return the digests that the node sent.
 import { expect } from 'vitest';
 import { createNode, type Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import './checks/07-anti-entropy.ts';
-import { digestsIn } from './support/rounds.ts';
+import { digestsIn, nextDigest } from './support/rounds.ts';
 import { createCluster, driveNode, ofType } from './support/simulation.ts';
 import { property, remainingChecks, test } from './support/step-test.ts';
 
@@ -18,12 +18,11 @@ test('puts every known key in the digest, without values', () => {
   const node = driveNode(createNode, { repairEvery: 3 });
   node.write(red);
   node.write(large);
-  const [first] = digestsIn(20, node);
-  expect(first?.message.versions).toContainEqual({ key: 'color', version: 1, writer: 4 });
-  expect(first?.message.versions).toContainEqual({ key: 'size', version: 1, writer: 4 });
+  const { versions } = nextDigest(node).message;
+  expect(versions).toContainEqual({ key: 'color', version: 1, writer: 4 });
+  expect(versions).toContainEqual({ key: 'size', version: 1, writer: 4 });
   node.write(blue);
-  const [next] = digestsIn(20, node);
-  expect(next?.message.versions).toContainEqual({ key: 'color', version: 2, writer: 4 });
+  expect(nextDigest(node).message.versions).toContainEqual({ key: 'color', version: 2, writer: 4 });
 });
 
 test('sends a digest to one other node every `repairEvery` rounds', () => {
@@ -45,16 +44,13 @@ test('eventually syncs with every peer, and never with itself', () => {
 test('also syncs with peers it considers dead', () => {
   const node = driveNode(createNode, { members: [0, 3], repairEvery: 3 });
   node.write({ key: 'member/3', value: 'dead', version: 3, writer: 3 });
-  expect(digestsIn(20, node)[0]?.to, 'a digest to node 3').toBe(3);
+  expect(nextDigest(node).to, 'a digest to node 3').toBe(3);
 });
 
 test('syncs with members it learned about through gossip', () => {
   const node = driveNode(createNode, { members: [0], repairEvery: 1 });
   node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
-  expect(
-    digestsIn(20, node).map(({ to }) => to),
-    'a digest to node 3',
-  ).toContain(3);
+  expect(digestsIn(20, node).map(({ to }) => to), 'a digest to node 3').toContain(3);
 });
 
 test('sends no digest when it is alone', () => {
@@ -131,7 +127,8 @@ test('converges after a partition heals', () => {
   cluster.partition([0, 1], [2, 3]);
   cluster.run(10);
   cluster.heal();
-  cluster.run(50);
+  do cluster.run(5);
+  while (cluster.beliefsAbout(3).includes('dead') && cluster.round < 200);
   expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead'); // The distinct beliefs of all other nodes.
 });
 

@@ -681,10 +681,11 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   const third = [5, 6, 7].find((other) => other !== id && other !== dead)!;
   const prober = start({ id, members: [id, dead, third] });
   targets(prober, earlier);
-  for (;;) {
+  for (let round = 1; ; round++) {
     const { target, ping } = probe(prober);
     if (target === dead) break;
-    answered(prober, target, ping);
+    ensure(round < 1000, { did: `never pinged node ${dead}`, gap: 'nextTarget', expected: 'a turn for each peer', because: 'if a node is never probed, its failure goes unnoticed' });
+    asRoutine(() => answered(prober, target, ping));
   }
   prober.wait(999);
   const sent = prober.round();

@@ -20,29 +20,35 @@ interface FailedAssertion {
   readonly label: string | undefined;
 }
 
-const MATCHERS = Object.getOwnPropertyNames(chai.Assertion.prototype).filter((name) => /^to[A-Z]/.test(name));
+type Matcher = (...args: unknown[]) => unknown;
+
 const EQUALITY = ['toBe', 'toEqual', 'toMatchObject', 'toBeUndefined'];
 
 const assertions = new WeakMap<object, FailedAssertion>();
 
+const prototype = chai.Assertion.prototype as unknown as Record<string, Matcher>;
+const names = Object.getOwnPropertyNames(prototype).filter((name) => /^to[A-Z]/.test(name));
+const originals = Object.fromEntries(names.map((name) => [name, prototype[name]!]));
+const watchers = Object.fromEntries(names.map((name) => [name, watched(name)]));
+
 /** Notes what each matcher was asked, until the returned function is called. An error has that only as text. */
 export function watchAssertions(): () => void {
-  const prototype = chai.Assertion.prototype as unknown as Record<string, (...args: unknown[]) => unknown>;
-  const originals = Object.fromEntries(MATCHERS.map((matcher) => [matcher, prototype[matcher]!]));
-  for (const matcher of MATCHERS) {
-    prototype[matcher] = function (this: object, ...args) {
-      const [actual, label, negate] = ['object', 'message', 'negate'].map((name) => chai.util.flag(this, name));
-      try {
-        const result = originals[matcher]!.apply(this, args);
-        noteCheck();
-        return result;
-      } catch (error) {
-        assertions.set(Object(error), { matcher, isNegated: negate === true, actual, expected: args[0], label });
-        throw error;
-      }
-    };
-  }
+  Object.assign(prototype, watchers);
   return () => Object.assign(prototype, originals);
+}
+
+function watched(matcher: string): Matcher {
+  return function (this: object, ...args) {
+    const [actual, label, negate] = ['object', 'message', 'negate'].map((name) => chai.util.flag(this, name));
+    try {
+      const result = originals[matcher]!.apply(this, args);
+      noteCheck();
+      return result;
+    } catch (error) {
+      assertions.set(Object(error), { matcher, isNegated: negate === true, actual, expected: args[0], label });
+      throw error;
+    }
+  };
 }
 
 /** Undefined if the example's error speaks for itself, such as a TODO. `diagnosis` is the failure of its check. */

@@ -3,12 +3,13 @@ import { expect } from 'vitest';
 import type { NodeId } from '../../src/gossip/types.ts';
 import type { DetectorMessage } from '../../steps/05-failure-detection/failure-detection.ts';
 import type { Digest, RepairMessage } from '../../steps/07-anti-entropy/anti-entropy.ts';
-import { told } from './one-node.ts';
+import { only, told } from './one-node.ts';
 import { listed } from './show.ts';
 import { ofType, type DrivenNode, type Outgoing } from './simulation/single-node.ts';
 import { asRoutine } from './test-input.ts';
 import { observe } from './transcript.ts';
 
+const MAX_ROUNDS_PER_DIGEST = 20;
 const MAX_TARGETS_SHOWN = 18;
 
 interface Probe {
@@ -49,14 +50,27 @@ export function targets(node: DrivenNode<DetectorMessage>, rounds: number): Node
 
 /** Runs some rounds in which every ping is acked, and returns the digests that the node sends. */
 export function digestsIn(rounds: number, node: DrivenNode<RepairMessage>): Outgoing<Digest>[] {
-  const digests: Outgoing<Digest>[] = [];
-  for (let round = 0; round < rounds; round++) {
-    const sent = node.round();
-    digests.push(...ofType('digest', sent));
-    for (const { to, message } of ofType('ping', sent)) {
-      asRoutine(() => node.receive(to, { type: 'ack', seq: message.seq, origin: message.origin }));
-    }
+  const digests = Array.from({ length: rounds }, () => digestsOfRound(node)).flat();
+  return observe(digests, { did: digestsText, noun: 'digest', isSummary: rounds > 1 });
+}
+
+/** Runs such rounds until the node sends a digest. */
+export function nextDigest(node: DrivenNode<RepairMessage>): Outgoing<Digest> {
+  let digests: Outgoing<Digest>[] = [];
+  for (let round = 0; round < MAX_ROUNDS_PER_DIGEST && digests.length === 0; round++) digests = digestsOfRound(node);
+  observe(digests, { did: digestsText, isSummary: digests.length === 0 });
+  expect(digests, 'a digest every `repairEvery` rounds').not.toHaveLength(0);
+  return digests[0]!;
+}
+
+function digestsOfRound(node: DrivenNode<RepairMessage>): Outgoing<Digest>[] {
+  const sent = node.round();
+  for (const { to, message } of only('ping', sent)) {
+    asRoutine(() => node.receive(to, { type: 'ack', seq: message.seq, origin: message.origin }));
   }
-  const did = (): string => (digests.length === 0 ? 'sent no digest' : told(digests));
-  return observe(digests, { did, noun: 'digest', isSummary: rounds > 1 });
+  return only('digest', sent);
+}
+
+function digestsText(digests: readonly Outgoing<Digest>[]): string {
+  return digests.length === 0 ? 'sent no digest' : told(digests);
 }

@@ -52,10 +52,11 @@ const LISTS = {
   versions: { in: ['digest'], is: hasKey, entry: '{ key, version, writer }' },
   wanted: { in: ['delta'], is: (entry: unknown) => typeof entry === 'string', entry: 'a key, as a string' },
 } as const;
+const LIST_ENTRIES = Object.entries(LISTS);
 
 /** What is wrong with the lists in a message: the node that gets it would fall over them, far from where they were made. */
 function flawIn(message: Fields): Explanation | undefined {
-  for (const [name, list] of Object.entries(LISTS)) {
+  for (const [name, list] of LIST_ENTRIES) {
     const value = message[name];
     if (value === undefined && !(list.in as readonly unknown[]).includes(message.type)) continue;
     if (!Array.isArray(value)) {

@@ -58,7 +58,7 @@ export class Transcript {
   /** Runs an event, or without one, a look at the code's state. */
   record<T>(event: LazyText | undefined, action: () => T, wording?: Wording<NoInfer<T>>): T {
     const entry: Entry = { event };
-    this.#entries.push(entry);
+    if (this.#entries.push(entry) > MAX_ENTRIES) this.#entries.splice(0, MAX_ENTRIES / 2, { event: () => 'many earlier events' });
     setCurrentTranscript(this);
     this.isChecked = false;
     this.isInCode = true;
@@ -115,6 +115,8 @@ export class Transcript {
 }
 
 const MAX_RESULTS_IN_ORDER = 10;
+/** Bounds the memory and the message of a test that loops. No example comes near it. */
+const MAX_ENTRIES = 200;
 const AND = 'and it ';
 
 /** Adds what a test has worked out from the code's results, and returns that. */

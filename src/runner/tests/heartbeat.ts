@@ -33,9 +33,12 @@ export const patienceSeconds = (): number => Number(process.env[PATIENCE_VARIABL
 
 const isHeard = (): boolean => process.env[HEARTBEAT_VARIABLE] !== undefined;
 
+let runningTest: string | undefined;
+
 export function beat(test: string): void {
   if (isHeard()) theyRun(patienceSeconds() * 1000);
-  say({ rumorHasIt: 'heartbeat', test });
+  if (test !== runningTest) say({ rumorHasIt: 'heartbeat', test });
+  runningTest = test;
 }
 
 /** All tests are over. Whoever reads the results takes their time; what the code left running does not get more than before. */

@@ -9,9 +9,12 @@ import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 
 const SUPPORT = new URL('../../../test/support/', import.meta.url);
-const SIM = new URL('../../sim/', import.meta.url);
+/** These load most of what steps 01 to 08 need, so they come before the first warm-up run. */
+const COMMON = ['step-test.ts', 'simulation.ts', 'event-sequences.ts', 'step-gap-checks.ts', 'rounds.ts', 'warm-up.ts', 'batches.ts', 'large-values.ts', 'limited.ts'];
 
-// Vitest comes before the TypeScript hooks, which slow down every import. From here on, it can start a run.
+// Vitest comes before the TypeScript hooks, which slow down every import.
+await Promise.all([import('vitest/runtime'), import('vitest')]);
+// From here on, it can start a run.
 await import(pathToFileURL(process.argv[1] ?? '').href);
 await import('../../platform/loader/register.js');
 
@@ -24,12 +27,7 @@ process.once('message', () => {
 async function warmUp() {
   // Compile functions as they load, instead of on their first call.
   setFlagsFromString('--no-lazy');
-  const files = [SIM, SUPPORT].flatMap((folder) =>
-    readdirSync(folder)
-      .filter((file) => /^[^.].*\.ts$/.test(file))
-      .map((file) => new URL(file, folder).href),
-  );
-  await Promise.all(['vitest/runtime', 'vitest', ...files].map((file) => import(file)));
+  await load(COMMON);
   setFlagsFromString('--lazy');
   const { warmUps } = await import(new URL('warm-up.ts', SUPPORT).href);
   for (const run of isNeeded ? [] : await warmUps()) {
@@ -37,6 +35,12 @@ async function warmUp() {
     if (isNeeded) return;
     run();
   }
+  if (!isNeeded) await load(readdirSync(SUPPORT).filter((file) => /^[^.].*\.ts$/.test(file)));
+}
+
+/** @param {string[]} files */
+function load(files) {
+  return Promise.all(files.map((file) => import(new URL(file, SUPPORT).href)));
 }
 
 // Only a spare has time for this. If a module cannot be loaded, the test that needs it reports why.

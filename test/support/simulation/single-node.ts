@@ -62,6 +62,8 @@ export function driveNode<M>(createNode: NodeFactory<M>, options: NodeOptions = 
   now = driver.now;
 
   function call<T>(action: () => T): T {
+    // A step's test has its own report and guard, and replacing globals for each event would slow every save.
+    if (isInSpecification) return action();
     setLatestRun(() => ({ seed, histories: [recorder.history] }));
     return withoutWorld(action);
   }
