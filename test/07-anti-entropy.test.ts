@@ -50,7 +50,10 @@ test('also syncs with peers it considers dead', () => {
 test('syncs with members it learned about through gossip', () => {
   const node = driveNode(createNode, { members: [0], repairEvery: 1 });
   node.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
-  expect(digestsIn(20, node).map(({ to }) => to), 'a digest to node 3').toContain(3);
+  expect(
+    digestsIn(20, node).map(({ to }) => to),
+    'a digest to node 3',
+  ).toContain(3);
 });
 
 test('sends no digest when it is alone', () => {

@@ -55,7 +55,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
    * At the start of a round, send each chosen peer one message with the updates of all rumors in `this.hot`. Use your
    * `push` from step 02.
    *
-   * Bonus task: a blind `setup.decay` has no feedback, so count each push as redundant as soon as you send it.
+   * Bonus task: a blind `this.setup.decay` has no feedback, so count each push as redundant as soon as you send it.
    */
   private spread(): Effect<Push>[] {
     // --- your code starts here: push the hot rumors ---
@@ -72,7 +72,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
    * news while `this.rumorAbout` finds a `fresh` rumor for it, so two senders in the same round can both be told
    * "news".
    *
-   * Bonus task: with a blind `setup.decay`, send no feedback.
+   * Bonus task: with a blind `this.setup.decay`, send no feedback.
    */
   private hear(from: NodeId, updates: readonly Update[]): Effect<Feedback>[] {
     // --- your code starts here: learn the updates and send feedback ---
@@ -92,7 +92,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
    * `unnecessary`. Otherwise, ask `this.losesInterest` whether to remove it from `this.hot`. Ignore late feedback for
    * rumors that are no longer hot.
    *
-   * Bonus task: with a blind `setup.decay`, ignore all feedback.
+   * Bonus task: with a blind `this.setup.decay`, ignore all feedback.
    */
   private judge(feedback: Feedback): void {
     // --- your code starts here: handle feedback and drop cooled rumors ---
@@ -105,10 +105,10 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * Count one more redundant push in `rumor.unnecessary`, and return true once there have been `setup.k` in a row.
+   * Count one more redundant push in `rumor.unnecessary`, and return true once there have been `this.setup.k` in a row.
    *
-   * Bonus task: if `setup.decay` is a coin variant, don't count. Use `setup.random` to return true with probability
-   * 1/k instead.
+   * Bonus task: if `this.setup.decay` is a coin variant, don't count. Use `this.setup.random` to return true with
+   * probability 1/k instead.
    */
   private losesInterest(rumor: Rumor): boolean {
     // --- your code starts here: decide whether the rumor cools ---
@@ -120,9 +120,14 @@ class RumorNode implements StoringNode<Push | Feedback> {
 
   /** Merges using your step 03. Each new update becomes hot, replacing any older rumor for the same key. */
   private learn(updates: readonly Update[]): void {
-    for (const update of merge(this.known, updates)) {
-      const others = this.hot.filter((rumor) => rumor.update.key !== update.key);
-      this.hot = [...others, { update, unnecessary: 0, fresh: true }];
+    const keysBefore = this.known.size;
+    const news = merge(this.known, updates);
+    // A new key has no older rumor, which saves a search through all of them.
+    const areAllKeysNew = this.known.size === keysBefore + news.length;
+    for (const update of news) {
+      const older = areAllKeysNew ? -1 : this.hot.findIndex((rumor) => rumor.update.key === update.key);
+      if (older !== -1) this.hot.splice(older, 1);
+      this.hot.push({ update, unnecessary: 0, fresh: true });
     }
   }
 

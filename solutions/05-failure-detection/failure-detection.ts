@@ -60,7 +60,7 @@ class DetectorNode implements Detector {
 
   /**
    * Ping `this.nextTarget()`, if there is one, with a new `this.seq`. Record both in `this.probe`. Also return a timer
-   * effect for `setup.pingTimeout`, named with `timerId`, so you notice if no ack arrives.
+   * effect for `this.setup.pingTimeout`, named with `timerId`, so you notice if no ack arrives.
    */
   private startProbe(): Effect<DetectorMessage>[] {
     // --- your code starts here: ping the next peer, and set a timer ---
@@ -79,7 +79,7 @@ class DetectorNode implements Detector {
    * Return the next peer to probe, so that each gets one turn per pass. Take it from `this.turns`, which you refill
    * from `this.alive` using `shuffled`. Skip yourself and dead peers, and return undefined if no peer is alive.
    *
-   * If `setup.probeOrder` is `'random'`, there are no passes: pick a live peer with `selectPeers` each time.
+   * If `this.setup.probeOrder` is `'random'`, there are no passes: pick a live peer with `selectPeers` each time.
    */
   private nextTarget(): NodeId | undefined {
     // --- your code starts here: pick the next peer to probe ---
@@ -116,8 +116,8 @@ class DetectorNode implements Detector {
 
   /**
    * A timer has fired; timers are never canceled. If it means that the current probe's ack is late, one bad link must
-   * not get the target declared dead. Send a ping-req to `setup.proxies` random nodes that could help, or to all of
-   * them if there are fewer.
+   * not get the target declared dead. Send a ping-req to `this.setup.proxies` random nodes that could help, or to all
+   * of them if there are fewer.
    *
    * You can use `selectPeers`, `this.alive`, `this.probe` and `timerId`.
    */

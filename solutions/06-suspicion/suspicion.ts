@@ -3,6 +3,8 @@
  *
  * A peer that fails a probe becomes suspect and has time to refute that. Membership updates are ordinary updates, so
  * your `merge` from step 03 picks the winner and your step 04 spreads it.
+ *
+ * Each gap builds on the last in this order: `statement`, `hear`, `alongWith`, `suspect`, `condemn`.
  */
 import type { Belief, Effect, GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../../src/gossip/types.ts';
 import { createNode as createDetector, type Detector, type DetectorMessage } from '../05-failure-detection/failure-detection.ts';
@@ -32,6 +34,7 @@ export function statement(member: NodeId, incarnation: number, state: State): Up
 
 class SuspicionNode implements StoringNode<SuspicionMessage> {
   readonly id: NodeId;
+  /** The suspect and dead peers. The detector has a separate map, so its `bury` and `welcome` do not change this one. */
   readonly beliefs = new Map<NodeId, Belief>();
   private readonly setup: NodeSetup;
   /** Your node from step 05. It probes and gossips with every peer that `bury` has not removed. */
@@ -59,8 +62,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
    * must find out at once, even if it was suspect already: tell it with a ping, so that its ack brings the refutation
    * back.
    *
-   * You can use `statement`, `this.hear`, `this.incarnationOf`, `this.pingOnce`, `this.stateOf` and `this.write`,
-   * which stores an update if it is newer, spreads it, and calls `hear` for you.
+   * You can use `statement`, `this.incarnationOf`, `this.pingOnce` and `this.write`, which calls your `hear`.
    */
   private suspect(peer: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: suspect the peer and notify it ---
@@ -88,11 +90,11 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
 
   /**
    * An update about `member` was stored. If it accuses this node, all must see it alive again, in its next incarnation.
-   * For any peer, `this.beliefs` (suspect and dead peers only) must agree, and the detector must contact it unless it
-   * is dead. A suspect has `setup.suspicionTimeout` until a `timerId` timer calls `condemn`.
+   * For any peer, you must keep `this.beliefs` (suspect and dead only) right, and the detector must contact it unless
+   * it is dead. A suspect has `this.setup.suspicionTimeout` until a `timerId` timer calls `condemn`.
    *
-   * You can use `statement`, `this.detector.bury`, `this.detector.welcome`, `this.incarnationOf`, `this.stateOf`,
-   * `this.versionOf` and `this.write`.
+   * You can use `statement`, `this.detector.bury` and `this.detector.welcome` (which leave `this.beliefs` alone),
+   * `this.incarnationOf`, `this.stateOf`, `this.versionOf` and `this.write`.
    */
   private hear(member: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: react to a new membership update ---
@@ -150,7 +152,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return effects;
   }
 
-  /** A ping whose ack is ignored, because no probe uses its sequence number. */
+  /** A ping outside any probe. Its ack ends no probe, but the refutation that it carries is stored as usual. */
   private pingOnce(to: NodeId): Effect<SuspicionMessage> {
     return { type: 'send', to, message: { type: 'ping', seq: -1, origin: this.id } };
   }
@@ -168,6 +170,7 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
     return incarnationIn(this.versionOf(member));
   }
 
+  /** Stores an update if it is newer, spreads it, and calls `hear`. */
   write(update: Update): void {
     if (!isSound(update)) return;
     const effects = this.hearing([update], () => {

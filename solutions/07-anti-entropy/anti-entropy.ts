@@ -55,7 +55,7 @@ class RepairNode implements StoringNode<RepairMessage> {
    * You can use `this.node.readAll`.
    *
    * Bonus task: an update with the value `DELETED` is a tombstone, which marks its key as deleted. It is offered only
-   * while its age, `this.ageOf`, is at most `setup.graceRounds`.
+   * while its age, `this.ageOf`, is at most `this.setup.graceRounds`.
    */
   private offered(): Update[] {
     // --- your code starts here: list the updates to sync ---
@@ -64,8 +64,9 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * This runs once per round. Every `setup.repairEvery` rounds, start a sync: send one random peer a digest of what
-   * you offer. Once the network works again, any two running nodes must eventually sync, whatever happened before.
+   * This runs once per round. Every `this.setup.repairEvery` rounds, start a sync: send one random peer a digest of
+   * what you offer. Once the network works again, any two running nodes must eventually sync, whatever happened
+   * before.
    *
    * You can use `selectPeers`, `this.beliefs`, `this.everybody`, `this.offered` and `this.round`.
    */
@@ -115,7 +116,7 @@ class RepairNode implements StoringNode<RepairMessage> {
    * Return the effects that get `updates` and `wanted` to node `to`, in one delta. Send no message that has nothing to
    * say, and never let two nodes share an update object.
    *
-   * Bonus task: only `setup.budget` updates fit in a message. None may overtake a lower version by the same writer.
+   * Bonus task: only `this.setup.budget` updates fit in a message. Send each writer's lowest versions first.
    */
   private delta(to: NodeId, updates: readonly Update[], wanted: readonly string[]): Effect<RepairMessage>[] {
     // --- your code starts here: send a delta ---
@@ -141,8 +142,8 @@ class RepairNode implements StoringNode<RepairMessage> {
   }
 
   /**
-   * Drops a tombstone after twice `setup.graceRounds`. If we dropped it sooner, peers that still offer it would send
-   * it straight back.
+   * Drops a tombstone after twice `this.setup.graceRounds`. If we dropped it sooner, peers that still offer it would
+   * send it straight back.
    */
   private forgetTheOld(): void {
     for (const update of this.node.readAll()) {

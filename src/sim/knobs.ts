@@ -69,8 +69,8 @@ const KNOBS = {
   suspicionTimeout: { kind: whole(1, MOST_MS), default: 4500, to: 'node', flag: 'suspicion-timeout', value: 'MS', help: 'step 06: how long a suspect has to refute' },
   repairEvery: { kind: whole(1, MOST_ROUNDS), default: 5, to: 'node', flag: 'repair-every', value: 'N', help: 'step 07: sync with a random member every N rounds' },
   // Long enough for six comparisons, after which every living node of the usual 40 has heard of a delete.
-  graceRounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: maximum age, in rounds, at which a tombstone is still synced' },
-  budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07: maximum updates per message, or unlimited' },
+  graceRounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: a tombstone is discarded after twice this many rounds; with the bonus task, it is synced only for this many' },
+  budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07 bonus task: maximum updates per message, or unlimited' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;
 
 type ValueOf<K> = K extends { readonly kind: Kind<infer T> } ? T : never;

@@ -56,7 +56,7 @@ class ClusterMember implements Member {
   /**
    * The constructor calls this once. The node must get a round event after each wait, including the first. Nodes that
    * start together must not keep sending at the same instant, so each wait is anywhere from 0.9 to 1.1 times `ROUND`.
-   * A member that has `left` sets no more timers, so that its process can exit.
+   * Once `this.left` is true, set no more timers, so that the process can exit.
    *
    * You can use `this.happen`, `this.world.after` and `this.world.random`.
    */
@@ -67,8 +67,8 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Do the simulator's job for one event: the node handles it, and its effects really happen, in order. A member that
-   * has `left` does nothing.
+   * Do the simulator's job for one event: the node handles it, and its effects really happen, in order. Once
+   * `this.left` is true, do nothing.
    *
    * You can use `encode`, `this.node.handle`, `this.world.after` and `this.world.send`.
    */
@@ -86,9 +86,9 @@ class ClusterMember implements Member {
   }
 
   /**
-   * Your node must hold that it is alive in incarnation 0, even if there are no `seeds`. To get into the cluster, send
+   * Write to your node that it is alive in incarnation 0, even if there are no `seeds`. To get into the cluster, send
    * one seed node a digest of all that the node holds: the first seed at once, and then one seed per `ROUND`. That
-   * must succeed if any of them ever becomes reachable. Stop once a peer has `answered`, or you have `left`.
+   * must succeed if any of them ever becomes reachable. Stop once `this.answered` or `this.left` is true.
    *
    * You can use `encode`, `statement`, `this.node.readAll`, `this.node.write`, `this.world.after` and
    * `this.world.send`.
@@ -101,7 +101,7 @@ class ClusterMember implements Member {
 
   /**
    * Peers must not have to detect a failure. Send `TOLD` random live peers a push which says that you are dead, in
-   * your current incarnation. From then on, this member has `left`.
+   * your current incarnation. From then on, `this.left` is true.
    *
    * You can use `encode`, `selectPeers`, `statement`, `this.incarnation`, `this.left`, `this.living`,
    * `this.world.random` and `this.world.send`.

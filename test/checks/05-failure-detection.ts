@@ -684,7 +684,12 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   for (let round = 1; ; round++) {
     const { target, ping } = probe(prober);
     if (target === dead) break;
-    ensure(round < 1000, { did: `never pinged node ${dead}`, gap: 'nextTarget', expected: 'a turn for each peer', because: 'if a node is never probed, its failure goes unnoticed' });
+    ensure(round < 1000, {
+      did: `never pinged node ${dead}`,
+      gap: 'nextTarget',
+      expected: 'a turn for each peer',
+      because: 'if a node is never probed, its failure goes unnoticed',
+    });
     asRoutine(() => answered(prober, target, ping));
   }
   prober.wait(999);

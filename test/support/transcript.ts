@@ -58,7 +58,8 @@ export class Transcript {
   /** Runs an event, or without one, a look at the code's state. */
   record<T>(event: LazyText | undefined, action: () => T, wording?: Wording<NoInfer<T>>): T {
     const entry: Entry = { event };
-    if (this.#entries.push(entry) > MAX_ENTRIES) this.#entries.splice(0, MAX_ENTRIES / 2, { event: () => 'many earlier events' });
+    if (this.#entries.push(entry) > MAX_ENTRIES)
+      this.#entries.splice(0, MAX_ENTRIES / 2, { event: () => 'many earlier events' });
     setCurrentTranscript(this);
     this.isChecked = false;
     this.isInCode = true;

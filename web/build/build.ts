@@ -43,7 +43,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
         'incidents/README.md',
         ...ALL_STEPS.map(testFileOf),
         ...exampleTestsIn(ROOT, options.exclude),
-        ...reference.standaloneFiles(),
+        ...reference.documents(),
       ]),
       workers: { runner, language, intake },
     }),

@@ -12,7 +12,7 @@ import {
   STANDALONE_FILES,
 } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
-import { styledSolution } from '../../src/course/content/variants.ts';
+import { styledSolution, workedAnswerFile } from '../../src/course/content/variants.ts';
 import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
@@ -46,9 +46,13 @@ export class Reference {
     return this.solution(step) === undefined ? '' : (whyOf(ROOT, step) ?? '');
   }
 
-  /** The paths of the one-file protocols that are released. */
-  standaloneFiles(): string[] {
-    const paths = STANDALONE_FILES.map(({ file }) => file);
+  /** The paths of the released one-file protocols, worked answers, and the reference files that those link to. */
+  documents(): string[] {
+    const answered = ALL_STEPS.filter(
+      (step) => this.solution(step) !== undefined && isFile(join(ROOT, workedAnswerFile(step))),
+    );
+    const answers = answered.flatMap((step) => [workedAnswerFile(step), `solutions/${fileOf(step)}`]);
+    const paths = [...STANDALONE_FILES.map(({ file }) => file), ...answers];
     return paths.filter((path) => isForStudents(path, this.#releasedThrough) && isFile(join(ROOT, path)));
   }
 

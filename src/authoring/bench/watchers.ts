@@ -40,7 +40,7 @@ export function copyWorkshop(to: string, code: string): void {
     if (existsSync(join(ROOT, name))) copyFolder(join(ROOT, name), join(to, name), isNeeded);
   }
   for (const name of WORKSHOP_FILES) replaceFile(join(to, name), readFileSync(join(ROOT, name)));
-  copyFolder(code, join(to, 'steps'), (name) => !name.endsWith('tsconfig.json'));
+  copyFolder(code, join(to, 'steps'), (name) => !/(tsconfig\.json|\.md)$/.test(name));
 }
 
 /** Starts watch mode in the copy of the workshop at `root`. Patterns are matched against the whole screen. */

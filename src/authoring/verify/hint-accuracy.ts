@@ -1,5 +1,5 @@
 import { withoutMarks } from '../../course/content/gaps.ts';
-import { parsePartialStep } from '../../course/source/partial-step.ts';
+import { gapNames } from '../../course/source/partial-step.ts';
 import { findFunction, locateFault, type TryCode } from '../../runner/tests/hint-choice.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
@@ -15,7 +15,7 @@ export async function isHintRight(
   solution: string,
   tryCode: TryCode,
 ): Promise<boolean | undefined> {
-  const gaps = parsePartialStep(solution, solution)?.gaps ?? [];
+  const gaps = gapNames(solution);
   const reference = withoutMarks(solution);
   const faulty = gaps.filter((gap) => findFunction(mistake, gap)?.text !== findFunction(reference, gap)?.text);
   if (gaps.length < 2 || faulty.length === 0) return undefined;

@@ -11,7 +11,7 @@ import type { Finding } from './finding.ts';
 import { sequenceSvg } from './sequence-svg.ts';
 import { walkthroughProblems } from './walkthrough-checks.ts';
 import { walkthroughFile } from '../../course/content/walkthroughs.ts';
-import { parsePartialStep } from '../../course/source/partial-step.ts';
+import { gapNames } from '../../course/source/partial-step.ts';
 
 /** With `update`, redraws the picture first. A step without a walkthrough needs none. */
 export async function checkDiagram(root: string, step: Step, update: boolean): Promise<Finding[]> {
@@ -26,7 +26,7 @@ export async function checkDiagram(root: string, step: Step, update: boolean): P
       loadCode(join(root, 'solutions'), ALL_STEPS[run.step - 1]!),
     );
     const solution = solutionOf(root, step);
-    const known = parsePartialStep(solution, solution)?.gaps ?? [];
+    const known = gapNames(solution);
     const unknown = rows.flatMap(({ gaps = [] }) => gaps).find((gap) => !known.includes(gap));
     if (unknown !== undefined) throw new Error(`the step has no gap in ${unknown}`);
     const [problem] = script.attributes.getAttribute('checked') === null ? [] : walkthroughProblems({ nodes, rows });

@@ -13,8 +13,9 @@ type Content = readonly [folder: string, names: readonly string[]];
 export function findStray(root: string, step: Step, options: { readonly inSteps: boolean }): Finding[] {
   const imported = helpersOf(join(root, 'solutions'), step).filter((file) => basename(dirname(file)) === step.folder);
   const code = [step.file, ...imported.map((file) => basename(file))];
+  const answer = filesIn(root, `solutions/${step.folder}`).filter((name) => name === 'README.md');
   const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json', ...new Set(ownTestsOf(join(root, 'steps'), step).map((name) => name.split('/')[0]!))]];
-  const expected: readonly Content[] = [[`solutions/${step.folder}`, code], ...(options.inSteps ? [inSteps] : [])];
+  const expected: readonly Content[] = [[`solutions/${step.folder}`, [...code, ...answer]], ...(options.inSteps ? [inSteps] : [])];
   const mutants = `test/mutants/${step.folder}`;
   const problem = `is not read: move this mistake into test/mistakes/${step.folder}.md (see docs/authoring.md)`;
   const unread = filesIn(root, mutants).map((name) => ({ where: `${mutants}/${name}`, problem }));
@@ -32,7 +33,7 @@ export function findStrayFolders(root: string, steps: readonly Step[], options: 
   const inSteps: Content = ['steps', [...folders, 'tsconfig.json', 'console.d.ts', RECORD_FILE]];
   const expected: readonly Content[] = [
     ...(options.inSteps ? [inSteps] : []),
-    ['solutions', [...folders, 'tsconfig.json', ...STANDALONE_FILES.map(({ file }) => basename(file))]],
+    ['solutions', [...folders, 'README.md', 'tsconfig.json', ...STANDALONE_FILES.map(({ file }) => basename(file))]],
     ['test/mistakes', documents],
     ['test/alternatives', [...folders, ...documents]],
     ['test/golden', ['terminal.svg']],

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readDocument, type Document } from '../../course/content/markdown.ts';
 import { filesIn } from '../../course/content/material.ts';
-import type { Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import type { Commands } from '../../terminal/usage.ts';
 import { checkClaims } from './claims/check-claims.ts';
 import { checkCommandReference } from './command-reference.ts';
@@ -26,6 +26,8 @@ import { findStray, findStrayFolders } from './stray.ts';
 import { checkTypes, snippetsIn } from './types.ts';
 import { checkVsCodeTask } from './vscode-task.ts';
 import { INCIDENT_INDEX, incidentPages } from '../../course/content/incidents.ts';
+import { workedAnswerFile } from '../../course/content/variants.ts';
+import { isFile } from '../../course/source/imported-files.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -72,7 +74,8 @@ const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'AGENTS.md'];
 /** The pages that belong to no step. */
 export function generalPages(root: string): string[] {
   const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
-  return [...DOCUMENTS, ...manual, INCIDENT_INDEX, ...incidentPages(root)];
+  const answers = ['solutions/README.md', ...ALL_STEPS.map(workedAnswerFile)].filter((name) => isFile(join(root, name)));
+  return [...DOCUMENTS, ...manual, ...answers, INCIDENT_INDEX, ...incidentPages(root)];
 }
 
 export function stepPages(step: Step): string[] {

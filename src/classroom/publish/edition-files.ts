@@ -56,7 +56,7 @@ export function untrackedMaterial(root: string, released: number): string[] {
 /** Unknown top-level entries are left out, because an instructor may keep exams or grades in the repository. */
 export function isForStudents(name: string, released: number): boolean {
   if (SHARED_WITH_PAGE.includes(name) || name === PAGES_WORKFLOW) return true;
-  if (name === 'solutions/tsconfig.json') return released > 0;
+  if (name === 'solutions/tsconfig.json' || name === 'solutions/README.md') return released > 0;
   const standalone = STANDALONE_FILES.find(({ file }) => file === name);
   if (standalone !== undefined) return released >= standalone.step;
   const entry = SOLUTION_CODE.exec(name)?.[1];

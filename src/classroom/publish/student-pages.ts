@@ -15,7 +15,8 @@ export function studentPages(files: ReadonlyMap<string, Buffer>, withheld: reado
       if (path === undefined) return match;
       const target = posix.join(name, '..', path).replace(/\/$/, '');
       const isInTarget = (file: string): boolean => file === target || file.startsWith(`${target}/`);
-      if (!included.some(isInTarget) && withheld.some(isInTarget)) return label;
+      if (!included.some(isInTarget) && withheld.some(isInTarget))
+        return target.startsWith('solutions/') ? `${label} (not released yet)` : label;
       return isReadme ? `${image}[${label}](${target}${anchor})` : match;
     });
     return text === original.toString() ? original : Buffer.from(text);

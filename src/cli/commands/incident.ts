@@ -80,6 +80,11 @@ async function play(chosen: Incident, remedy: Remedy | undefined, args: Argument
     title,
     needsResult: remedy !== undefined,
   });
+  if (args.on('plain') || !process.stdout.isTTY) {
+    process.stdout.write(
+      `To select a node, such as node 4: node rumor play ${(remedy ?? chosen).run.join(' ')} --code ${code} --plain --node 4\n`,
+    );
+  }
   if (note !== undefined) process.stdout.write(`${note}\n`);
   return fault === undefined ? film : undefined;
 }

@@ -26,6 +26,7 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
 import { checkRepository } from '../../learner/git/repository-state.ts';
+import { takeawaysAfter, takeawaySentences } from '../../course/content/takeaways.ts';
 
 /** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
 const ADVICE_WAIT_MS = 1000;
@@ -89,6 +90,8 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
     if (!doesNotLoad) await showRun(recorded, request, options);
   }
   if (ownTests !== undefined) displayOf(options).print(renderOwnTests(await ownTests, `steps/${step.folder}`, done));
+  const takeaways = done ? takeawaysAfter(step) : undefined;
+  if (takeaways !== undefined) process.stdout.write(`\n${takeawaySentences(takeaways).join('\n')}\n`);
   await runner.close();
   return done;
 }

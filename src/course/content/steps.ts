@@ -24,6 +24,8 @@ export interface Step {
   readonly otherViews?: readonly ViewName[];
   /** The mechanisms that its nodes have. Views and the invariants of `hunt` depend on them. */
   readonly features?: readonly Feature[];
+  /** The order in which to write the gaps, if it is not that of the file. */
+  readonly gapOrder?: readonly string[];
   /** The state that a close-up shows for each node. In a small terminal, a card has room for three rows. */
   readonly card?: readonly CardField[];
   /** The run that is shown when nobody asks for another. */
@@ -154,6 +156,7 @@ export const ALL_STEPS: readonly Step[] = [
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion'],
+    gapOrder: ['statement', 'hear', 'alongWith', 'suspect', 'condemn'],
     card: ['update', 'member'],
     scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: [{ type: 'link', from: [17], to: 'all', latency: 600, at: 5 }] },
     entry: 'node',

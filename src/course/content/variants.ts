@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { gapNames } from '../source/partial-step.ts';
 import { fillGaps, gapsIn, withoutMarks } from './gaps.ts';
 import { readDocument, type Document, type Fence } from './markdown.ts';
 import { filesIn, readText, solutionIfGiven, solutionOf } from './material.ts';
@@ -95,7 +96,30 @@ export function alternativesOf(root: string, step: Step): Variant[] {
     const source = readText(root, `${folder}/${name}`);
     return { where: `${folder}/${name}`, title: /^ \* style: (.+)$/m.exec(source)?.[1] ?? '', source };
   });
-  return [...sectionsOf(root, `${folder}.md`).map((section) => variantOf(root, step, section)), ...whole];
+  return [...alternativeSections(root, step).map((section) => variantOf(root, step, section)), ...whole];
+}
+
+export const workedAnswerFile = (step: Step): string => `solutions/${step.folder}/README.md`;
+
+/** The worked answer comes first, as the plain alternative, unless an instructor has written their own. */
+function alternativeSections(root: string, step: Step): Section[] {
+  const sections = sectionsOf(root, `test/alternatives/${step.folder}.md`);
+  if (sections.some((section) => hasStyle(section, 'plain'))) return sections;
+  const where = workedAnswerFile(step);
+  const answers = sectionsOf(root, where);
+  const fences = gapNames(solutionIfGiven(root, step) ?? '').flatMap((name) => {
+    const whole = answers.find(({ title }) => title === `\`${name}\``)?.fences[0];
+    // The gap is the function's body, without its indentation.
+    return whole === undefined
+      ? []
+      : { ...whole, lines: whole.lines.slice(1, -1).map((line) => line.replace(/^ {1,2}/, '')) };
+  });
+  if (fences.length === 0) return sections;
+  return [{ where, title: 'Plain: the worked answer', line: 1, headings: [], prose: [], fences }, ...sections];
+}
+
+function hasStyle({ title }: Section, style: SolutionStyle): boolean {
+  return title.toLowerCase().startsWith(`${style}:`);
 }
 
 /** The alternatives that together form a whole course. Their headings start with `Plain:` and `Unusual:`. */
@@ -109,8 +133,7 @@ export type SolutionStyle = (typeof SOLUTION_STYLES)[number];
 export function styledSolution(root: string, step: Step, style: SolutionStyle): string | undefined {
   const reference = solutionIfGiven(root, step);
   if (reference === undefined) return undefined;
-  const sections = sectionsOf(root, `test/alternatives/${step.folder}.md`);
-  const section = sections.find(({ title }) => title.toLowerCase().startsWith(`${style}:`));
+  const section = alternativeSections(root, step).find((each) => hasStyle(each, style));
   return withGapBlocks(reference, section?.fences ?? []) ?? reference;
 }
 

@@ -147,7 +147,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'annotation',
     /^Parameter '(\w+)' implicitly has an 'any' type/,
-    (name) => `\`${name}\` needs a type, as in \`(${name}: number)\``,
+    (name) => `\`${name}\` needs a type; write \`(${name}: T)\`, with its type for \`T\``,
   ],
   [
     'annotation',

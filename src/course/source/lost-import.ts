@@ -1,6 +1,10 @@
+import { join } from 'node:path';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { withoutComments } from '../content/without-comments.ts';
+import { knownStarters } from './edition.ts';
 import { solutionIfGiven } from '../content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, fileOf } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, labelOf } from '../content/steps.ts';
 import { findImports } from './imports.ts';
 
 /**
@@ -14,4 +18,19 @@ export function lostImport(message: string, file: string | undefined): string[] 
   const solution = solutionIfGiven(ROOT, step) ?? '';
   const lost = findImports(solution).find(({ bindings }) => bindings.some(({ local }) => local === name));
   return lost === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${solution.slice(lost.start, lost.end)};`];
+}
+
+/** A step that was rewritten from an empty file passes its own tests without the methods that only later steps call. */
+export function lostMethod(message: string, root = ROOT): string[] {
+  const name = /\.(\w+)\)? is not a function/.exec(message)?.[1];
+  if (name === undefined) return [];
+  const provided = new RegExp(`^(?:  |export function )${name}\\(.*\\{$`, 'm');
+  // A call of the earlier step's method with the same name does not define it.
+  const defined = new RegExp(`(?<![\\w.])${name}\\b`);
+  const step = ALL_STEPS.find((each) => {
+    const source = readIfThere(join(root, 'steps', fileOf(each)));
+    return source !== undefined && !defined.test(withoutComments(source)) && provided.test(knownStarters(root, each)[0] ?? '');
+  });
+  if (step === undefined) return [];
+  return [`Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or get your earlier version back with Undo (node rumor undo).`];
 }

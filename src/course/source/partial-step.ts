@@ -1,9 +1,10 @@
 /** Makes a partly written step runnable by using the reference solution as a fallback for its unwritten gaps. */
 import { resolve } from 'node:path';
+import { classifyTodo } from '../../host/failure/failure.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { gapsIn, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
+import { gapsIn, openGap, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
 import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
-import { fileOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { knownStarters } from './edition.ts';
 import { originOf } from './starter-origin.ts';
@@ -64,6 +65,7 @@ export interface OpenGap {
 export interface PartialStep {
   /** The functions with a gap, in the order of the file. */
   readonly gaps: readonly string[];
+  /** In the order in which to write them. */
   readonly open: readonly OpenGap[];
   /** The file with the reference solution in its open gaps. Line numbers are preserved. */
   readonly completed: string;
@@ -145,8 +147,28 @@ export function parsePartialStep(code: string, solution: string): PartialStep | 
     const at = gap.lines.findIndex((text) => text.includes('throw new Error('));
     open.push({ ...functionAround(lines, gap), line: gap.from + at, todo });
   }
-  const names = gaps.map((gap) => functionAround(lines, gap).name);
-  return { gaps: names, open, completed: withOwnTimer(completed.join('\n'), open) };
+  return { gaps: gapNames(code), open: inWritingOrder(open), completed: withOwnTimer(completed.join('\n'), open) };
+}
+
+/** The functions with a gap, in the order of the file. */
+export function gapNames(code: string): string[] {
+  const lines = code.split(/\r?\n/);
+  return gapsIn(code).map((gap) => functionAround(lines, gap).name);
+}
+
+function inWritingOrder(open: readonly OpenGap[]): OpenGap[] {
+  const number = classifyTodo(open[0]?.todo ?? '')?.step;
+  const order = ALL_STEPS.find((step) => step.number === number)?.gapOrder ?? [];
+  const rank = ({ name }: OpenGap): number => (order.includes(name) ? order.indexOf(name) : order.length);
+  return open.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The line of the TODO to replace next. */
+export function nextTodoLine(code: string): number | undefined {
+  const first = openGap(code);
+  const { open = [] } = parsePartialStep(code, code) ?? {};
+  // A TODO that is left in a half-written gap comes first.
+  return open.some(({ line }) => line === first) ? open[0]!.line : first;
 }
 
 /** The first line of the gap in a function. */

@@ -2,7 +2,7 @@ import { SeededRandom } from '../../host/node/random.ts';
 import { gapsIn } from '../content/gaps.ts';
 import type { Hint } from '../content/hints.ts';
 import { withoutComments } from '../content/without-comments.ts';
-import { parsePartialStep } from './partial-step.ts';
+import { gapNames } from './partial-step.ts';
 
 /**
  * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,
@@ -52,7 +52,7 @@ export function lastHint(gap: string | undefined, shuffled: Readonly<Record<stri
 
 /** The lines of each gap of a solution, by the name of its function, out of order. */
 export function shuffledGaps(solution: string): Readonly<Record<string, readonly string[]>> {
-  const names = parsePartialStep(solution, solution)?.gaps ?? [];
+  const names = gapNames(solution);
   return Object.fromEntries(gapsIn(solution).map((gap, i) => [names[i], shuffled(gap.lines)]));
 }
 

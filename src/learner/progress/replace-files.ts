@@ -9,7 +9,7 @@ import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { ALL_STEPS, fileOf, prerequisitesOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { trackChange } from './catch-up-history.ts';
@@ -38,13 +38,14 @@ export function catchUp(root: string, step: Step, now: Date, kept: readonly Step
   return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason);
 }
 
-/** Puts steps back to where they started. After all of them, the learner is at the first one again. */
+/** Puts steps back to where they started. A learner who was further on is then at the first of them. */
 export function reset(root: string, steps: readonly Step[], now: Date): Change {
-  const loaded = steps.length >= REQUIRED_STEPS.length ? loadProgress(join(root, STATE_FILE)) : undefined;
-  const at = loaded?.found === true ? loaded.progress.current : undefined;
+  const { found, progress } = loadProgress(join(root, STATE_FILE));
+  const first = Math.min(...steps.map(({ number }) => number));
+  const at = found && progress.current > first ? progress.current : undefined;
   const starter = (step: Step): string => currentStarter(root, step);
   const change = replace(root, steps, starter, now, { why: 'reset', at });
-  if (at !== undefined) moveTo(join(root, STATE_FILE), 1);
+  if (at !== undefined) moveTo(join(root, STATE_FILE), first);
   return change;
 }
 

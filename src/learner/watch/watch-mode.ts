@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import type { Reading } from '../../course/claims/claims.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
-import { openGap } from '../../course/content/gaps.ts';
+import { nextTodoLine } from '../../course/source/partial-step.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
@@ -350,7 +350,7 @@ class WatchMode implements Host {
 
   #read(step: Step): SavedCode {
     const source = readIfThere(resolve(ROOT, this.#options.code, fileOf(step))) ?? '';
-    return { files: lookAt(ROOT, this.#options.code), source, todoLine: openGap(source) };
+    return { files: lookAt(ROOT, this.#options.code), source, todoLine: nextTodoLine(source) };
   }
 
   /** The step files, and the helpers that they import. */

@@ -200,12 +200,10 @@ function fewerDeaths({ recording, last, earlier, current, before, now }: Compari
 function healed({ recording, earlier, current, before, now }: Comparison): Conclusion | undefined {
   if (now >= before / 2) return undefined;
   const round = holdsSince(recording, ({ falsePositives }) => falsePositives === 0);
-  const peak = Math.max(...recording.frames.map(({ falsePositives }) => falsePositives));
-  const { nodes } = recording.scenario;
   const result = round === undefined ? `has ${now} left` : `healed by round ${round}`;
   return {
     sentence: sentences(`${earlier} kept ${before} false positives`, `${current} ${result}`),
-    detail: sentences(`${current} peaked at ${peak}: each of ${nodes} nodes can be wrong about ${nodes - 1} peers`),
+    detail: 'A sync tells a node that it was declared dead, so that it can refute that.',
     isUnusual: round === undefined,
   };
 }

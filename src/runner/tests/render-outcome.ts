@@ -1,6 +1,6 @@
 import { join, line, type Line, textOf } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { lostImport } from '../../course/source/lost-import.ts';
+import { lostImport, lostMethod } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
 import { firstFailure, furtherTasks, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
@@ -149,7 +149,7 @@ export function locationLines(
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
   if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
   if (step !== undefined) {
-    const besides = [...lostImport(message, place?.file), ...fromEarlier(failure, caller ?? place, step)];
+    const besides = [...lostImport(message, place?.file), ...lostMethod(message), ...fromEarlier(failure, caller ?? place, step)];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return lines;

@@ -10,7 +10,17 @@ import { setFlagsFromString } from 'node:v8';
 
 const SUPPORT = new URL('../../../test/support/', import.meta.url);
 /** These load most of what steps 01 to 08 need, so they come before the first warm-up run. */
-const COMMON = ['step-test.ts', 'simulation.ts', 'event-sequences.ts', 'step-gap-checks.ts', 'rounds.ts', 'warm-up.ts', 'batches.ts', 'large-values.ts', 'limited.ts'];
+const COMMON = [
+  'step-test.ts',
+  'simulation.ts',
+  'event-sequences.ts',
+  'step-gap-checks.ts',
+  'rounds.ts',
+  'warm-up.ts',
+  'batches.ts',
+  'large-values.ts',
+  'limited.ts',
+];
 
 // Vitest comes before the TypeScript hooks, which slow down every import.
 await Promise.all([import('vitest/runtime'), import('vitest')]);

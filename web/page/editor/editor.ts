@@ -5,7 +5,7 @@ import { EditorState, Prec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
-import { gapsIn, openGap } from '../../../src/course/content/gaps.ts';
+import { gapsIn } from '../../../src/course/content/gaps.ts';
 import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { emit, on } from '../events.ts';
@@ -14,6 +14,7 @@ import { saveWork, workOn } from '../store.ts';
 import { languageSupport } from './language.ts';
 import { proseComments } from './comments.ts';
 import { executedLines, setExecutedLines } from './executed-lines.ts';
+import { nextTodoLine } from '../../../src/course/source/partial-step.ts';
 
 const TODO = /^\s*throw new Error\(.TODO.*\);?\s*$/;
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);
@@ -90,7 +91,7 @@ export function openEditor(lesson: Lesson): void {
     scrollToCursor();
   } else {
     view.setState(EditorState.create({ doc: source, extensions }));
-    moveToLine(openGap(source) ?? gapsIn(source)[0]?.from ?? 1);
+    moveToLine(nextTodoLine(source) ?? gapsIn(source)[0]?.from ?? 1);
     isUnplaced = true;
   }
 }

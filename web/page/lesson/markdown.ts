@@ -99,7 +99,7 @@ function adaptLink(link: HTMLAnchorElement, folder: string): void {
     link.href = hash === '' ? `#${page}` : `#${page}?section=${hash.slice(1)}`;
   } else if (path.startsWith(folder) && lessons.some((each) => each.path === path)) {
     link.replaceWith(button(label, () => focusEditor(), 'link'));
-  } else if (/^solutions\/[^/]+\.ts$/.test(path)) {
+  } else if (/^solutions\/[^/]+(\.ts|\/README\.md)$/.test(path)) {
     link.replaceWith(...link.childNodes, ' (not released yet)');
   } else {
     link.replaceWith(...link.childNodes, ` (${path} in the repository)`);

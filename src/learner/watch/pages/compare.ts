@@ -2,7 +2,7 @@
 import { gapsIn, type Gap } from '../../../course/content/gaps.ts';
 import { solutionIfGiven } from '../../../course/content/material.ts';
 import { styledSolution } from '../../../course/content/variants.ts';
-import { parsePartialStep } from '../../../course/source/partial-step.ts';
+import { gapNames } from '../../../course/source/partial-step.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { printable } from '../../../terminal/printable.ts';
@@ -81,7 +81,7 @@ function gapLines({ mine, solution, only }: Comparison, columns: number): Line[]
       ...pair(linesOf(mine), linesOf(solution), columns),
     ];
   }
-  const names = parsePartialStep(solution, solution)?.gaps ?? [];
+  const names = gapNames(solution);
   return theirs
     .flatMap((gap, i) => {
       if (only !== undefined && names[i] !== only) return [];
