@@ -3,9 +3,12 @@ import { join, resolve } from 'node:path';
 import { TestRunner, vi } from 'vitest';
 import { runPolitely } from '../../../src/cli/cli.ts';
 import { BUSY_TOLD } from '../../../src/terminal/progress.ts';
-import { killTree } from './processes.ts';
+import { killTree, withTimeout } from './processes.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
+
+/** Shorter than a test's time limit, but long enough to grade a class on a busy machine. */
+const COMMAND_MINUTES = 9;
 
 export interface Finished {
   readonly code: number | null;
@@ -36,7 +39,8 @@ export function rumor(args: readonly string[], env: NodeJS.ProcessEnv = {}, root
     console.error(`node rumor ${args.join(' ')} was still running. It printed:\n${stdout}${stderr}`);
     killTree(child);
   });
-  return new Promise((done) => child.on('close', (code) => done({ code, stdout, stderr: withoutBusy(stderr) })));
+  const finished = new Promise<Finished>((done) => child.on('close', (code) => done({ code, stdout, stderr: withoutBusy(stderr) })));
+  return withTimeout(finished, COMMAND_MINUTES, () => `node rumor ${args.join(' ')} to exit. It printed:\n${stdout}${stderr}`);
 }
 
 /**

@@ -19,3 +19,19 @@ export function killTree(child: ChildProcess): void {
     }
   }
 }
+
+/**
+ * Rejects if `promise` is still pending after `minutes`. When a whole test times out instead, Vitest's JSON report
+ * says neither what the test was waiting for nor where.
+ */
+export function withTimeout<T>(promise: Promise<T>, minutes: number, describeWait: () => string): Promise<T> {
+  const callSite = new Error().stack?.replace(/^.*\n/, '');
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => {
+      const error = new Error(`Waited ${minutes} minutes for ${describeWait()}`);
+      error.stack = `${String(error)}\n${callSite}`;
+      reject(error);
+    }, minutes * 60_000);
+    promise.finally(() => clearTimeout(timer)).then(resolve, reject);
+  });
+}

@@ -7,7 +7,10 @@ import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { ROOT } from './cli.ts';
 import { putStarters } from './code-folder.ts';
 import { reusedFolder } from './reused-folder.ts';
-import { killTree } from './processes.ts';
+import { killTree, withTimeout } from './processes.ts';
+
+/** Far longer than any one screen takes on a busy machine, and shorter than a test's time limit. */
+const WAIT_MINUTES = 4;
 
 /**
  * Is there a `script` that lends us a pseudo-terminal, with the options of Linux? In CI on Linux there has to
@@ -44,8 +47,7 @@ export interface Drive {
   readonly ended: Promise<number | null>;
 }
 
-/** Runs `rumor` with `args` in the repository at `root`. The test's own time-out is the only clock. */
-/** `wrapper` is a command that starts the one after it, such as `unshare`. */
+/** Runs `rumor` with `args` in the repository at `root`. `wrapper` is a command that starts the one after it, such as `unshare`. */
 export function drive(root: string, args: readonly string[], wrapper = '', { columns, rows } = { columns: 80, rows: 24 }): Drive {
   const command = `stty cols ${columns} rows ${rows}; exec ${wrapper} '${process.execPath}' rumor.js ${args.join(' ')}`;
   const { CI: _ci, NO_COLOR: _none, FORCE_COLOR: _forced, ACCESSIBLE: _plain, ...env } = process.env;
@@ -68,23 +70,28 @@ export function drive(root: string, args: readonly string[], wrapper = '', { col
   });
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   const screen = (): string => model.rows().join('\n');
+  const waitFor = <T>(awaited: string, promise: Promise<T>): Promise<T> =>
+    withTimeout(promise, WAIT_MINUTES, () => `node rumor ${args.join(' ')} to ${awaited}. The last screen:\n${screen()}`);
+  const shown = (text: string | RegExp): Promise<string> =>
+    new Promise((resolve, reject) => {
+      const look = (): void => {
+        const now = screen();
+        if (!(typeof text === 'string' ? now.includes(text) : text.test(now))) return;
+        waiting.delete(look);
+        resolve(now);
+      };
+      waiting.set(look, text);
+      void ended.then((code) => reject(new Error(`ended with ${code} before it showed ${String(text)}:\n${screen()}`)));
+      look();
+    });
   return {
     pid: child.pid!,
     press: (keys) => void child.stdin.write(keys),
     signal: (name) => void spawnSync('pkill', [`-${name.replace('SIG', '')}`, '-P', String(child.pid)]),
     raw: () => raw,
-    ended,
-    shows: (text) =>
-      new Promise((resolve, reject) => {
-        const look = (): void => {
-          const now = screen();
-          if (!(typeof text === 'string' ? now.includes(text) : text.test(now))) return;
-          waiting.delete(look);
-          resolve(now);
-        };
-        waiting.set(look, text);
-        void ended.then((code) => reject(new Error(`ended with ${code} before it showed ${String(text)}:\n${screen()}`)));
-        look();
-      }),
+    get ended() {
+      return waitFor('exit', ended);
+    },
+    shows: (text) => waitFor(`show ${String(text)}`, shown(text)),
   };
 }
