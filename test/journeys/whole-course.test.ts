@@ -24,7 +24,7 @@ test.runIf(HAS_TERMINAL)(
   async () => {
     const workshop = Workshop.fresh();
     const watch = workshop.terminal('start', '--no-open');
-    await watch.shows('This is gossip');
+    await watch.shows('Press any key to start step 1.');
     watch.press('x');
 
     for (const step of ALL_STEPS) {
@@ -41,7 +41,7 @@ test.runIf(HAS_TERMINAL)(
       workshop.save(step, alternativesOf(ROOT, step)[0]!.source!);
       if (step.number === 8) {
         // Passing step 08 starts the learner's nodes as real processes.
-        await watch.shows(/\d+ (alive|members|nodes).*\n[^]*q back/);
+        await watch.shows(/LIVE[^]*q back/);
         watch.press('q');
       }
       await watch.shows(/all \d+ pass/);
