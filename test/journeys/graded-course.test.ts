@@ -45,8 +45,9 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   const attempt = student.read(`steps/${fileOf(decay!)}`);
   const solution = `solutions/${fileOf(decay!)}`;
   instructor.write(solution, `// A correction.\n${instructor.read(solution)}`);
-  const release = await instructor.run('publish', folder, '--solutions', '3');
+  const release = await instructor.run('publish', folder, '--solutions', '3', '--hints', 'none');
   expect(release.stdout).toContain('solutions up to step 03');
+  expect((await student.run('hint', '5')).stdout).toContain('Hint 1 of 1: Not released yet');
   expect(release.stdout).toMatch(/rumor-decay.ts gains .*\n {2}\+ \/\/ A correction.\nTo take/);
   expect(student.read(`steps/${fileOf(merge!)}`)).toBe(firstGapOnly);
   expect(await student.run('update')).toMatchObject({ code: 0 });

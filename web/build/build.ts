@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
+import { limitedHints, readCourse } from '../../src/classroom/publish/course.ts';
 import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
@@ -66,6 +67,7 @@ export async function buildRunner({
   const reference = new Reference(releasedThrough);
   const files = {
     ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
+    ...Object.fromEntries(limitedHints(ROOT, readCourse(ROOT))),
     ...reference.providedHelpers(),
     ...reference.files(),
     ...(await reference.demos()),

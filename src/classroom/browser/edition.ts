@@ -9,7 +9,7 @@ import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { readCourse, releasedThrough } from '../publish/course.ts';
-import { leakFinder } from '../publish/leaks.ts';
+import { hintFinder, leakFinder } from '../publish/leaks.ts';
 import { validateCourse } from '../publish/validate-course.ts';
 
 export const EDITION_NAME = 'workshop.html';
@@ -28,24 +28,26 @@ export async function buildEdition(log: (message: string) => void, exclude?: rea
   const builder = pathToFileURL(join(WEB, 'build', 'build.ts')).href;
   const { buildHtml } = (await import(builder)) as { buildHtml: (options: object) => Promise<string> };
   const html = await buildHtml({ releasedThrough: releasedThrough(ROOT), exclude });
-  if (hasUnreleased(html)) throw new BuildError('the browser edition would contain unreleased solutions');
+  if (hasUnreleased(html)) throw new BuildError('the browser edition would contain unreleased solutions or hints');
   return html;
 }
 
-/** The last build, or the copy that came with the offline kit. A build with unreleased solutions does not count. */
+/** The last build, or the copy that came with the offline kit. A build with unreleased material does not count. */
 export function builtEdition(): string | undefined {
   const html = readIfThere(EDITION_FILE);
   return html === undefined || hasUnreleased(html) ? undefined : html;
 }
 
-let lastScan: { readonly html: string; readonly released: number; readonly result: boolean } | undefined;
+let lastScan: { readonly html: string; readonly limits: string; readonly result: boolean } | undefined;
 
 /** The room asks on every request, so the last result is kept. */
 function hasUnreleased(html: string): boolean {
-  const released = readCourse(ROOT)?.released;
-  if (released === undefined) return false;
-  if (lastScan?.html !== html || lastScan.released !== released) {
-    lastScan = { html, released, result: leakFinder(ROOT, released)(html) !== undefined };
+  const course = readCourse(ROOT);
+  if (course === undefined) return false;
+  const limits = `${course.released} ${course.hints}`;
+  if (lastScan?.html !== html || lastScan.limits !== limits) {
+    const step = leakFinder(ROOT, course.released)(html) ?? hintFinder(ROOT, course)(html);
+    lastScan = { html, limits, result: step !== undefined };
   }
   return lastScan.result;
 }

@@ -1,4 +1,4 @@
-/** Checks that nothing an instructor hands out contains an unreleased solution. */
+/** Checks that nothing an instructor hands out contains an unreleased solution or hint. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipEntries } from '../../grade/archives/zip.ts';
@@ -10,31 +10,39 @@ import { originOf, repositoryOf } from '../deck/repository.ts';
 import { KIT_NAME } from '../kit/kit.ts';
 import { buildPages } from '../live/pages.ts';
 import { addressOf, type Course } from './course.ts';
-import { leakFinder, leaksIn } from './leaks.ts';
+import { hintFinder, leakFinder, leaksIn } from './leaks.ts';
 
 const MAX_FILE_BYTES = 64 << 20;
 const NOT_HANDED_OUT = new Set(['.git', 'node_modules', '.workshop']);
 
 /** Searches the browser edition and the kit in `dist/`, which may have been built before solutions were withheld. */
-export function leaksInBuilds(root: string, released: number): string[] {
-  const findLeak = leakFinder(root, released);
-  const leaks: string[] = [];
-  if (findLeak(readIfThere(join(root, 'dist', EDITION_NAME)) ?? '') !== undefined) {
-    leaks.push(`dist/${EDITION_NAME} contains unreleased solutions: run node rumor web build`);
-  }
+export function leaksInBuilds(root: string, course: Course): string[] {
+  const page = readIfThere(join(root, 'dist', EDITION_NAME)) ?? '';
   const kit = join(root, 'dist', `${KIT_NAME}.zip`);
   const entries = existsSync(kit) ? zipEntries(readFileSync(kit)) : [];
   const sources = entries.filter(({ kind, name }) => kind === 'file' && !name.includes('/_cacache/'));
-  if (sources.some(({ bytes }) => findLeak(bytes(MAX_FILE_BYTES).toString()) !== undefined)) {
-    leaks.push(`dist/${KIT_NAME}.zip contains unreleased solutions: run node rumor kit`);
+  const finders = { solutions: leakFinder(root, course.released), hints: hintFinder(root, course) };
+  const leaks: string[] = [];
+  for (const [what, findLeak] of Object.entries(finders)) {
+    if (findLeak(page) !== undefined) {
+      leaks.push(`dist/${EDITION_NAME} contains unreleased ${what}: run node rumor web build`);
+    }
+    if (sources.some(({ bytes }) => findLeak(bytes(MAX_FILE_BYTES).toString()) !== undefined)) {
+      leaks.push(`dist/${KIT_NAME}.zip contains unreleased ${what}: run node rumor kit`);
+    }
   }
   return leaks;
 }
 
-export async function leaksInHandouts(root: string, { folder, released }: Course): Promise<string[]> {
+export async function leaksInHandouts(root: string, course: Course): Promise<string[]> {
   const pages = [...(await buildPages())].map(([path, { text }]) => [`the room's ${path}`, Buffer.from(text)] as const);
-  const copy = existsSync(folder) ? [...filesIn(folder)] : [];
-  return [...leaksIn([...copy, ...pages], leakFinder(root, released)), ...leaksInBuilds(root, released)];
+  const copy = existsSync(course.folder) ? [...filesIn(course.folder)] : [];
+  const hints = leaksIn(copy, hintFinder(root, course), 'unreleased hints');
+  return [
+    ...leaksIn([...copy, ...pages], leakFinder(root, course.released)),
+    ...hints.map((leak) => `${leak}: run node rumor publish again`),
+    ...leaksInBuilds(root, course),
+  ];
 }
 
 export function courseWarnings(root: string, { folder }: Course): string[] {

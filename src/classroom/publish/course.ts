@@ -1,6 +1,7 @@
 /** The instructor's copy remembers what it published, so that `kit`, `web` and `room` withhold the same solutions. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix, relative, resolve } from 'node:path';
+import { HINT_LIMITS, HINTS_FILE, limitedHintsFile, type HintLimit } from '../../course/content/hints.ts';
 import { filesIn } from '../../course/content/material.ts';
 import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
@@ -13,7 +14,7 @@ import { repositoryOf } from '../deck/repository.ts';
 
 export const COURSE_FILE = 'course.json';
 const VERSION = 1;
-const KEYS = ['version', 'released', 'folder', 'exclude'];
+const KEYS = ['version', 'released', 'folder', 'exclude', 'hints'];
 
 export interface Course {
   /** Solutions are released up to this step; 0 means none. */
@@ -22,6 +23,8 @@ export interface Course {
   readonly folder: string;
   /** The instructor's own files and folders that are never handed out. */
   readonly exclude?: readonly string[];
+  /** The hints that go out for unreleased steps; by default, all. */
+  readonly hints?: HintLimit;
 }
 
 /** Undefined only if there is no course file. Any other failure throws, because no course means no withholding. */
@@ -53,7 +56,29 @@ export function readCourse(root: string, lastStep: number = ALL_STEPS.length): C
   if (!Array.isArray(exclude) || !exclude.every((path) => typeof path === 'string')) {
     throw damaged(`${file}: "exclude" must be an array of paths`);
   }
-  return { released, folder: resolve(root, folder), exclude: exclude.map(normalizePath) };
+  const hints = parseHintLimit(fields.hints, `${file}: "hints"`);
+  return { released, folder: resolve(root, folder), exclude: exclude.map(normalizePath), hints };
+}
+
+/** @param source the flag or field that the value came from */
+export function parseHintLimit(value: unknown, source: string): HintLimit | undefined {
+  if (value === undefined) return undefined;
+  const limit = HINT_LIMITS.find((each) => each === value);
+  if (limit !== undefined) return limit;
+  throw new UsageError(`${source} must be "all", "questions" or "none", but is ${JSON.stringify(value)}`);
+}
+
+/** The hints files that students get in place of the complete ones, by path. */
+export function limitedHints(root: string, course: Course | undefined): Map<string, string> {
+  const files = new Map<string, string>();
+  if (course?.hints === undefined || course.hints === 'all') return files;
+  for (const step of ALL_STEPS.slice(course.released)) {
+    const folder = `steps/${step.folder}`;
+    for (const name of filesIn(root, folder).filter((each) => HINTS_FILE.test(each))) {
+      files.set(`${folder}/${name}`, limitedHintsFile(root, step, course.hints));
+    }
+  }
+  return files;
 }
 
 /** Takes over the course of an older copy. If both copies have one, whatever either withholds stays withheld. */
@@ -74,6 +99,7 @@ export function importCourse(root: string, from: string): Course | undefined {
     released: Math.min(released, here?.released ?? Infinity),
     folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
     exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
+    hints: HINT_LIMITS.find((limit) => limit === old.hints || limit === here?.hints),
   };
   saveCourse(root, course);
   return course;
@@ -120,8 +146,8 @@ export function describeRelease(released: number): string {
   return released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
 }
 
-export function saveCourse(root: string, { released, folder, exclude = [] }: Course): void {
-  const saved = { version: VERSION, released, folder: slashed(relative(root, folder)), exclude };
+export function saveCourse(root: string, { released, folder, exclude = [], hints }: Course): void {
+  const saved = { version: VERSION, released, folder: slashed(relative(root, folder)), exclude, hints };
   replaceFile(join(root, COURSE_FILE), `${JSON.stringify(saved, null, 2)}\n`);
 }
 

@@ -15,7 +15,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import { KNOWN, repositoryFiles } from '../kit/repository-files.ts';
 import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
-import { addressOf, isExcluded, type Course } from './course.ts';
+import { addressOf, isExcluded, limitedHints, type Course } from './course.ts';
 import { studentPages } from './student-pages.ts';
 import { editedSteps, validateHelpers } from './validate-course.ts';
 
@@ -37,6 +37,9 @@ export async function editionFiles(course: Course, previous?: Manifest): Promise
   refuseUnsupportedTests(ROOT, ALL_STEPS);
   const files = new Map<string, Buffer>(names.map((name) => [name, readFileSync(join(ROOT, name))]));
   for (const step of ALL_STEPS) files.set(`steps/${fileOf(step)}`, Buffer.from(currentStarter(ROOT, step)));
+  for (const [name, text] of limitedHints(ROOT, course)) {
+    if (files.has(name)) files.set(name, Buffer.from(text));
+  }
   const withheld = all.filter((name) => !files.has(name));
   for (const [name, page] of studentPages(files, withheld)) files.set(name, page);
   files.set('package.json', withEditionFolder(readText(ROOT, 'package.json')));

@@ -49,7 +49,9 @@ export function exclusions(root: string, requested: readonly string[]): string[]
     }
     const lost = needed.find(matches);
     if (lost === undefined) continue;
-    if (isRequested) throw new UsageError(`--exclude ${path}: students need ${lost}, so it cannot be left out`);
+    const advice = lost.endsWith('/hints.md') ? '. To withhold hints, use publish --hints' : '';
+    if (isRequested)
+      throw new UsageError(`--exclude ${path}: students need ${lost}, so it cannot be left out${advice}`);
     throw new UsageError(`${COURSE_FILE}: students need ${lost}. Remove "${path}" from "exclude"`);
   }
   return all;

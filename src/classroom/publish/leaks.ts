@@ -1,10 +1,12 @@
 /** Searches files for the source text of unreleased solutions. It does not recognize renamed or minified code. */
 import { gunzipSync } from 'node:zlib';
 import { gapsIn } from '../../course/content/gaps.ts';
+import { withheldHeadings } from '../../course/content/hints.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../course/content/variants.ts';
+import type { Course } from './course.ts';
 
 /** Shorter lines, and single matches, occur in unrelated code by chance. */
 const MIN_LINE_LENGTH = 20;
@@ -31,8 +33,7 @@ export function leakFinder(root: string, released: number): LeakFinder {
       }),
   );
   return (text) => {
-    const embedded = (text.match(EMBEDDED_GZIP) ?? []).map(unpack);
-    const content = compact([text, ...embedded].join('\n'));
+    const content = searchable(text);
     return gaps.find(({ lines }) => {
       const matches = lines.filter((line) => content.includes(line)).length;
       return matches >= Math.max(MIN_MATCHES, lines.length / 2);
@@ -40,12 +41,37 @@ export function leakFinder(root: string, released: number): LeakFinder {
   };
 }
 
-/** One sentence per file that contains an unreleased solution. */
-export function leaksIn(files: Iterable<readonly [string, Uint8Array]>, findLeak: LeakFinder): string[] {
+/** Finds the hints that the course withholds by their headings, because a lesson may repeat a hint's text. */
+export function hintFinder(root: string, { released, hints = 'all' }: Course): LeakFinder {
+  if (hints === 'all') return () => undefined;
+  const steps = ALL_STEPS.slice(released).map((step) => ({
+    label: labelOf(step.number),
+    headings: withheldHeadings(root, step, hints).map(compact),
+  }));
+  const handedOut = ALL_STEPS.slice(0, released).flatMap((step) => withheldHeadings(root, step, 'none'));
+  const known = compact(handedOut.join('\n'));
+  return (text) => {
+    const content = searchable(text);
+    return steps.find(({ headings }) => headings.some((each) => content.includes(each) && !known.includes(each)))
+      ?.label;
+  };
+}
+
+function searchable(text: string): string {
+  const embedded = (text.match(EMBEDDED_GZIP) ?? []).map(unpack);
+  return compact([text, ...embedded].join('\n'));
+}
+
+/** One sentence per file in which `findLeak` finds something. */
+export function leaksIn(
+  files: Iterable<readonly [string, Uint8Array]>,
+  findLeak: LeakFinder,
+  what = 'the solution',
+): string[] {
   const leaks: string[] = [];
   for (const [name, bytes] of files) {
     const step = findLeak(Buffer.from(bytes).toString());
-    if (step !== undefined) leaks.push(`${name} contains the solution for step ${step}`);
+    if (step !== undefined) leaks.push(`${name} contains ${what} for step ${step}`);
   }
   return leaks;
 }

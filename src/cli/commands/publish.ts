@@ -1,10 +1,11 @@
 import { resolve } from 'node:path';
 import { leaksInBuilds } from '../../classroom/publish/check-handout-leaks.ts';
 import { COURSE_FILE, readCourse, saveCourse, describeRelease, isExcluded } from '../../classroom/publish/course.ts';
-import { stillReleased } from '../../classroom/publish/course.ts';
+import { parseHintLimit, stillReleased } from '../../classroom/publish/course.ts';
 import { describeChangedTests } from '../../classroom/publish/changed-tests.ts';
 import { editionFiles, previousFolderOf, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
+import type { HintLimit } from '../../course/content/hints.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -17,12 +18,23 @@ import { readManifest, type Manifest } from '../../course/source/edition.ts';
 const NO_ADDRESS =
   'Publish again once that folder has a git remote, so that forks and template copies find the course.';
 
+const HINT_NOTES: Record<HintLimit, string> = {
+  all: 'Unreleased steps have all their hints, which give the procedure. To limit them, use --hints questions or none.',
+  questions: 'Unreleased steps have only the hints that are questions.',
+  none: 'Unreleased steps have no hints.',
+};
+
 export const publish: Command = {
   name: 'publish',
   summary: 'Write or update the student edition: a copy of the workshop without the unreleased solutions.',
   usage: '<folder> [flags]',
   flags: {
     solutions: { type: 'string', value: 'N', help: 'release the solutions up to step N (default: as before, or none)' },
+    hints: {
+      type: 'string',
+      value: 'WHICH',
+      help: 'hints for unreleased steps: all, questions or none (default: as before, or all)',
+    },
     exclude: EXCLUDE_FLAG,
   },
   examples: ['node rumor publish ../students', 'node rumor publish ../students --solutions 3'],
@@ -38,8 +50,10 @@ export const publish: Command = {
     const publishedSteps = Object.keys(previous?.steps ?? {});
     const released =
       args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? stillReleased(previous?.released ?? 0, publishedSteps);
-    const isFirst = readCourse(ROOT) === undefined;
-    const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')) };
+    const saved = readCourse(ROOT);
+    const isFirst = saved === undefined;
+    const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;
+    const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')), hints };
     const staleExclusions = checkStaleExclusions(ROOT, course);
     const gains = describeStarterGains(ROOT, course);
 
@@ -49,6 +63,7 @@ export const publish: Command = {
     saveCourse(ROOT, course);
 
     const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
+    if (released < ALL_STEPS.length) lines.push(HINT_NOTES[hints ?? 'all']);
     const { repository } = readManifest(folder)!;
     if (repository !== undefined) lines.push(`Students' updates come from ${repository}.`);
     if (previous === undefined && repository === undefined) {
@@ -65,7 +80,7 @@ export const publish: Command = {
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
     for (const name of untrackedMaterial(ROOT, released).filter((each) => !isExcluded(each, course.exclude)))
       lines.push(`Left out ${name}, which git does not track. To include it, run git add and publish again.`);
-    for (const leak of leaksInBuilds(ROOT, released)) lines.push(`Warning: ${leak}.`);
+    for (const leak of leaksInBuilds(ROOT, course)) lines.push(`Warning: ${leak}.`);
     lines.push(...staleExclusions, ...gains);
     if (gains.length > 0) {
       lines.push(

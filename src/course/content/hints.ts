@@ -1,5 +1,8 @@
 import { filesIn, readText } from './material.ts';
-import type { Step } from './steps.ts';
+import { labelOf, type Step } from './steps.ts';
+
+export const HINTS_FILE = /^hints\.md(\.txt)?$/i;
+const NUMBERED = /^\d+\. (.*)/;
 
 export interface Hint {
   readonly title: string;
@@ -9,7 +12,7 @@ export interface Hint {
 /** The hints of a step: each is a heading `## 1. Title` and what follows it. */
 export function hintsOf(root: string, step: Step): Hint[] {
   return partsOf(root, step).flatMap(({ title, text }) => {
-    const numbered = /^\d+\. (.*)/.exec(title);
+    const numbered = NUMBERED.exec(title);
     return numbered === null ? [] : [{ title: numbered[1]!, text }];
   });
 }
@@ -23,7 +26,7 @@ export function whyOf(root: string, step: Step): string | undefined {
 export const WHY = 'Why';
 
 function partsOf(root: string, step: Step): Hint[] {
-  const names = filesIn(root, `steps/${step.folder}`).filter((name) => /^hints\.md(\.txt)?$/i.test(name));
+  const names = filesIn(root, `steps/${step.folder}`).filter((name) => HINTS_FILE.test(name));
   if (names.length === 0) return [];
   const name = names.includes('hints.md') ? 'hints.md' : names[0];
   const parts = readText(root, `steps/${step.folder}/${name}`).split(/^## /m).slice(1);
@@ -31,4 +34,29 @@ function partsOf(root: string, step: Step): Hint[] {
     const [title = '', ...lines] = part.split('\n');
     return { title: title.trim(), text: lines.join('\n').trim() };
   });
+}
+
+/** Which hints students get for a step whose solution is unreleased. The strictest limit comes first. */
+export const HINT_LIMITS = ['none', 'questions', 'all'] as const;
+export type HintLimit = (typeof HINT_LIMITS)[number];
+
+const WITHHELD: Hint = { title: 'Not released yet', text: "Your instructor releases this step's hints with its solution." };
+
+/** The step's hints file, without the hints that `limit` withholds and without the notes on the solution. */
+export function limitedHintsFile(root: string, step: Step, limit: Exclude<HintLimit, 'all'>): string {
+  const hints = hintsOf(root, step).filter((hint) => isAllowed(hint, limit));
+  if (hints.length === 0) hints.push(WITHHELD);
+  const sections = hints.map(({ title, text }, index) => `## ${index + 1}. ${title}\n\n${text}\n`);
+  return [`# Hints for step ${labelOf(step.number)}\n`, ...sections].join('\n');
+}
+
+/** The heading lines of the hints that `limit` withholds. */
+export function withheldHeadings(root: string, step: Step, limit: HintLimit): string[] {
+  const withheld = partsOf(root, step).filter((part) => NUMBERED.test(part.title) && !isAllowed(part, limit));
+  return withheld.map(({ title }) => `## ${title}`);
+}
+
+function isAllowed({ title, text }: Hint, limit: HintLimit): boolean {
+  if (limit === 'questions') return title.endsWith('?') && !text.includes('`');
+  return limit === 'all';
 }

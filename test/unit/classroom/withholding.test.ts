@@ -2,10 +2,17 @@ import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { repositoryFiles } from '../../../src/classroom/kit/repository-files.ts';
-import { importCourse, readCourse, releasedThrough, saveCourse } from '../../../src/classroom/publish/course.ts';
+import {
+  importCourse,
+  limitedHints,
+  readCourse,
+  releasedThrough,
+  saveCourse,
+} from '../../../src/classroom/publish/course.ts';
+import { leaksInBuilds } from '../../../src/classroom/publish/check-handout-leaks.ts';
 import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
 import { checkStaleExclusions, exclusions, handoutNotes } from '../../../src/classroom/publish/handout-notes.ts';
-import { leakFinder } from '../../../src/classroom/publish/leaks.ts';
+import { hintFinder, leakFinder } from '../../../src/classroom/publish/leaks.ts';
 import { changesLeftIn, checksum } from '../../../src/classroom/publish/release-files.ts';
 import { RELEASE_LIST, releaseFiles } from '../../../src/classroom/publish/release-files.ts';
 import { describeStarterGains } from '../../../src/classroom/publish/starter-changes.ts';
@@ -43,6 +50,7 @@ test.each([
   ['{ "version": 1, "released": "3" }', '"released" must be'],
   ['{ "version": 1, "released": -1 }', '"released" must be'],
   ['{ "version": 1, "released": 0, "folder": "x", "exclude": "y" }', '"exclude" must be'],
+  ['{ "version": 1, "released": 0, "folder": "x", "hints": 1 }', '"hints" must be'],
 ])('the course file %j gets its cause, and an upgrade from it withholds everything', (text, cause) => {
   const root = temporaryFolder();
   expect(() => importCourse(root, folderWith({ 'course.json': text }))).toThrow(cause);
@@ -55,11 +63,11 @@ test('an unreadable course file does not end withholding', () => {
 
 test('an upgrade keeps whatever either copy withholds', () => {
   const [old, root, folder] = [copyWithSteps(9), temporaryFolder(), temporaryFolder()];
-  saveCourse(old, { released: 2, folder, exclude: ['a'] });
+  saveCourse(old, { released: 2, folder, exclude: ['a'], hints: 'questions' });
   importCourse(root, old);
-  saveCourse(old, { released: 5, folder, exclude: ['b'] });
+  saveCourse(old, { released: 5, folder, exclude: ['b'], hints: 'all' });
   importCourse(root, old);
-  expect(readCourse(root)).toEqual({ released: 2, folder, exclude: ['a', 'b'] });
+  expect(readCourse(root)).toEqual({ released: 2, folder, exclude: ['a', 'b'], hints: 'questions' });
 });
 
 test.each([10, 11])("an instructor's released step %i does not release a new step after an upgrade", (released) => {
@@ -177,4 +185,26 @@ test('a helper that students would not get stops the edition', () => {
   const root = folderWith({ 'solutions/02-push/push.ts': "import './kind.ts';", 'solutions/02-push/kind.ts': '' });
   expect(() => validateHelpers(root, [])).toThrow('Put their version in steps/02-push/kind.ts');
   expect(() => validateHelpers(root, ['steps/02-push/kind.ts'])).not.toThrow();
+});
+
+const HINTS_PATH = 'steps/02-push/hints.md';
+const HINTS =
+  '## 1. push: how?\n\nCall `send`.\n\n## 2. push: to whom?\n\nWho needs it?\n\n## Why\n\nThe solution loops.\n';
+
+test('a course limits the hints of unreleased steps only, and only on request', () => {
+  const root = folderWith({ [HINTS_PATH]: HINTS });
+  const course = { released: 1, folder: root };
+  expect(limitedHints(root, { ...course, hints: 'questions' }).get(HINTS_PATH)).toBe(
+    '# Hints for step 02\n\n## 1. push: to whom?\n\nWho needs it?\n',
+  );
+  expect(limitedHints(root, { ...course, hints: 'none' }).get(HINTS_PATH)).toContain('## 1. Not released yet');
+  expect(limitedHints(root, { ...course, released: 2, hints: 'none' }).size).toBe(0);
+  expect(limitedHints(root, course).size).toBe(0);
+});
+
+test('a page that was built before the hints were limited is reported', () => {
+  const root = folderWith({ [HINTS_PATH]: HINTS, 'dist/workshop.html': JSON.stringify(HINTS) });
+  const course = { released: 1, folder: root, hints: 'questions' } as const;
+  expect(leaksInBuilds(root, course)).toEqual([expect.stringContaining('unreleased hints')]);
+  expect(hintFinder(root, course)(limitedHints(root, course).get(HINTS_PATH)!)).toBeUndefined();
 });
