@@ -16,7 +16,7 @@ import { parseStepRanges } from '../../grade/step-ranges.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
 import { stepOfFile } from '../../grade/submissions/people.ts';
-import { withoutFence } from '../../grade/submissions/code-fence.ts';
+import { AMBIGUOUS, withoutFence } from '../../grade/submissions/code-fence.ts';
 import { STEP_TEST } from '../../learner/git/course-branch.js';
 import { buildWorkspace, inScratchFolder } from '../../course/source/workspace.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
@@ -83,7 +83,8 @@ function readPastedFile(path: string): PastedFile | undefined {
     throw new UsageError(`${path}: expected the whole file of one step, with its header comment or under its file name, such as merge.ts`);
   }
   if (step === undefined) return undefined;
-  const code = withoutFence(decode(readFileSync(path)));
+  const code = withoutFence(decode(readFileSync(path)), fileOf(step));
+  if (code === undefined) throw new UsageError(`${path} ${AMBIGUOUS}`);
   if (isExcerpt(step, code)) {
     const advice = `Ask for the whole file, or paste this part into a copy of steps/${fileOf(step)}`;
     throw new UsageError(`${path} has only part of step ${step.number}, such as a function or its body, and cannot run without the provided code. ${advice}`);

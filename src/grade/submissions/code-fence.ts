@@ -1,4 +1,5 @@
 /** Reads code that was copied from a chat together with its Markdown fence, as CommonMark defines it. */
+import { ALL_STEPS, exportsOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 
 /** A fence may be in a block quote or a list item. In a chat, it may also follow a colon. */
 const OPENING = /^(?:((?:[ \t>]|[-+*][ \t]|\d{1,9}[.)][ \t])*)|.*?: )(`{3,}|~{3,})/;
@@ -8,25 +9,75 @@ const START_OF_CODE = /^[ \t]{0,8}(\/[*/]|(import|export|const|let|function|clas
 /** In a chat, the code may begin where CommonMark has the info string, such as `ts title="merge.ts"`. */
 const CODE_AFTER_FENCE = /^\s*(\/[*/]|(import|export|const|let|function|class|type|interface) )|[;}]```/;
 const MAX_CLOSING_INDENT = 3;
+/** Each alternative also matches if it is never closed. */
+const COMMENT_OR_STRING = /\/\/.*|\/\*[^]*?(?:\*\/|$)|`(?:\\[^]|[^\\`])*`?|(['"])(?:\\[^]|(?!\1)[^\\\r\n])*\1?/g;
+/** An export statement, up to the end of the names that it exports. */
+const EXPORT = /(?:^|[;}/])[ \t]{0,16}export (?:\{[^}]{0,500}|(?:async function|function|const|let|var|class) \w+)/gm;
+
+/** Continues a sentence that begins with the file's name. */
+export const AMBIGUOUS =
+  'has Markdown code fences, and it is unclear which part is the file. Remove everything except the code to test';
+
+interface Block {
+  readonly start: number;
+  readonly code: string;
+}
 
 /**
- * The code inside the fence, or in the longest of several. It keeps its line numbers. A fence that comes after code is
- * part of a comment or a string, and stays.
+ * The fenced block that is `file`, such as `03-merge/merge.ts`, with its line numbers kept. Undefined if that is
+ * ambiguous. Source code is returned as it is, even if a comment or a string contains a fence.
  */
-export function withoutFence(text: string): string {
+export function withoutFence(text: string, file?: string): string | undefined {
   const lines = text.split(/(?<=\n|\r(?!\n))/);
-  let index = lines.findIndex((line) => OPENING.test(line));
-  if (index === -1) return text;
-  const before = lines.slice(0, index).join('') + OPENING.exec(lines[index]!)![0];
-  if (START_OF_CODE.test(before)) return text;
-  let longest = { start: 0, code: '' };
+  const first = lines.findIndex((line) => OPENING.test(line));
+  if (first === -1) return text;
+  const lead = OPENING.exec(lines[first]!)![0].replace(/[`~]/g, '');
+  if (endsInCommentOrString(lines.slice(0, first).join('') + lead)) return text;
+
+  const { blocks, outside } = splitMessage(lines);
+  if (blocks.length === 0) return START_OF_CODE.test(text) ? text : '';
+  const step = ALL_STEPS.find((each) => fileOf(each) === file);
+  const candidates = likelyFiles([...blocks, outside], step);
+  // Without a fence around it, there is no telling where the code ends and the message begins.
+  if (candidates.includes(outside)) return undefined;
+  if (new Set(candidates.map(({ code }) => code.trim())).size > 1) return undefined;
+  const { start, code } = candidates[0] ?? blocks.sort((a, b) => b.code.length - a.code.length)[0]!;
+  return '\n'.repeat(start) + code;
+}
+
+function endsInCommentOrString(text: string): boolean {
+  const start = text.search(START_OF_CODE);
+  if (start === -1) return false;
+  // An open comment or string swallows one more character.
+  return !`${text.slice(start)}\0`.replace(COMMENT_OR_STRING, '').endsWith('\0');
+}
+
+/** The blocks that are not empty, and all the text around them. */
+function splitMessage(lines: readonly string[]): { blocks: Block[]; outside: Block } {
+  const blocks: Block[] = [];
+  let outside = '';
+  let index = 0;
   while (index < lines.length) {
     const block = readBlock(lines, index);
     const code = block.join('');
-    if (code.length > longest.code.length) longest = { start: index, code };
+    if (block.length === 0) outside += lines[index]!;
+    else if (code.trim() !== '') blocks.push({ start: index, code });
     index += Math.max(1, block.length);
   }
-  return '\n'.repeat(longest.start) + longest.code;
+  return { blocks, outside: { start: 0, code: outside } };
+}
+
+/** The blocks with the step's header comment or entry points, or else all that export something. */
+function likelyFiles(blocks: readonly Block[], step: Step | undefined): Block[] {
+  const ofStep = blocks.filter(({ code }) => step !== undefined && isFileOf(step, code));
+  return ofStep.length > 0 ? ofStep : blocks.filter(({ code }) => code.search(EXPORT) !== -1);
+}
+
+function isFileOf(step: Step, code: string): boolean {
+  const header = /^[ \t/*]{0,16}\* Step (\d\d): /m.exec(code)?.[1];
+  if (header !== undefined && START_OF_CODE.test(code)) return header === labelOf(step.number);
+  const exported = code.match(EXPORT)?.join(' ').split(/\W+/) ?? [];
+  return exportsOf(step).every((name) => exported.includes(name));
 }
 
 /** The code on each line of the block that opens on line `start`, including the lines of its fences. */

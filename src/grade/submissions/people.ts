@@ -53,7 +53,8 @@ export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listen
 /** The step of a single source file, by its header comment or else its name. */
 export function stepOfFile(path: string): Step | undefined {
   const [found, another] = otherFilesIn(folderEntries(dirname(path), [basename(path)]).map(itemOf));
-  const isCode = found?.code !== undefined || (/\.md$/i.test(path) && another === undefined);
+  const isMessage = found?.isAmbiguous === true || /\.md$/i.test(path);
+  const isCode = found?.code !== undefined || (isMessage && another === undefined);
   return isCode ? ALL_STEPS.find((step) => fileOf(step) === found?.file) : undefined;
 }
 

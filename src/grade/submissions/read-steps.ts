@@ -3,7 +3,7 @@ import type { Entry } from '../archives/entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
 import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
-import { withoutFence } from './code-fence.ts';
+import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
 import { parseRecord, RECORD_FILE, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
@@ -29,6 +29,8 @@ export interface OtherFile {
   readonly file?: string;
   /** Its text, if that could be run in place of the step file. */
   readonly code?: string;
+  /** Whether it is a message in which the step's code could not be identified. */
+  readonly isAmbiguous?: boolean;
   /** Its text, if it is code that a step could import. */
   readonly helper?: string;
 }
@@ -55,10 +57,12 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   for (const { name, entry } of all) {
     const bytes = bytesOf(entry);
     const sent = typeof bytes === 'string' ? '' : textOf(name, bytes);
-    const text = withoutFence(sent);
+    const code = withoutFence(sent, name);
+    const text = code ?? sent;
     if (text !== sent) fenced.push(name);
     const why = typeof bytes === 'string' ? bytes : whyNoText(name, text);
     if (why !== undefined) unread.set(name, why);
+    else if (code === undefined) unread.set(name, AMBIGUOUS);
     else if (isAnother(files.get(name), text)) unread.set(name, TWICE);
     else {
       files.set(name, text);

@@ -53,9 +53,14 @@ export function withOtherFiles(steps: Steps, items: readonly Item[] = []): Steps
   const others = learnerItems.flatMap(({ entry, parts }, i): OtherFile[] => {
     const [name, path] = [parts.at(-1)!, parts.join('/')];
     const sent = i < MOST_FILES && (CODE.test(name) || TEXT.test(name)) ? tryReadText(entry) : undefined;
-    const text = sent !== undefined && CODE.test(name) ? withoutFence(sent) : sent;
+    const [first, another] = stepFilesIn(name, sent ?? '');
+    const intended = another === undefined ? first : intendedStepFile(name);
+    const text = sent !== undefined && CODE.test(name) ? withoutFence(sent, intended) : sent;
     if (text !== undefined && (graded.has(text) || text.trim() === '')) return [];
     if (text === undefined && steps.files.has(parts.slice(-2).join('/'))) return [];
+    if (sent !== undefined && text === undefined && first !== undefined) {
+      return stepFilesIn(name, sent).map((file) => ({ path, file, isAmbiguous: true }));
+    }
     const renumbered = renumberedStepAt(parts);
     if (renumbered !== undefined) {
       return [{ path, file: fileOf(renumbered), code: text && withStepNumber(text, renumbered.number) }];

@@ -94,6 +94,36 @@ test.each([
   expect(withoutFence(text)).toBe(code ?? text);
 });
 
+const MERGE = styledSolution(ROOT, STEPS[2]!, 'unusual')!;
+const LOG = '  x prefers the higher version\n'.repeat(200);
+const fenced = (code: string): string => `\`\`\`\n${code}\`\`\`\n`;
+
+test.each([
+  ['its path', `// steps/03-merge/merge.ts\n${fenced(MERGE)}`],
+  ['a line that looks like code', `const x = 1; doesn't work\n${fenced(MERGE)}`],
+  ['a longer log', fenced(MERGE) + fenced(LOG)],
+  ['a quoted function', fenced('export function isNewer() {}\n') + fenced(MERGE)],
+  ['another step', fenced(currentStarter(ROOT, STEPS[3]!)) + fenced(MERGE)],
+  ['an identical copy', fenced(MERGE) + fenced(MERGE)],
+])("the step's file is found beside %s", (_name, message) => {
+  expect(withoutFence(message, '03-merge/merge.ts')?.trim()).toBe(MERGE.trim());
+});
+
+test.each(['// Example: ```ts\n', '/**\n * ```ts\n * merge()\n * ```\n */\n', 'const help = `\n~~~\nexample\n~~~\n`;\n'])('source code keeps %j', (code) => {
+  expect(withoutFence(MERGE + code, '03-merge/merge.ts')).toBe(MERGE + code);
+});
+
+test.each([
+  ['merge.ts', fenced(MERGE) + fenced(`${MERGE}// Second attempt\n`)],
+  ['message.txt', `${MERGE}Output:\n${fenced(LOG)}`],
+])('an ambiguous %s gets no score', async (name, message) => {
+  const file = join(temporaryFolder(), name);
+  replaceFile(file, message);
+  expect(await rumorHere(['check', file])).toMatchObject({ code: 2, stdout: '', stderr: expect.stringContaining('unclear which part') });
+  const { stdout } = await rumorHere(['grade', file, '--steps', '3', '--json']);
+  expect(JSON.parse(stdout).submissions).toMatchObject([{ total: null }]);
+});
+
 test('check scores a file that was copied from a chat with its fence', async () => {
   const file = join(temporaryFolder(), 'message.md');
   replaceFile(file, `Is this right?\n\`\`\`ts\n${styledSolution(ROOT, STEPS[0]!, 'unusual')}\`\`\`\n`);
