@@ -18,6 +18,7 @@ import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../learner/progress/update.ts';
 import { backUpReplaced } from '../../learner/progress/backup-folders.js';
 import { tellChange } from '../../learner/progress/change-summary.ts';
+import { MOVING_TESTS } from '../../learner/git/conflicts.js';
 import { gitFolder } from '../../learner/git/course-branch.js';
 import { whyRefused } from '../../platform/process/git.js';
 import { updateRepository, type Pulled } from '../../learner/git/pull.ts';
@@ -173,6 +174,7 @@ function tellChangesLeft(folder: string): void {
   } else if (changes.length > 0) {
     process.stdout.write('These changes there were not carried over. Repeat the ones that you still need:\n');
     for (const change of changes) process.stdout.write(`  ${printableName(change)}\n`);
+    if (changes.some((change) => /\btest\/(\d\d-|checks\/)/.test(change))) print([MOVING_TESTS]);
   }
 }
 

@@ -2,12 +2,20 @@
 // Plain JavaScript, because a conflict in the workshop's own files keeps TypeScript from loading.
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { git, isAncestor, pendingAutostash, rebaseDetail, unfinishedOperation } from '../../platform/process/git.js';
+import {
+  git,
+  identityFlags,
+  isAncestor,
+  pendingAutostash,
+  rebaseDetail,
+  unfinishedOperation,
+} from '../../platform/process/git.js';
 import { courseBranch, fetchedCommits, isInLargerRepository, isStepCode, STEP_TEST } from './course-branch.js';
 
 export const PULL = 'node rumor update --pull';
 export const MERGE_MESSAGE = 'Merge the course update';
 export const BACKED_UP = 'Your work is backed up, and node rumor undo restores it.';
+export const MOVING_TESTS = 'See "Add a test" in docs/grading.md for where your tests go.';
 /** Matches a conflict marker, both in JavaScript and in `git grep -E`. */
 export const MARKER = '^(<{7} |>{7} |={7}\r?$)';
 
@@ -58,6 +66,16 @@ export function unmergedFiles(root) {
 }
 
 /**
+ * Whether an instructor may have added tests or their points to this file. Never in a student edition.
+ * @param {string} root
+ * @param {string} name
+ */
+export function mayHoldAddedTests(root, name) {
+  if (existsSync(join(root, 'edition', 'edition.json'))) return false;
+  return /^test\/(\d\d-[^/]+|(checks|support)\/.+)\.ts$/.test(name) || name === 'src/grade/scoring/rubrics.ts';
+}
+
+/**
  * The commands that settle the conflicts which `update` cannot settle itself. Undefined if there are none.
  * Call `backUpWork` before printing them.
  * @param {string} root
@@ -72,6 +90,10 @@ export function describeManualConflicts(root) {
   // A stash may conflict with work from the student's other computer, so neither side can be dropped.
   if (operation === undefined && (courseBranch(root)?.own !== undefined || fetchedCommits(root).length === 0)) {
     return withCommands(`${conflict}Edit out the conflict markers (<<<<<<<, =======, >>>>>>>), then run:`, []);
+  }
+  if (names.some((name) => mayHoldAddedTests(root, name))) {
+    const advice = 'Keep the tests that you added, and edit out the conflict markers (<<<<<<<, =======, >>>>>>>).';
+    return withCommands(`${conflict}${advice}\n${MOVING_TESTS} Then run:`, []);
   }
   const [local, incoming] = operation === 'merge' ? ['--ours', '--theirs'] : ['--theirs', '--ours'];
   const choices = [
@@ -95,6 +117,14 @@ export function describeManualConflicts(root) {
  */
 export function withCommands(advice, commands, last = 'node rumor update') {
   return [advice, ...[...commands, last].map((command) => `  ${command}`)].join('\n');
+}
+
+/**
+ * How a printed command that creates a commit must begin, because git may not know the user's name.
+ * @param {string} root
+ */
+export function committingGit(root) {
+  return ['git', ...identityFlags(root).map(quotePath)].join(' ');
 }
 
 /**

@@ -21,6 +21,7 @@ import { isRegularFile } from '../progress/backup-folders.js';
 import { backUpStash, backUpWork, snapshotWork } from './back-up-work.js';
 import {
   BACKED_UP,
+  committingGit,
   describeManualConflicts,
   MARKER,
   MERGE_MESSAGE,
@@ -48,7 +49,7 @@ export function finishPull(root: string, report: Report): void {
     resolveRecord(root, report);
     if (!isPull) {
       const advice = `Your git ${operation} is unfinished, and was left as it is. Resolve any conflicts, then run:`;
-      throw new UsageError(withCommands(advice, ['git add -u', `git ${operation} --continue`]));
+      throw new UsageError(withCommands(advice, ['git add -u', `${committingGit(root)} ${operation} --continue`]));
     }
     const advice = describeManualConflicts(root);
     if (advice !== undefined) throw new UsageError(advice);

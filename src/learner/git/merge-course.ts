@@ -2,7 +2,7 @@
  * Merges a course commit into a student's commits, index and files. `git merge` needs a clean working tree and can
  * stop halfway, so all three results are computed first, and applied only if none needs a person.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -23,7 +23,15 @@ import {
 } from '../../platform/process/git.js';
 import { backUpContents, backUpReplaced, isRegularFile } from '../progress/backup-folders.js';
 import { backUpWork, snapshotWork } from './back-up-work.js';
-import { BACKED_UP, MERGE_MESSAGE, PULL, quotePath, withCommands } from './conflicts.js';
+import {
+  BACKED_UP,
+  mayHoldAddedTests,
+  MERGE_MESSAGE,
+  MOVING_TESTS,
+  PULL,
+  quotePath,
+  withCommands,
+} from './conflicts.js';
 import { courseBase, courseBranch, isStepCode } from './course-branch.js';
 import { describeSplit, mergeFile } from './merge-file.ts';
 import { withPublishedFiles } from './rewritten-course.ts';
@@ -63,9 +71,7 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   if (working.conflicts.length > 0 && onConflict === 'refuse') {
     const committed = merge(head).conflicts;
     const reasons = working.conflicts.map((name) => describeConflict(root, name, incoming, committed.includes(name)));
-    const advice = `${reasons.join('\n')}\n${BACKED_UP} Edit those lines to match, or use the course's version:`;
-    const commands = working.conflicts.map((name) => `git checkout ${incoming.slice(0, 12)} -- ${quotePath(name)}`);
-    throw new UpdateStopped(withCommands(advice, commands, PULL));
+    throw new UpdateStopped([...reasons, adviseOnConflicts(root, working.conflicts, incoming)].join('\n'));
   }
   const staged = merge(gitId(root, ['write-tree']));
   // The student's own repository would bring back a withdrawn commit that is merely dropped here.
@@ -76,8 +82,33 @@ export function mergeCourse(root: string, incoming: string, onConflict: 'refuse'
   const taken = working.conflicts.map(
     (name) => `Took the course's version of ${name}; node rumor undo restores yours.`,
   );
+  if (working.conflicts.some((name) => mayHoldAddedTests(root, name))) taken.push(MOVING_TESTS);
   const offer = `The incoming version is backed up, in case it is yours. To use it, run node rumor undo ${rejected}`;
   return [...working.notes, ...(rejected === undefined ? [] : [offer]), ...taken, ...backedUp];
+}
+
+/** Taking the course's version of a test file would drop an instructor's tests, so theirs is renamed instead. */
+function adviseOnConflicts(root: string, names: readonly string[], incoming: string): string {
+  const tests = names.filter((name) => mayHoldAddedTests(root, name));
+  const others = names.filter((name) => !tests.includes(name));
+  const checkouts = others.map((name) => `git checkout ${incoming.slice(0, 12)} -- ${quotePath(name)}`);
+  if (tests.length === 0) {
+    return withCommands(`${BACKED_UP} Edit those lines to match, or use the course's version:`, checkouts, PULL);
+  }
+  const renames = tests.map((name) => {
+    let copy = `${name}.mine`;
+    for (let number = 2; existsSync(join(root, copy)); number++) copy = `${name}.${number}.mine`;
+    return `git mv ${quotePath(name)} ${quotePath(copy)}`;
+  });
+  const advice = [
+    'The commands below keep your tests in files that end in .mine, where they do not run or count.',
+    'Before you publish or grade, move them into the new files, and delete the .mine files.',
+    MOVING_TESTS,
+  ];
+  if (others.length > 0) advice.push(`The other files get the course's version. ${BACKED_UP}`);
+  // Git renames only tracked files.
+  const add = `git add -- ${tests.map(quotePath).join(' ')}`;
+  return withCommands(advice.join('\n'), [add, ...renames, ...checkouts], PULL);
 }
 
 /** A committed change may be the course's own, from before a rewrite, so this only reports what git has recorded. */

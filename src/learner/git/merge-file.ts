@@ -6,6 +6,8 @@ import { mergeRecords, RECORD_FILE } from '../../course/content/submission-recor
 import { knownStarters } from '../../course/source/edition.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
+import { IntakeError } from '../../grade/archives/limits.ts';
+import { zipEntries } from '../../grade/archives/zip.ts';
 import { testFileBeside } from '../../platform/fs/write-with-backup.ts';
 
 export const RECORD = `steps/${RECORD_FILE}`;
@@ -26,6 +28,7 @@ export function mergeFile(
   name: string,
   { mine, base = Buffer.alloc(0), theirs }: Versions,
 ): Map<string, Buffer> | undefined {
+  if (isSubmission(name, mine)) return new Map([[name, mine]]);
   const isTest = name.startsWith('steps/') && isOwnTest(name);
   const isText = [mine, base, theirs].every((bytes) => isUtf8(bytes) && !bytes.includes(0));
   const texts = [mine.toString(), base.toString(), theirs.toString()] as const;
@@ -46,6 +49,17 @@ export function mergeGenerated(root: string, name: string, versions: Versions): 
   // The rest of `update` brings a corrected starter around the other side's gaps.
   if (isStarter(root, name, versions.mine)) return versions.theirs;
   return isStarter(root, name, versions.theirs) ? versions.mine : undefined;
+}
+
+/** Whether this is a zip that `hand-in` wrote. It only repeats `steps/`, so a conflict in it needs no decision. */
+export function isSubmission(name: string, bytes: Buffer): boolean {
+  if (!name.endsWith('.zip')) return false;
+  try {
+    return zipEntries(bytes).every((entry) => entry.name.startsWith('steps/'));
+  } catch (error) {
+    if (error instanceof IntakeError) return false;
+    throw error;
+  }
 }
 
 export function isStarter(root: string, name: string, bytes: Buffer): boolean {

@@ -8,6 +8,7 @@ import {
   isAncestor,
   mergeTrees,
   readBlob,
+  readTree,
   writeBlob,
   type Conflict,
   type Files,
@@ -15,9 +16,9 @@ import {
 } from '../../platform/process/git.js';
 import { backUpReplaced } from '../progress/backup-folders.js';
 import { backUpWork, snapshotWork } from './back-up-work.js';
-import { PULL, withCommands } from './conflicts.js';
+import { committingGit, PULL, quotePath, withCommands } from './conflicts.js';
 import { applyMerge, UpdateStopped } from './merge-course.ts';
-import { mergeGenerated, RECORD } from './merge-file.ts';
+import { isSubmission, mergeGenerated, RECORD } from './merge-file.ts';
 
 /**
  * Returns sentences about what changed. `git merge` would refuse over any staged or untracked file in its way, so the
@@ -29,14 +30,24 @@ export function mergeOwn(root: string, incoming: string, address: string): strin
 
   function merge(bases: readonly string[], mine: string, theirs: string): string {
     const { tree, conflicts } = mergeTrees(root, bases, mine, theirs);
-    const resolved: Files = new Map(conflicts.map((conflict) => [conflict.name, resolveGenerated(root, conflict)]));
-    const names = [...resolved.keys()].filter((name) => resolved.get(name) === undefined);
+    const resolved: Files = new Map();
+    const names: string[] = [];
+    for (const conflict of conflicts) {
+      const { name } = conflict;
+      const kept = conflict.mine ?? conflict.theirs;
+      if (name.endsWith('.zip') && isSubmission(name, readBlob(root, (kept ?? conflict.base)!.id))) {
+        resolved.set(name, kept);
+        continue;
+      }
+      const entry = resolveGenerated(root, conflict);
+      if (entry === undefined) names.push(name);
+      else resolved.set(name, entry);
+    }
     if (names.length === 0) return changeTree(root, tree, resolved);
     const advice =
       `git could not merge your commits from ${address}: they conflict with your work here in ${names.join(', ')}.\n` +
       'Commit your work, pull, and resolve any conflicts. Then update again:';
-    const commands = ['git add steps', 'git commit -am "My work"', 'git pull --no-rebase'];
-    throw new UpdateStopped(withCommands(advice, commands, PULL));
+    throw new UpdateStopped(withCommands(advice, commandsToPull(root, incoming), PULL));
   }
 
   const head = gitId(root, ['rev-parse', 'HEAD']);
@@ -52,6 +63,20 @@ export function mergeOwn(root: string, incoming: string, address: string): strin
   const backedUp = backUpReplaced(root, changed);
   applyMerge(root, changed, working, staged, { from: head, to: commit });
   return [`Merged your commits from ${address}.`, ...backedUp];
+}
+
+/** Git refuses to pull over uncommitted or untracked files, and fails to commit if there are none. */
+function commandsToPull(root: string, incoming: string): string[] {
+  const working = snapshotWork(root, incoming);
+  const tracked = readTree(root, gitId(root, ['write-tree']));
+  const untracked = [...readTree(root, working).keys()].filter((name) => !tracked.has(name));
+  const program = committingGit(root);
+  const commands: string[] = [];
+  if (untracked.length > 0) commands.push(`git add --force -- ${untracked.map(quotePath).join(' ')}`);
+  if (changedFiles(root, 'HEAD', working).length > 0) commands.push(`${program} commit -am "My work"`);
+  const isRelated = git(root, 'merge-base', 'HEAD', incoming) !== undefined;
+  commands.push(`${program} pull --no-rebase --no-edit${isRelated ? '' : ' --allow-unrelated-histories'}`);
+  return commands;
 }
 
 /** Undefined if the conflict needs the student. */

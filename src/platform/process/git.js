@@ -335,7 +335,7 @@ export function mergeTrees(root, bases, mine, theirs) {
  * The flags that let a command commit although the user has not told git their name.
  * @param {string} root
  */
-function identityFlags(root) {
+export function identityFlags(root) {
   const hasIdentity = ['GIT_AUTHOR_IDENT', 'GIT_COMMITTER_IDENT'].every((name) => git(root, 'var', name));
   return hasIdentity ? [] : FALLBACK_IDENTITY;
 }

@@ -1,4 +1,4 @@
-import { chmodSync, existsSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -7,6 +7,7 @@ import { CHECKSUMS_FILE, MANIFEST_FILE } from '../../../../src/course/source/edi
 import { checkRepository, inspectRepository, watchRepository } from '../../../../src/learner/git/repository-state.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { checksum } from '../../../../src/platform/fs/checksum.ts';
+import { zip } from '../../../../src/platform/fs/zip-writer.ts';
 import { isSameRepository, unfinishedOperation, whyRefused } from '../../../../src/platform/process/git.js';
 import { UsageError } from '../../../../src/terminal/usage.ts';
 import {
@@ -617,4 +618,89 @@ test('watch mode inspects a stash again only when one of its files is saved', ()
   expect(check()).toBe(problem);
   student.write({ [STEP]: 'a new attempt' });
   expect(check()).toBeUndefined();
+});
+
+function forkOnTwoComputers(): [course: Repository, home: Repository, lab: Repository] {
+  const [course] = startCourse();
+  const fork = hostCopy(course, 'fork');
+  return [course, new Repository('clone', fork.root), new Repository('clone', fork.root)];
+}
+
+function writeZip(computer: Repository, text: string, name = STEP): Buffer {
+  const bytes = Buffer.concat([...zip([{ name, bytes: Buffer.from(text) }])]);
+  writeFileSync(join(computer.root, 'mira.zip'), bytes);
+  return bytes;
+}
+
+function pushAll(computer: Repository): void {
+  computer.git('add', '-A');
+  computer.git('commit', '-m', 'Work');
+  computer.git('push');
+}
+
+test.each(['untracked', 'ignored', 'staged', 'committed'])(
+  'a submission that is %s does not block an update',
+  (state) => {
+    const [course, home, lab] = forkOnTwoComputers();
+    writeZip(home, 'at home');
+    pushAll(home);
+    const bytes = writeZip(lab, 'in the lab');
+    if (state === 'ignored') lab.write({ '.git/info/exclude': '*.zip' });
+    if (state === 'staged' || state === 'committed') lab.git('add', 'mira.zip');
+    if (state === 'committed') lab.git('commit', '-m', 'Submit');
+    course.commit(NEWS);
+    lab.pull();
+    expect(lab.read('news.md')).toBe('week 2');
+
+    home.git('rm', 'mira.zip');
+    pushAll(home);
+    lab.pull();
+    expect(readFileSync(join(lab.root, 'mira.zip'))).toEqual(bytes);
+  },
+);
+
+test('a conflict in any other zip is left to the student', () => {
+  const [, home, lab] = forkOnTwoComputers();
+  writeZip(home, 'at home', 'notes.md');
+  pushAll(home);
+  writeZip(lab, 'in the lab', 'notes.md');
+  expect(() => lab.pull()).toThrow('conflict with your work here in mira.zip');
+});
+
+test.each(['write', 'commit'] as const)("the printed commands merge a student's own conflict (%s)", (how) => {
+  const [course, home, lab] = forkOnTwoComputers();
+  vi.stubEnv('GIT_EDITOR', 'true');
+  home.write({ 'my notes.md': 'at home' });
+  writeZip(home, 'at home');
+  pushAll(home);
+  lab[how]({ 'my notes.md': 'in the lab' });
+  if (how === 'write') writeZip(lab, 'in the lab');
+  lab.forgetIdentity();
+  course.commit(NEWS);
+
+  // Only the pull fails, as it does at any conflict.
+  expect(() => lab.followAdvice(true)).toThrow('pull --no-rebase');
+  expect(lab.read('my notes.md')).toMatch(/in the lab\n=======\nat home/);
+  lab.write({ 'my notes.md': 'both' });
+  lab.followAdvice(true);
+  expect([lab.read('my notes.md'), lab.read('news.md')]).toEqual(['both', 'week 2']);
+});
+
+test.each(['write', 'commit', 'pull'] as const)("an upgrade's commands keep an instructor's tests (%s)", (how) => {
+  const tests = 'test/03-merge.test.ts';
+  const [workshop] = startCourse();
+  workshop.git('rm', MANIFEST_FILE);
+  workshop.commit({ [tests]: testsOf('given') });
+  const instructor = new Repository('clone', workshop.root);
+  instructor.git('remote', 'add', 'course', workshop.root);
+  instructor[how === 'write' ? 'write' : 'commit']({ [tests]: testsOf('given', 'mine') });
+  workshop.commit({ [tests]: testsOf('given', 'new') });
+  if (how === 'pull') instructor.run(PULL);
+
+  expect(() => instructor.pull()).toThrow('docs/grading.md');
+  expect(() => instructor.pull()).not.toThrow('git checkout');
+  if (how === 'pull') return;
+  instructor.followAdvice(true);
+  expect(instructor.read(tests)).toBe(testsOf('given', 'new'));
+  expect(instructor.read(`${tests}.mine`)).toBe(testsOf('given', 'mine'));
 });
