@@ -28,6 +28,7 @@ export const STEP_ROUND = 1_000;
 /** A rumor cools after this many redundant pushes in a row. */
 export const REDUNDANT_PUSHES = 3;
 const DAY = 24 * 60 * 60 * 1_000;
+const OPTION_NAMES = ['name', 'secret', 'seeds', 'host', 'port', 'round', 'tombstoneLifetime'];
 
 export const random: Random = {
   next: () => Math.random(),
@@ -40,6 +41,11 @@ export function configure(options: Options): Config {
   if (!name || !secret) throw new TypeError('join needs a unique name and a shared secret');
   for (const [option, value] of Object.entries({ name, secret, host: host ?? '' })) {
     if (typeof value !== 'string') throw new TypeError(`the ${option} must be a string`);
+  }
+  // Only a warning, because an application may pass its whole configuration.
+  for (const option of Object.keys(options)) {
+    if (OPTION_NAMES.includes(option)) continue;
+    process.emitWarning(`join ignores the unknown option "${option}"; its options are ${OPTION_NAMES.join(', ')}`);
   }
   if (!Array.isArray(seeds)) throw new TypeError("seeds must be an array, such as ['127.0.0.1:7001']");
   if (port !== undefined && !(Number.isInteger(port) && port >= 0 && port <= 65_535)) {

@@ -74,6 +74,12 @@ describe('seed lists', () => {
     expect(calls).toEqual([]);
   });
 
+  test('a misspelled option gets a warning', async () => {
+    const options = { port: 7001, seed: ['127.0.0.1:7002'] };
+    await net.join('anna', options);
+    expect(net.warnings).toContainEqual(expect.stringContaining('unknown option "seed"'));
+  });
+
   test('a port that is taken or invalid is rejected', async () => {
     await net.join('anna', { port: 7001 });
     await expect(net.join('ben', { port: 7001 })).rejects.toThrow('EADDRINUSE');
