@@ -49,5 +49,5 @@ export function styledFolder(root: string, style: SolutionStyle): string {
 export const codeFlag: Flag = {
   type: 'string',
   value: 'FOLDER',
-  help: 'code to run: steps (yours, the default), solutions, plain, unusual, or a folder with the same layout',
+  help: 'code to run: steps (yours, the default), solutions, plain or unusual (other correct solutions), or a folder with the same layout',
 };
