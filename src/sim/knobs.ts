@@ -41,7 +41,7 @@ const KNOBS = {
     to: 'node',
     flag: 'decay',
     value: 'KIND',
-    help: 'step 04: feedback-counter, feedback-coin, blind-counter or blind-coin',
+    help: 'step 04: feedback-counter, or with the bonus task, feedback-coin, blind-counter or blind-coin',
   },
   /** The probability that a message is lost. */
   loss: { kind: fraction, default: 0, to: 'world', flag: 'loss', value: 'P', help: 'probability that a message is lost, 0 to 1' },

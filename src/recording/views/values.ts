@@ -128,7 +128,7 @@ function convergence(recording: Recording, last: Frame): string {
     if (divergedKeys.includes(key)) return `not converged: ${holders}, but with different versions or writers`;
   }
   if (divergedKeys.length > 0) return `for "${key}", ${holders}`;
-  const tombstones = last.knowing < live ? ` (${last.knowing} of ${live} hold its tombstone)` : '';
+  const tombstones = isDeleted ? ` (${last.knowing} of ${live} hold its tombstone)` : '';
   const outcome = isDeleted ? 'the delete' : valueText(common!, values);
   return `all ${last.crashed > 0 ? `${live} live ` : ''}replicas converged on ${outcome}${tombstones}`;
 }
