@@ -1,7 +1,7 @@
 // Step 05: failure detection. Each test shows one example, and test/checks runs further cases under the same title.
 // `driveNode` creates node 0 of nodes 0 to 5, and the test plays its peers. `round` lets the current round end, with
 // its timers, and starts the next. `round`, `wait` and `receive` return what the node sent, and `read` returns a value.
-// `probe` starts a round and returns its ping, and `ackedProbe` also acks it. `targets` lists whom several of those ping.
+// `probe` starts a round and returns its ping, and `ackedProbe` also acks it. `targets` repeats that to list the peers.
 import { expect } from 'vitest';
 import type { Push } from '../steps/02-push/push.ts';
 import { createNode } from '../steps/05-failure-detection/failure-detection.ts';

@@ -167,7 +167,8 @@ test('a slow node refutes suspicions in a small cluster', () => {
   cluster.run(1);
   cluster.setLatency(600, { from: [3] }); // Its acks now arrive after the round has ended.
   cluster.run(11);
-  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead'); // The distinct beliefs of all other nodes.
+  // `beliefsAbout` returns the distinct beliefs of all other nodes.
+  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead');
 });
 
 // The node never modifies `setup.members` or a message that it receives.

@@ -132,7 +132,8 @@ test('converges after a partition heals', () => {
   cluster.heal();
   do cluster.run(5);
   while (cluster.beliefsAbout(3).includes('dead') && cluster.round < 200);
-  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead'); // The distinct beliefs of all other nodes.
+  // `beliefsAbout` returns the distinct beliefs of all other nodes.
+  expect(cluster.beliefsAbout(3), 'none of them to consider it dead').not.toContain('dead');
 });
 
 // A `property` has no single example, so only its cases in test/checks run.

@@ -390,7 +390,10 @@ const NOT_APPLIED = "`beliefs` must agree with the stored update. The detector's
 
 function whyNotSuspect(one: Node, peer: NodeId): string {
   if (one.node.read(`dead/${peer}`) !== undefined) {
-    return 'your step 05 declared it dead. If its `createNode` is given `onSilence`, it must call that instead. To go back: node rumor undo';
+    return (
+      'your step 05 declared it dead. If its `createNode` is given `onSilence`, it must call that instead. ' +
+      'To go back: node rumor undo'
+    );
   }
   const held = one.node.read(`member/${peer}`);
   if (held === undefined) return 'no membership update about that peer was stored, so no node can find out';

@@ -13,7 +13,8 @@ const NOTICE = `${file} differs from the course's. To back it up and restore it:
 
 test("a student edits the tests, hands in, and gets the instructor's version back", async () => {
   const instructor = Workshop.fresh();
-  const published = `${instructor.read(file)}test('added', () => expect(selectPeers(0, [0], 1, createRandom())).toEqual([]));\n`;
+  const added = "test('added', () => expect(selectPeers(0, [0], 1, createRandom())).toEqual([]));\n";
+  const published = instructor.read(file) + added;
   instructor.write(file, published);
   const folder = join(temporaryFolder(), 'students');
   expect((await instructor.run('publish', folder)).code).toBe(0);

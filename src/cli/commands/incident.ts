@@ -81,9 +81,8 @@ async function play(chosen: Incident, remedy: Remedy | undefined, args: Argument
     needsResult: remedy !== undefined,
   });
   if (args.on('plain') || !process.stdout.isTTY) {
-    process.stdout.write(
-      `To select a node, such as node 4: node rumor play ${(remedy ?? chosen).run.join(' ')} --code ${code} --plain --node 4\n`,
-    );
+    const command = `node rumor play ${(remedy ?? chosen).run.join(' ')} --code ${code} --plain --node 4`;
+    process.stdout.write(`To select a node, such as node 4: ${command}\n`);
   }
   if (note !== undefined) process.stdout.write(`${note}\n`);
   return fault === undefined ? film : undefined;

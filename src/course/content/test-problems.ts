@@ -10,8 +10,12 @@ import { blankText } from './without-comments.ts';
 
 const SUPPORTED_IMPORTS = ['*', 'test', 'it', 'describe', 'beforeEach', 'afterEach', 'expect', 'chai', 'TestRunner'];
 
+const UNSUPPORTED_MODIFIER = /each(?=`)|(?:concurrent|sequential|shuffle|fails|for|skipIf|runIf|extend)\b/;
 const UNSUPPORTED = [
-  /(?<![\w.])(?:test|it|describe)(?:\.(?:only|skip|todo))*\.(?:each(?=`)|(?:concurrent|sequential|shuffle|fails|for|skipIf|runIf|extend)\b)/g,
+  new RegExp(
+    String.raw`(?<![\w.])(?:test|it|describe)(?:\.(?:only|skip|todo))*\.(?:${UNSUPPORTED_MODIFIER.source})`,
+    'g',
+  ),
   /(?<![\w.])expect\.(?:soft|poll|assert|assertions|hasAssertions|unreachable|extend|add\w+)\b/g,
   /(?<=\.)(?:to\w+Snapshot|resolves|rejects)\b/g,
 ];
