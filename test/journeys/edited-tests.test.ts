@@ -35,6 +35,9 @@ test("a student edits the tests, hands in, and gets the instructor's version bac
 
   const skipped = await runWith(published.replace("test('added'", "test.skip('added'"));
   expect(skipped).toMatchObject({ code: 1, stdout: expect.stringContaining('skipped: added') });
+  expect((await student.run('hand-in', 'skipped', '--steps', '1')).stdout).toContain('its tests are skipped');
+  student.write(file, `${published}describe('not imported', () => {});`);
+  expect((await student.run('hand-in', 'broken', '--steps', '1')).stdout).toMatch(/cannot be scored here: .*describe/);
 
   const lastLine = `${file}:${published.split('\n').length}`;
   for (const added of ['tset();', "test('mine', () => tset());", "test('mine', async () => {});", 'test(;']) {
@@ -59,7 +62,7 @@ test('an instructor is told of a broken pair and of an async test, and can paste
   expect(stdout).not.toContain('--update');
 
   workshop.write(file, `test('waits', async () => {});\n${original}`);
-  for (const command of [['check'], ['grade', 'solutions', '--steps', '1']]) {
+  for (const command of [['check'], ['check', '1'], ['grade', 'solutions', '--steps', '1']]) {
     expect(await workshop.run(...command)).toMatchObject({ code: 2, stderr: expect.stringContaining(`${file}:1: `) });
   }
 
@@ -68,4 +71,18 @@ test('an instructor is told of a broken pair and of an async test, and can paste
   workshop.write(checks, `${workshop.read(checks)}test('older', ${body});\nfurther('older bonus', ${body});\n`);
   const older = await workshop.run('step', '3', '--code', 'solutions', '--plain');
   expect(older.stdout).toMatch(/16 of 16 tests pass[^]*done +older bonus/);
+});
+
+test("a failure and its printed output follow an edit of the example's values", async () => {
+  const workshop = Workshop.fresh();
+  const merge = STEPS[2]!;
+  for (const earlier of STEPS.slice(0, 2)) workshop.save(earlier, solutionOf(ROOT, earlier));
+  const wrong = "console.log('tie', update.value);\nreturn false;";
+  workshop.save(merge, solutionOf(ROOT, merge).replace('return update.writer > current.writer;', wrong));
+  const tests = workshop.read(testFileOf(merge));
+  workshop.write(testFileOf(merge), tests.replace("byNode6 = color('blue', 1, 6)", "byNode6 = color('teal', 1, 7)"));
+  const { stdout } = await workshop.run('step', '3', '--plain');
+  expect(stdout).toContain('isNewer(color="teal" v1 by 7, color="red" v1 by 4)');
+  expect(stdout.match(/\btie \S+$/gm)).toEqual(['tie teal']);
+  expect(stdout).not.toContain('further case');
 });

@@ -63,6 +63,7 @@ export const check: Command = {
     if (pasted !== undefined && pathInSteps(work[0]!) !== undefined) return withOwnSteps(work[0]!, pasted, grade);
     // Only the grader has these two formats.
     if (work.length > 0 || flags.length > 0) return grade(work.length > 0 ? work : [join(ROOT, 'steps')]);
+    refuseUnsupportedTests(ROOT, parseStepRanges(steps));
     let exitCode = 0;
     for (const { number } of parseStepRanges(steps)) exitCode = Math.max(exitCode, await runCommand('step', [String(number)]));
     return exitCode;

@@ -1,7 +1,12 @@
 /** What every runner knows about a step's tests: where each is declared, and the rules that they run under. */
 import { checksFileOf, testFileOf, type Step } from './steps.ts';
 
-const DECLARATION = /^[ \t]*(?:test|it|property|check|further)(\.\w+)?\(\s*(['"`])((?:\\.|(?!\2).)*)\2/gm;
+const DECLARATION =
+  /^[ \t]*(?:test|it|property|check|further)(\.(?!each)\w+)?(?:\.each\([^]*?\))?\(\s*(['"`])((?:\\.|(?!\2).)*)\2/gm;
+/** It ends at the first closing brace with its own indentation. */
+const SKIPPED_GROUP = /^([ \t]*)describe\.(?:skip|todo)\b.*\{\s*$[^]*?^\1\}/gm;
+/** In the title of `each`, or in a template literal. */
+const PLACEHOLDER = /%[a-z#$]|\$\{.*?\}|\$[\w.]+/;
 
 /** Only Vitest's own reporters show a diff, so the message of a plain `expect` needs the whole values. */
 export const CHAI_CONFIG = { truncateThreshold: 200 };
@@ -31,6 +36,14 @@ export function declaredTests(source: string): DeclaredTest[] {
   }));
 }
 
+/** Whether the file declares a test with this name, and does not skip it. */
+export function runsTest(source: string, name: string): boolean {
+  return declaredTests(source.replaceAll(SKIPPED_GROUP, '')).some(({ title, isSkipped }) => {
+    const literals = title.split(PLACEHOLDER).map(escapeRegExp);
+    return !isSkipped && new RegExp(`^${literals.join('.*')}$`).test(name);
+  });
+}
+
 /** Where the specification, or else the step's checks, declare a test. A bonus task's title may lack its prefix. */
 export function locateTest(
   read: (file: string) => string | undefined,
@@ -46,4 +59,8 @@ export function locateTest(
 
 export function describeUnpaired(step: Step, { title }: { readonly title: string }): string {
   return `The check "${title}" has no test with that title in ${testFileOf(step)}. The two titles must match.`;
+}
+
+export function escapeRegExp(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

@@ -18,6 +18,7 @@ const UNSUPPORTED = [
   ),
   /(?<![\w.])expect\.(?:soft|poll|assert|assertions|hasAssertions|unreachable|extend|add\w+)\b/g,
   /(?<=\.)(?:to\w+Snapshot|resolves|rejects)\b/g,
+  /(?<=, *\{ *)fails(?=: *true)/g,
 ];
 const ASYNCHRONOUS = /(?<![\w.])(?:async|await)\b\s*[\w(]|\bPromise\s*[.(]/g;
 

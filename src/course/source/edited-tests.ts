@@ -83,8 +83,8 @@ function findOriginal(root: string, file: string, published: string): string | u
   const textAt = (revision: string): string | undefined => git(root, 'show', `${revision}:./${file}`);
   if (!existsSync(join(root, CHECKSUMS_FILE))) {
     // Without a student edition, an instructor publishes a change by pushing it.
-    const pulled = git(root, 'merge-base', 'HEAD', '@{upstream}')?.trim();
-    return textAt(pulled ?? 'HEAD') ?? copy;
+    const pulled = git(root, 'merge-base', 'HEAD', '@{upstream}') ?? git(root, 'merge-base', 'HEAD', 'origin/HEAD');
+    return textAt(pulled?.trim() ?? 'HEAD') ?? copy;
   }
   if (copy !== undefined) return copy;
   const revisions = git(root, 'rev-list', `-${MAX_REVISIONS}`, 'HEAD', '--', file)?.match(/\w+/g) ?? [];

@@ -1,9 +1,11 @@
+import { runsTest } from '../../course/content/declared-tests.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { testProblems } from '../../course/content/test-problems.ts';
 import { describeEditedTests, editedTests } from '../../course/source/edited-tests.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { FURTHER } from '../../runner/tests/outcome.ts';
 import { explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
 import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
@@ -37,9 +39,8 @@ export async function previewScore(
   let isPartial = false;
   for (const step of previewed) {
     const result = steps.find((each) => each.step === step.number);
-    if (result === undefined || countedRun(result).tests.some(({ skipped }) => skipped)) {
-      const [found] = testProblems(ROOT, step);
-      const reason = found === undefined ? 'some of its tests are skipped' : `${found.where}: ${found.problem}`;
+    const reason = whyUnscored(step, result);
+    if (result === undefined || reason !== undefined) {
       lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  cannot be scored here: ${reason}`);
       continue;
     }
@@ -66,6 +67,19 @@ export async function previewScore(
   if (isPartial && !showTests) lines.push('To see which tests count, add --tests.');
   if (note !== undefined) lines.push('', `Your instructor will see this note: ${note}.`);
   return lines;
+}
+
+/** What is wrong with the step's tests, if that keeps them from judging the code. */
+function whyUnscored(step: Step, result: StepResult | undefined): string | undefined {
+  if (result === undefined) return testProblems(ROOT, step).map(({ where, problem }) => `${where}: ${problem}`)[0];
+  const { tests, trouble, skippedExtras = [] } = countedRun(result);
+  const edited = editedTests(ROOT, step);
+  const isRequired = (name: string): boolean =>
+    !name.startsWith(FURTHER) && edited.some(({ original = '' }) => runsTest(original, name));
+  if (tests.some(({ skipped }) => skipped) || skippedExtras.some(isRequired)) return 'some of its tests are skipped';
+  // An error in the learner's code has a place.
+  if (edited.length === 0 || trouble === undefined || trouble.place !== undefined) return undefined;
+  return `${trouble.message.split('\n')[0]}. To see where: node rumor step ${step.number}`;
 }
 
 /** Leaves out the steps whose tests the grader cannot run. */

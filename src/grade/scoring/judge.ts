@@ -161,7 +161,8 @@ async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<read
   const declared = first && locateTest(readerOf(ROOT), step, first.title);
   const where = declared === undefined ? testFileOf(step) : `${declared.file}:${declared.line}`;
   if (first?.skipped) throw new BenchError(`${where}: cannot grade while "${first.title}" is skipped; remove .only, .skip or .todo`);
-  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine, in ${where}: ${reason ?? 'it has no tests'}`);
+  const advice = right.trouble === undefined ? '' : `\nTo see where: node rumor step ${step.number} --code solutions`;
+  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine, in ${where}: ${reason ?? 'it has no tests'}${advice}`);
   return right.tests.map(({ title }) => title);
 }
 

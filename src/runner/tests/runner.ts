@@ -10,7 +10,7 @@ import { currentTests, supportImportsSteps, type TestSuite } from '../../course/
 import { slashed } from '../../platform/fs/slashed.ts';
 import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { CHAI_CONFIG, declaredTests, describeUnpaired, locateTest } from '../../course/content/declared-tests.ts';
+import { CHAI_CONFIG, describeUnpaired, escapeRegExp, locateTest, runsTest } from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
@@ -234,7 +234,7 @@ export class TestRunner {
     if (edited === undefined || test.name.startsWith(FURTHER)) return maySkip(test.name, meta);
     // Without the original, only the checks tell which tests are the course's.
     if (edited.original === undefined) return maySkip(test.name, meta) && existsSync(join(this.#root, checksFileOf(step)));
-    return maySkip(test.name, meta) && !declaredTests(edited.original).some(({ title, isSkipped }) => title === test.name && !isSkipped);
+    return maySkip(test.name, meta) && !runsTest(edited.original, test.name);
   }
 
   #editsOf(step: Step): readonly EditedTest[] {
@@ -279,7 +279,7 @@ export class TestRunner {
     config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
     config.chaiConfig = file.endsWith(testFileOf(step)) ? CHAI_CONFIG : {};
     config.bail = options.untilFailure === true ? 1 : 0;
-    const testNamePattern = options.only === undefined ? undefined : new RegExp(`(^| )${escaped(options.only)}$`);
+    const testNamePattern = options.only === undefined ? undefined : new RegExp(`(^| )${escapeRegExp(options.only)}$`);
     const specification = this.#vitest.getRootProject().createSpecification(file, { testNamePattern });
     const exitCode = process.exitCode;
     this.#readAhead(step);
@@ -457,11 +457,7 @@ function passed(step: Step, { tests }: EarlyPass): StepOutcome {
 function unchanging(root: string): RegExp {
   // Only Vite redirects imports of `steps/`, which a helper that an instructor has added may have.
   const folders = supportImportsSteps(root) ? 'src' : '(src|test/support)';
-  return new RegExp(`^${escaped(slashed(root))}/${folders}/`);
-}
-
-function escaped(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return new RegExp(`^${escapeRegExp(slashed(root))}/${folders}/`);
 }
 
 function nowhere(): Writable {

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { runsTest } from '../../../../src/course/content/declared-tests.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { testProblems } from '../../../../src/course/content/test-problems.ts';
 import { currentTests } from '../../../../src/course/content/test-files.ts';
@@ -17,6 +18,7 @@ function problemsIn(source: string): string[] {
 
 test.each([
   ["test('mine', () => {\n  expect(f).toMatchSnapshot();\n});", /ts:2: .*Vitest's toMatchSnapshot,/],
+  ["test('mine', { fails: true }, f);", /ts:1: .*Vitest's fails,/],
   ['expect.soft(1).toBe(2);', /ts:1: .*Vitest's expect.soft,/],
   ["\ntest.only.fails('mine', f);", /ts:2: .*Vitest's test.only.fails,/],
   ["test.each`a`('mine', f);", /ts:1: .*Vitest's test.each with a template,/],
@@ -40,4 +42,15 @@ test('saving a step is not a change of the tests, which would discard the spare 
   const watched = [...currentTests(ROOT).stamps.keys()].map((file) => slashed(file.slice(ROOT.length)));
   expect(watched).toContain('/test/support/step-test.ts');
   expect(watched.filter((file) => file.startsWith('/steps/'))).toEqual([]);
+});
+
+test('knows which tests a file runs, including generated titles and skipped groups', () => {
+  const source = [
+    "test.each([\n  f(0),\n  1,\n])('version %i (or so)', f);",
+    "test.skip.each([0])('skipped %i', f);",
+    "describe.skip('next year', () => {\n  test('parked', () => {\n  });\n  test('also parked', f);\n});",
+    "test('last', f);",
+  ].join('\n');
+  const names = ['version 1 (or so)', 'skipped 0', 'parked', 'also parked', 'last', 'mine'];
+  expect(names.filter((name) => runsTest(source, name))).toEqual(['version 1 (or so)', 'last']);
 });
