@@ -140,7 +140,7 @@ check('replies news: true when an update is new', () => {
       did: told(sent),
       expected: `${isWellFormed(sent) ? messageText(answer(RED, true)) : brief(answer(RED, true))} to node ${from}`,
       because: isWellFormed(sent)
-        ? 'only you can tell the sender whether its push was useful'
+        ? "feedback goes to the sender, repeats the update's key, version and writer, and says whether it was news"
         : 'a Feedback has exactly these fields: type, key, version, writer and news',
     }));
   }

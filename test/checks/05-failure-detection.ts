@@ -1010,7 +1010,7 @@ const HAPPENINGS = {
     model.rounds++;
     const found = silent === undefined ? '' : `declared node ${silent.target} dead, and `;
     story.now(
-      () => 'a round began',
+      () => (silent === undefined ? 'a round began' : 'a round began with no ack'),
       () => `it ${found}pinged no peer`,
     );
     const timers = one.timers.set.length;

@@ -342,14 +342,6 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
     expected: 'one message, a delta to node 6',
     because: sent.length > 1 ? 'one delta has room for both directions: your newer updates, and the keys that you want' : 'the replicas differ, and only a delta to the sender of the digest can tell it how',
   });
-  const toZero = one.tell(0, digest);
-  ensure(toZero.length === 1 && toZero[0]!.to === 0, {
-    given: 'node 0 sent a digest that differs from its own state',
-    did: outline(toZero),
-    about: NO_EVENT,
-    expected: 'one delta to node 0, just as for node 6',
-    because: ZERO,
-  });
   const newerHere = [odd, 'mine', 'newer-here', 'tie-won'];
   /** The first key on which the answer is wrong, with what each side has of it. */
   const firstWrong = (got: readonly string[], right: readonly string[]) => {
@@ -359,7 +351,7 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
       return entry === undefined ? 'nothing' : `v${entry.version} by ${entry.writer}`;
     });
     const how = !got.includes(key) ? 'lacks' : right.includes(key) ? 'repeats' : 'has';
-    return { key, how, given: `key ${brief(key)}: it held ${here}, and the digest had ${there}`, times: right.includes(key) ? 'once' : 'not' };
+    return { key, how, given: `of ${brief(key)}, one of several keys, it held ${here}, and node 6's digest had ${there}`, times: right.includes(key) ? 'once' : 'not' };
   };
   ensure(keys(updates) === names(newerHere), () => {
     const { key, how, given, times } = firstWrong(updates.map((update) => update.key), newerHere);
@@ -376,6 +368,18 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
     const { key, how, given, times } = firstWrong(wanted, newerThere);
     return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, because: how === 'repeats' ? ONCE : key === 'theirs' ? 'you need every key that you have no entry for. Do you loop over the digest, or only over what you hold?' : ONLY_NEWER };
   });
+  // Node 2, so that node 0 is a peer.
+  const other = knowing(known, { id: 2 });
+  for (const from of [6, 0]) {
+    const answer = other.tell(from, digest);
+    ensure(answer.length === 1 && answer[0]!.to === from, {
+      given: `node ${from} sent a digest that lacks some of its keys`,
+      did: outline(answer),
+      about: NO_EVENT,
+      expected: `one delta to node ${from}, as to any other peer`,
+      because: from === 0 ? ZERO : 'a delta goes to the sender of the digest',
+    });
+  }
 }));
 
 // ---- answer

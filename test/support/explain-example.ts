@@ -80,7 +80,9 @@ export function explainExample(error: Error, transcript: Transcript, diagnosis: 
 function expectedBy(assertion: FailedAssertion, observation: Observation | undefined): string | undefined {
   const { matcher, isNegated, actual, expected, label } = assertion;
   if (label !== undefined) return label;
-  if (matcher.startsWith('toContain')) return `${isNegated ? 'no ' : ''}${valueText(expected)} among them`;
+  if (matcher.startsWith('toContain')) {
+    return isNegated ? `no ${valueText(expected)} among them` : `that to include ${valueText(expected)}`;
+  }
   if (observation === undefined || !Object.is(observation.result, actual) || isNegated) return undefined;
   const { noun, expected: describe = valueText } = observation;
   if (matcher === 'toHaveLength') return countText(expected as number, noun ?? 'element');

@@ -58,7 +58,9 @@ export function digestsIn(rounds: number, node: DrivenNode<RepairMessage>): Outg
 export function nextDigest(node: DrivenNode<RepairMessage>): Outgoing<Digest> {
   let digests: Outgoing<Digest>[] = [];
   for (let round = 0; round < MAX_ROUNDS_PER_DIGEST && digests.length === 0; round++) digests = digestsOfRound(node);
-  observe(digests, { did: digestsText, isSummary: digests.length === 0 });
+  const did = (): string =>
+    digests.length === 0 ? `sent no digest in the last ${MAX_ROUNDS_PER_DIGEST} rounds` : told(digests);
+  observe(digests, { did, isSummary: digests.length === 0 });
   expect(digests, 'a digest every `repairEvery` rounds').not.toHaveLength(0);
   return digests[0]!;
 }

@@ -48,7 +48,7 @@ function factsOf(step: number, node: any) {
     (probe === undefined ? optional : required).push(
       probe ? `probing ${probe.target}, seq ${probe.seq}` : 'no open probe',
     );
-    optional.push(`turns: ${find(node, 'turns')?.join(', ') || 'none'}`);
+    optional.push(`turns: [${find(node, 'turns')?.join(', ') ?? ''}]`);
   }
   if (step >= 6) {
     const { value = 'alive', version = 1 } = node.read(`member/${MEMBER}`) ?? {};

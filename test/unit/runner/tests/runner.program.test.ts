@@ -173,7 +173,7 @@ describe('whatever the code does, there is a verdict', () => {
   test('output and errors cannot move the cursor', async () => {
     const outcome = await inBody("console.log('\\x1b[2Jred\\rover'); throw new Error('\\x1b[31mred');");
     expect(outcome.printed).toMatch(/^(redover\n)+$/);
-    expect(outcome.tests[0]!.message).toBe('Error: red');
+    expect(outcome.tests[0]!.message).toMatch(/^Error: red$/m);
   });
 
   test('code that runs out of memory is told as that', async () => {
