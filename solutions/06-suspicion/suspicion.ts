@@ -90,11 +90,11 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
 
   /**
    * An update about `member` was stored. If it accuses this node, all must see it alive again, in its next incarnation.
-   * For any peer, you must keep `this.beliefs` (suspect and dead only) right, and the detector must contact it unless
+   * For a peer, keep `this.beliefs` (suspect and dead only) right: `bury` does not. The detector must contact it unless
    * it is dead. A suspect has `this.setup.suspicionTimeout` until a `timerId` timer calls `condemn`.
    *
-   * You can use `statement`, `this.detector.bury` and `this.detector.welcome` (which leave `this.beliefs` alone),
-   * `this.incarnationOf`, `this.stateOf`, `this.versionOf` and `this.write`.
+   * You can use `statement`, `this.detector.bury`, `this.detector.welcome`, `this.incarnationOf`, `this.stateOf`,
+   * `this.versionOf` and `this.write`.
    */
   private hear(member: NodeId): Effect<SuspicionMessage>[] {
     // --- your code starts here: react to a new membership update ---

@@ -11,7 +11,7 @@ import type { Finding } from './finding.ts';
 import { sequenceSvg } from './sequence-svg.ts';
 import { walkthroughProblems } from './walkthrough-checks.ts';
 import { walkthroughFile } from '../../course/content/walkthroughs.ts';
-import { gapNames } from '../../course/source/partial-step.ts';
+import { gapNames } from '../../course/content/gap-functions.ts';
 
 /** With `update`, redraws the picture first. A step without a walkthrough needs none. */
 export async function checkDiagram(root: string, step: Step, update: boolean): Promise<Finding[]> {

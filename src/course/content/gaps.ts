@@ -145,10 +145,11 @@ export function hasTodo(code: string): boolean {
 
 /** The line of the first TODO that is still there. */
 export function openGap(code: string): number | undefined {
-  for (const { lines, from } of gapsIn(code)) {
-    const text = lines.join('\n');
-    const at = text.search(THROWN);
-    if (at >= 0) return from + text.slice(0, at).split('\n').length - 1;
-  }
-  return undefined;
+  return gapsIn(code).map(todoLineOf).find((line) => line !== undefined);
+}
+
+export function todoLineOf({ lines, from }: Gap): number | undefined {
+  const text = lines.join('\n');
+  const at = text.search(THROWN);
+  return at === -1 ? undefined : from + text.slice(0, at).split('\n').length - 1;
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { gapNames } from '../source/partial-step.ts';
+import { gapNames } from './gap-functions.ts';
 import { fillGaps, gapsIn, withoutMarks } from './gaps.ts';
 import { readDocument, type Document, type Fence } from './markdown.ts';
 import { filesIn, readText, solutionIfGiven, solutionOf } from './material.ts';

@@ -20,6 +20,8 @@ export function lostImport(message: string, file: string | undefined): string[] 
   return lost === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${solution.slice(lost.start, lost.end)};`];
 }
 
+const INTERFACE = /^(?:export )?interface .*\{\s*$[^]*?^\}/gm;
+
 /** A step that was rewritten from an empty file passes its own tests without the methods that only later steps call. */
 export function lostMethod(message: string, root = ROOT): string[] {
   const name = /\.(\w+)\)? is not a function/.exec(message)?.[1];
@@ -29,8 +31,8 @@ export function lostMethod(message: string, root = ROOT): string[] {
   const defined = new RegExp(`(?<![\\w.])${name}\\b`);
   const step = ALL_STEPS.find((each) => {
     const source = readIfThere(join(root, 'steps', fileOf(each)));
-    return source !== undefined && !defined.test(withoutComments(source)) && provided.test(knownStarters(root, each)[0] ?? '');
+    return source !== undefined && !defined.test(withoutComments(source).replaceAll(INTERFACE, '')) && provided.test(knownStarters(root, each)[0] ?? '');
   });
   if (step === undefined) return [];
-  return [`Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or get your earlier version back with Undo (node rumor undo).`];
+  return [`Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or restore that step's backup with Undo (node rumor undo --list).`];
 }

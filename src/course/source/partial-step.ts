@@ -1,10 +1,10 @@
 /** Makes a partly written step runnable by using the reference solution as a fallback for its unwritten gaps. */
 import { resolve } from 'node:path';
-import { classifyTodo } from '../../host/failure/failure.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { gapsIn, openGap, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
+import { functionAround, gapNames, inWritingOrder } from '../content/gap-functions.ts';
+import { gapsIn, starterOf, todoIn, type Gap, fillGaps } from '../content/gaps.ts';
 import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
+import { fileOf, type Step } from '../content/steps.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { knownStarters } from './edition.ts';
 import { originOf } from './starter-origin.ts';
@@ -150,27 +150,6 @@ export function parsePartialStep(code: string, solution: string): PartialStep | 
   return { gaps: gapNames(code), open: inWritingOrder(open), completed: withOwnTimer(completed.join('\n'), open) };
 }
 
-/** The functions with a gap, in the order of the file. */
-export function gapNames(code: string): string[] {
-  const lines = code.split(/\r?\n/);
-  return gapsIn(code).map((gap) => functionAround(lines, gap).name);
-}
-
-function inWritingOrder(open: readonly OpenGap[]): OpenGap[] {
-  const number = classifyTodo(open[0]?.todo ?? '')?.step;
-  const order = ALL_STEPS.find((step) => step.number === number)?.gapOrder ?? [];
-  const rank = ({ name }: OpenGap): number => (order.includes(name) ? order.indexOf(name) : order.length);
-  return open.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/** The line of the TODO to replace next. */
-export function nextTodoLine(code: string): number | undefined {
-  const first = openGap(code);
-  const { open = [] } = parsePartialStep(code, code) ?? {};
-  // A TODO that is left in a half-written gap comes first.
-  return open.some(({ line }) => line === first) ? open[0]!.line : first;
-}
-
 /** The first line of the gap in a function. */
 export function lineOfGap(code: string, name: string | undefined): number | undefined {
   const lines = code.split(/\r?\n/);
@@ -192,28 +171,4 @@ function onOneLine({ lines }: Gap): string {
     .map((text) => text.trim())
     .filter((text) => !text.startsWith('//'))
     .join(' ');
-}
-
-const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
-const CONTROL = /^(?:if|for|while|switch|return)$/;
-
-/** The name and doc comment of the function that contains a gap. */
-function functionAround(lines: readonly string[], { from }: Gap): Pick<OpenGap, 'name' | 'about'> {
-  for (let at = from - 2; at >= 0; at--) {
-    const name = FUNCTION.exec(lines[at]!)?.[1];
-    if (name !== undefined && !CONTROL.test(name)) return { name, about: commentAbove(lines, at) };
-  }
-  return { name: '', about: '' };
-}
-
-function commentAbove(lines: readonly string[], at: number): string {
-  const end = at - 1;
-  if (!lines[end]?.trimEnd().endsWith('*/')) return '';
-  let start = end;
-  while (start > 0 && !lines[start]!.trimStart().startsWith('/**')) start--;
-  return lines
-    .slice(start, at)
-    .map((text) => text.replace(/^\s*(?:\/\*\*|\*(?!\/))? ?/, '').replace(/ ?\*\/\s*$/, ''))
-    .join('\n')
-    .trim();
 }

@@ -2,7 +2,7 @@ import { SeededRandom } from '../../host/node/random.ts';
 import { gapsIn } from '../content/gaps.ts';
 import type { Hint } from '../content/hints.ts';
 import { withoutComments } from '../content/without-comments.ts';
-import { gapNames } from './partial-step.ts';
+import { gapNames } from '../content/gap-functions.ts';
 
 /**
  * The hints for `gap`, followed by its shuffled lines. With `includeOthers`, the remaining hints come after those,

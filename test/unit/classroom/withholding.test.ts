@@ -99,10 +99,9 @@ test('only the folders of released steps leave solutions/', () => {
 test.each(SOLUTION_STYLES)('the %s solution is withheld until its step is released', (style) => {
   const source = styledSolution(ROOT, ALL_STEPS[0]!, style)!;
   expect([0, 1].map((released) => leakFinder(ROOT, released)(source))).toEqual(['01', undefined]);
-  expect([0, 1].map((released) => isForStudents('test/alternatives/01-peer-selection.md', released))).toEqual([
-    false,
-    true,
-  ]);
+  for (const file of ['test/alternatives/01-peer-selection.md', 'solutions/01-peer-selection/README.md']) {
+    expect([0, 1].map((released) => isForStudents(file, released))).toEqual([false, true]);
+  }
 });
 
 test('the student edition can publish its own page, and gets no other workflow', () => {

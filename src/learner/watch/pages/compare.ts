@@ -2,7 +2,7 @@
 import { gapsIn, type Gap } from '../../../course/content/gaps.ts';
 import { solutionIfGiven } from '../../../course/content/material.ts';
 import { styledSolution } from '../../../course/content/variants.ts';
-import { gapNames } from '../../../course/source/partial-step.ts';
+import { gapNames } from '../../../course/content/gap-functions.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { printable } from '../../../terminal/printable.ts';

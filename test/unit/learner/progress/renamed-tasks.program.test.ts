@@ -58,7 +58,8 @@ describe.each(STEPS)('$folder with the old markers', (step) => {
 
   test.each([...gaps.keys()])('with %i gaps written, runs and has task text and hints', (count) => {
     const { root } = repositoryWith(withWork(old, count));
-    const { open, completed } = readPartialStep(root, 'steps', step)!;
+    const { open: inWritingOrder, completed } = readPartialStep(root, 'steps', step)!;
+    const open = inWritingOrder.toSorted((a, b) => a.line - b.line);
     expect(open.map(({ name }) => name)).toEqual(Object.keys(shuffledGaps(current)).slice(count));
     expect(open[0]!.todo).toBe(`TODO step 0${step.number}: ${gaps[count]!.wording}`);
     expect(open[0]!.about).not.toBe('');

@@ -10,11 +10,13 @@ import { GREEN, openSession, tested } from './fake-session.ts';
 
 const TASKS = ALL_STEPS.slice(0, 8).flatMap((step) => {
   const starter = starterOf(solutionOf(ROOT, step), step.number);
-  return gapsOf(starter)!.open.map(({ name, about }, index) => ({
+  const { gaps, open } = gapsOf(starter)!;
+  return open.map(({ name, about }, turn) => ({
     step,
     starter,
     name,
-    index,
+    index: gaps.indexOf(name),
+    written: open.slice(0, turn).map((gap) => gaps.indexOf(gap.name)),
     task: about.split('Bonus task')[0]!,
   }));
 });
@@ -30,8 +32,8 @@ test.each(TASKS)('the task of $name in step $step.number names the helpers it ne
   expect(helpers.filter((helper) => !named.includes(helper))).toEqual([]);
 });
 
-test.each(TASKS)('the task of $name in step $step.number is whole at 81x10', ({ step, starter, index, task }) => {
-  const source = fillGaps(starter, (_, i) => (i < index ? ['return [];'] : undefined));
+test.each(TASKS)('the task of $name in step $step.number is whole at 81x10', ({ step, starter, written, task }) => {
+  const source = fillGaps(starter, (_, i) => (written.includes(i) ? ['return [];'] : undefined));
   const lesson = { walkthrough: readWalkthrough(ROOT, step) };
   const watch = openSession({ step: step.number, source, files: ALL_STEPS.map(() => 'own'), lesson });
   watch.resize(81, 10).after(tested({ ...GREEN, step: step.number, gaps: gapsOf(source) }));

@@ -1,0 +1,52 @@
+/** The functions that contain a step's gaps, and the order in which to write them. */
+import { classifyTodo } from '../../host/failure/failure.ts';
+import { gapsIn, todoLineOf, type Gap } from './gaps.ts';
+import { ALL_STEPS } from './steps.ts';
+
+const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
+const CONTROL = /^(?:if|for|while|switch|return)$/;
+
+/** The name and doc comment of the function that contains a gap. */
+export function functionAround(lines: readonly string[], { from }: Gap): { name: string; about: string } {
+  for (let at = from - 2; at >= 0; at--) {
+    const name = FUNCTION.exec(lines[at]!)?.[1];
+    if (name !== undefined && !CONTROL.test(name)) return { name, about: commentAbove(lines, at) };
+  }
+  return { name: '', about: '' };
+}
+
+function commentAbove(lines: readonly string[], at: number): string {
+  const end = at - 1;
+  if (!lines[end]?.trimEnd().endsWith('*/')) return '';
+  let start = end;
+  while (start > 0 && !lines[start]!.trimStart().startsWith('/**')) start--;
+  return lines
+    .slice(start, at)
+    .map((text) => text.replace(/^\s*(?:\/\*\*|\*(?!\/))? ?/, '').replace(/ ?\*\/\s*$/, ''))
+    .join('\n')
+    .trim();
+}
+
+/** The functions with a gap, in the order of the file. */
+export function gapNames(code: string): string[] {
+  const lines = code.split(/\r?\n/);
+  return gapsIn(code).map((gap) => functionAround(lines, gap).name);
+}
+
+export function inWritingOrder<T extends { readonly name: string; readonly todo: string }>(open: readonly T[]): T[] {
+  const number = classifyTodo(open[0]?.todo ?? '')?.step;
+  const order = ALL_STEPS.find((step) => step.number === number)?.gapOrder ?? [];
+  const rank = ({ name }: T): number => (order.includes(name) ? order.indexOf(name) : order.length);
+  return open.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/** The line of the TODO to replace next. */
+export function nextTodoLine(code: string): number | undefined {
+  const names = gapNames(code);
+  const open = gapsIn(code).flatMap((gap, index) => {
+    const line = todoLineOf(gap);
+    const todo = /TODO step .*/.exec(gap.lines.join('\n'))?.[0] ?? '';
+    return line === undefined ? [] : { name: names[index]!, todo, line };
+  });
+  return inWritingOrder(open)[0]?.line;
+}
