@@ -18,9 +18,7 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 test('returns as many peers as the fanout asks for', () => {
   for (const seed of SEEDS) {
     expect(selectPeers(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 3, seeded(seed)), 'three peers').toHaveLength(3);
-    expect(selectPeers(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 8, seeded(seed)), 'eight of the nine others').toHaveLength(
-      8,
-    );
+    expect(selectPeers(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 8, seeded(seed)), 'eight peers').toHaveLength(8);
   }
 });
 

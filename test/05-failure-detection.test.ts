@@ -261,9 +261,11 @@ test('handles a random mix of pings, acks, timers and deaths', () => {
 test('one broken link causes no false positives', () => {
   const cluster = createCluster(createNode, { nodes: 6 });
   cluster.partition([2], [4]); // The other nodes still reach both.
-  cluster.run(12);
-  expect(cluster.beliefsAbout(2)).toEqual(['alive']); // The distinct beliefs of all other nodes.
-  expect(cluster.beliefsAbout(4)).toEqual(['alive']);
+  while (cluster.round < 12) {
+    cluster.run(1);
+    expect(cluster.beliefsAbout(2)).toEqual(['alive']); // The distinct beliefs of all other nodes.
+    expect(cluster.beliefsAbout(4)).toEqual(['alive']);
+  }
 });
 
 // The node never modifies `setup.members` or a message that it receives.

@@ -26,6 +26,7 @@ export interface Observation extends Wording<unknown> {
 interface Entry {
   readonly event: LazyText | undefined;
   readonly ackedRounds?: number;
+  readonly rounds?: number;
   observation?: Observation;
 }
 
@@ -67,6 +68,16 @@ export class Transcript {
     this.isInCode = false;
     if (wording !== undefined) entry.observation = { ...(wording as Wording<unknown>), result };
     return result;
+  }
+
+  /** Runs some rounds, and adds them to those that came just before. */
+  recordRounds(count: number, action: () => void): void {
+    const last = this.#entries.findLastIndex((entry) => entry.event !== undefined);
+    const earlier = this.#entries[last]?.rounds;
+    if (earlier !== undefined) this.#entries.splice(last);
+    const rounds = count + (earlier ?? 0);
+    this.#entries.push({ event: () => `${rounds} ${rounds === 1 ? 'round' : 'rounds'} passed`, rounds });
+    this.record(undefined, action);
   }
 
   note(event: string): void {

@@ -41,6 +41,8 @@ export function testProblems(root: string, step: Step): Problem[] {
 }
 
 function syntaxErrors(file: string, source: string): Problem[] {
+  // The bundler's error for a file in UTF-16 gets its own advice.
+  if (source.includes('\0')) return [];
   try {
     transformSync(source, { loader: 'ts', logLevel: 'silent' });
     return [];

@@ -75,7 +75,8 @@ async function bundle(entry: string, options: Parameters<typeof build>[0]): Prom
     ...options,
   }).catch((error: Partial<BuildFailure>) => {
     const { location, text } = error.errors?.[0] ?? {};
-    throw location ? new UsageError(`${location.file}:${location.line}: ${text}`) : error;
+    // `describeBuildFailure` explains a file in UTF-16.
+    throw location && !location.lineText.includes('\0') ? new UsageError(`${location.file}:${location.line}: ${text}`) : error;
   });
   return outputFiles![0]!.text;
 }

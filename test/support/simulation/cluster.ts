@@ -84,10 +84,7 @@ export class Cluster<M = unknown> {
     wholeNumber('run: rounds', rounds, 1, MAX_ROUNDS);
     this.#select();
     if (this.round + rounds > MAX_ROUNDS) throw new ScenarioError(`run: a cluster is limited to ${MAX_ROUNDS} rounds`);
-    this.#transcript.record(
-      () => `${rounds} ${rounds === 1 ? 'round' : 'rounds'} passed`,
-      () => this.#play(rounds),
-    );
+    this.#transcript.recordRounds(rounds, () => this.#play(rounds));
   }
 
   #play(rounds: number): void {

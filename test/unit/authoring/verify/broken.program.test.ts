@@ -77,5 +77,5 @@ test('a mistake whose lines are not there is found; --update mends one that is t
   expect(await problemsIn(root, { mistakes: true, update: true })).toEqual([
     expect.stringMatching(/:\d+: changes a line that is not in the solution: cannot find the block that starts with " {2}nowhere to be found"$/),
   ]);
-  expect(readFileSync(join(root, MISTAKES), 'utf8')).toContain('```text\nnever returns self\n  your code  ');
+  expect(readFileSync(join(root, MISTAKES), 'utf8')).toContain('```text\nnever returns self\n  given  ');
 });

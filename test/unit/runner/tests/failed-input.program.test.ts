@@ -42,7 +42,7 @@ test('a call of merge is one event', async () => {
   expect(hasEvents(failure)).toBe(true);
   const [history] = historiesIn(await runWith(3, ...edit, { [INSPECT_VARIABLE]: failure.input!.inspect }));
   expect(history!.events).toMatchObject([
-    { title: expect.stringMatching(/^merge\(/), details: [{ path: 'known[rumor]' }, { text: 'returned []' }] },
+    { title: expect.stringMatching(/^merge\(/), details: [{ path: 'known[color]' }, { text: 'returned []' }] },
   ]);
 });
 
@@ -53,7 +53,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
   ] as const;
   const outcome = await runWith(4, ...edit);
   const { message, input } = firstFailure(outcome)!;
-  expect(message).toMatch(/news: false, false, true, false/);
+  expect(message).toMatch(/false\} \(2 times\).*true\}.*false\} \(2 times\)/);
   expect(printedFor(outcome)).toBe('false\nfalse\ntrue\nfalse');
   expect(printedFor(outcome, 2)).toBe('(2 earlier lines) true\nfalse');
   expect(historiesIn(outcome)).toEqual([]);
@@ -61,16 +61,16 @@ test("a node's failure shows its own output, and a repeat records its events", a
   const repeat = await runWith(4, ...edit, { [INSPECT_VARIABLE]: input!.inspect });
   expect(firstFailure(repeat)!.message).toBe(message);
   const texts = historiesIn(repeat)[0]!.events.map(({ details }) => details.map(({ text }) => text));
-  expect(texts.slice(-3)).toEqual([
-    ['hot[rumor].unnecessary 1 → 2', 'no effects', 'false'],
+  expect(texts.slice(-4, -1)).toEqual([
+    ['hot[color].unnecessary 1 → 2', 'no effects', 'false'],
     ['no fields changed', 'no effects', 'true'],
-    ['hot[rumor] removed', 'no effects', 'false'],
+    ['hot[color] removed', 'no effects', 'false'],
   ]);
 });
 
 test.each([
   [5, 'if (message.seq === this.probe?.seq) this.probe', 'this.probe', /^ack from 1 \{seq: 1/],
-  [6, 'if (this.versionOf(peer) !== version) return [];', '', /^timer 'suspect 0 2'/],
+  [6, 'if (this.versionOf(peer) !== version) return [];', '', /^timer 'suspect 3 2'/],
 ])('a failure of step %i is about the event in which the bug acted', async (step, original, replacement, title) => {
   const env = { [INSPECT_VARIABLE]: firstFailure(await runWith(step, original, replacement))!.input!.inspect! };
   const { events, focus } = historiesIn(await runWith(step, original, replacement, env)).at(-1)!;

@@ -50,11 +50,11 @@ test('a loop that is stopped leaves the globals usable, so nothing else is blame
 });
 
 test.each([
-  ['the line of the example that fails', 'return [];', 'expect(peers).toHaveLength(3);'],
-  ['the test, if only a further case fails', 'if (fanout === 8) return [];', "test('returns as many peers as"],
-])("a failure has the check's message, and points to %s", async (_, mistake, code) => {
+  ['the line of the example that fails', 'return [];', "'three peers').toHaveLength(3);"],
+  ['the test, if only a further case fails', 'if (fanout === 7) return [];', "test('returns as many peers as"],
+])("a failure is explained, and points to %s", async (_, mistake, code) => {
   const [{ message, stacks = [] }] = (await plainVitest(withFirstLine(mistake))).failures as [TestError];
-  expect(message).toMatch(/^your code .*\nexpected .*\nbecause /);
+  expect(message).toMatch(/^given .*\nyour code .*\nexpected .*\nbecause /);
   expect(stacks[0]!.file).toMatch(/test\/01-peer-selection\.test\.ts$/);
   expect(readFileSync(stacks[0]!.file, 'utf8').split('\n')[stacks[0]!.line - 1]).toContain(code);
 });

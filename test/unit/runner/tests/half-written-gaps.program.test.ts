@@ -73,6 +73,5 @@ test('a failure that names another gap keeps its event, and its repeats print no
   const { message, input } = firstFailure(outcome)!;
   expect(message).toContain('check `nextTarget` first');
   expect(input!.event!.title).toMatch(/round/);
-  // Once for the example, and once for its check.
-  expect(outcome.printed.trim()).toBe('picking\npicking');
+  expect(outcome.printed.trim()).toBe('picking');
 });
