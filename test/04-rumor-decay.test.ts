@@ -91,6 +91,7 @@ test('resets the counter after a useful push', () => {
   node.receive(2, redundant);
   node.receive(2, useful);
   node.receive(2, redundant);
+  expect(node.isHot('color')).toBe(true);
   node.receive(2, redundant);
   expect(node.isHot('color')).toBe(true);
   node.receive(2, redundant);

@@ -45,11 +45,11 @@ test('a failure leads to the source of its test', async () => {
 test('a failing test opens at its last event, and the editor marks the lines that ran', async () => {
   expect(await page.innerText('#tests > pre')).toBe('<i>useful</i>');
   await page.click('text=Show events');
-  await expectText(page, CURRENT, 'hot[rumor] removed');
+  await expectText(page, CURRENT, 'hot[color] removed');
   await expect.poll(markedLines).toContain('else if (this.losesInterest(rumor))');
   await expectText(page, '#failure-events .expected', 'Expected');
   await page.keyboard.press('ArrowUp');
-  await expectText(page, '#failure-events ol', 'hot[rumor] removed');
+  await expectText(page, '#failure-events ol', 'hot[color] removed');
   await expectText(page, CURRENT, 'printed: <i>useful</i>');
   expect(await markedLines()).toContain('if (feedback.news)');
   expect(await markedLines()).not.toContain('else if');

@@ -63,6 +63,8 @@ export class Cluster<M = unknown> {
   readonly #crashed = new Set<NodeId>();
   /** The messages sent in each round, from round 1 on. */
   readonly #sent: SentMessage<Message>[][] = [];
+  /** By peer, the first node that declared it dead while it was running. */
+  readonly #accusers = new Map<NodeId, NodeId>();
   /** The node that a replay selects. */
   #selected: NodeId = 0;
 
@@ -203,13 +205,15 @@ export class Cluster<M = unknown> {
   beliefsAbout(peer: NodeId): PeerState[] {
     this.#checkId('beliefsAbout: peer', peer);
     const others = this.#running().filter((node) => node !== peer);
-    return observe(
-      this.#survey(others, (node) => this.belief(node, peer)),
-      {
-        did: (states) => `left the other nodes considering node ${peer} ${states.join(' or ')}`,
-        expected: (states) => `all of them to consider it ${states.join(' or ')}`,
-      },
-    );
+    const beliefs = this.#survey(others, (node) => this.belief(node, peer));
+    // A false positive spreads, so the rarest answer is no clue to where it began.
+    const accuser = this.#crashed.has(peer) ? undefined : this.#accusers.get(peer);
+    if (accuser !== undefined && this.#simulation.nodes[accuser]?.beliefs?.get(peer) === 'dead')
+      this.#select(accuser);
+    return observe(beliefs, {
+      did: (states) => `left the other nodes considering node ${peer} ${states.join(' or ')}`,
+      expected: (states) => `all of them to consider it ${states.join(' or ')}`,
+    });
   }
 
   /** The messages sent so far, oldest first, including those that were lost. */
@@ -232,6 +236,9 @@ export class Cluster<M = unknown> {
 
   #log(event: TraceEvent): void {
     if (event.type === 'round') this.#sent.push([]);
+    if (event.type === 'believes' && event.belief === 'dead' && !this.#crashed.has(event.peer)) {
+      this.#accusers.set(event.peer, this.#accusers.get(event.peer) ?? event.node);
+    }
     if (event.type !== 'sent') return;
     const { round, from, to, message } = event;
     // The receiver may modify the message.

@@ -66,7 +66,8 @@ describe.each(STEPS)('$folder with the old markers', (step) => {
     expect(hasTodo(completed)).toBe(false);
     // In step 05, the stand-in for askOthers is adapted to the learner's timer ID.
     if (!completed.includes('probeEffects')) expect(compile(completed)).toBe(compile(old));
-    if (count > 0) expect(outdated(root)).toEqual([]);
+    // Only a change of the provided code is worth an update, such as that of step 04's `learn`.
+    if (count > 0) expect(outdated(root)).toEqual(step.number === 4 ? [step] : []);
   });
 
   test.each([...gaps.keys(), gaps.length])('with %i gaps written, updates without losing work', async (count) => {

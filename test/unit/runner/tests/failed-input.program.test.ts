@@ -53,7 +53,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
   ] as const;
   const outcome = await runWith(4, ...edit);
   const { message, input } = firstFailure(outcome)!;
-  expect(message).toMatch(/false\} \(2 times\).*true\}.*false\} \(2 times\)/);
+  expect(message).toMatch(/false\} \(2 times\).*true\}.*false\}\n/);
   expect(printedFor(outcome)).toBe('false\nfalse\ntrue\nfalse');
   expect(printedFor(outcome, 2)).toBe('(2 earlier lines) true\nfalse');
   expect(historiesIn(outcome)).toEqual([]);
@@ -61,7 +61,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
   const repeat = await runWith(4, ...edit, { [INSPECT_VARIABLE]: input!.inspect });
   expect(firstFailure(repeat)!.message).toBe(message);
   const texts = historiesIn(repeat)[0]!.events.map(({ details }) => details.map(({ text }) => text));
-  expect(texts.slice(-4, -1)).toEqual([
+  expect(texts.slice(-3)).toEqual([
     ['hot[color].unnecessary 1 → 2', 'no effects', 'false'],
     ['no fields changed', 'no effects', 'true'],
     ['hot[color] removed', 'no effects', 'false'],
