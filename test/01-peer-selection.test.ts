@@ -89,9 +89,9 @@ test('returns an empty array when there are no peers or the fanout is 0', () => 
 
 test('returns a new array each time', () => {
   const first = selectPeers(0, [0, 1, 2, 3, 4], 3, createRandom());
-  const asReturned = [...first];
+  const asReturned = String(first);
   selectPeers(1, [0, 1, 2, 3, 4], 3, createRandom());
-  expect([...first]).toEqual(asReturned);
+  expect(String(first)).toBe(asReturned);
 });
 
 // Over thousands of calls, each peer is picked about equally often, and so is each pair of peers.

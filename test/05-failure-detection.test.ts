@@ -187,11 +187,11 @@ property('picks proxies at random');
 
 test('gives a peer until the next round to answer', () => {
   const node = driveNode(createNode, { members: [0, 1] });
-  probe(node);
+  const { target } = probe(node);
   node.wait(999);
-  expect(node.belief(1)).toBe('alive');
+  expect(node.belief(target)).toBe('alive');
   node.round();
-  expect(node.belief(1)).toBe('dead');
+  expect(node.belief(target)).toBe('dead');
 });
 
 test('spreads the same membership update, whichever node detects the failure', () => {

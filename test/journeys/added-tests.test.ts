@@ -37,8 +37,9 @@ test("an instructor's tests, plain or with ensure, get the same verdicts in watc
   );
 
   workshop.write(checks, workshop.read(checks).replace(withEnsure('among the checks'), ''));
+  const call = 'isNewer(color="red" v0 by 1, undefined)';
   const message = 'AssertionError: expected false to be true // Object.is equality';
   expect((await workshop.run('step', '3')).stdout).toContain(
-    `x plain\n    ${message}\n    test       ${specification}:${line}\n`,
+    `x plain\n    ${message}\n    given      ${call}\n    test       ${specification}:${line + 1}\n`,
   );
 });

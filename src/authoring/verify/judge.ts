@@ -8,7 +8,7 @@ const STACK_FRAME = /^\s*at .+:\d+(:\d+)?\)?$/m;
 const LIBRARY = /\b(vitest|fast-check|chai|AssertionError|node_modules|fc\.assert)\b/i;
 
 /** What is wrong with the explanation of a failure, as the learner reads it. */
-export function messageProblems({ message = '', place }: TestOutcome): string[] {
+export function messageProblems({ message = '', place, example }: TestOutcome): string[] {
   const lines = message.split('\n');
   // "given" lists every event that it takes to reproduce the failure.
   const longest = Math.max(...lines.filter((line) => partOf(line) !== 'given').map((line) => line.length));
@@ -19,7 +19,7 @@ export function messageProblems({ message = '', place }: TestOutcome): string[] 
   if (STACK_FRAME.test(message)) problems.push('has a stack frame in it');
   if (library !== undefined) problems.push(`mentions ${JSON.stringify(library)}, an implementation detail of the tests`);
   if (explanationIn(message) === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
-  const stranger = nodeOnlyInReason(message);
+  const stranger = example === 'failed' ? nodeOnlyInReason(message) : undefined;
   if (stranger !== undefined) problems.push(`names ${stranger} only in its reason, which must also fit the test's example`);
   return problems;
 }

@@ -208,8 +208,7 @@ export class Cluster<M = unknown> {
     const beliefs = this.#survey(others, (node) => this.belief(node, peer));
     // A false positive spreads, so the rarest answer is no clue to where it began.
     const accuser = this.#crashed.has(peer) ? undefined : this.#accusers.get(peer);
-    if (accuser !== undefined && this.#simulation.nodes[accuser]?.beliefs?.get(peer) === 'dead')
-      this.#select(accuser);
+    if (accuser !== undefined && this.#simulation.nodes[accuser]?.beliefs?.get(peer) === 'dead') this.#select(accuser);
     return observe(beliefs, {
       did: (states) => `left the other nodes considering node ${peer} ${states.join(' or ')}`,
       expected: (states) => `all of them to consider it ${states.join(' or ')}`,

@@ -48,7 +48,9 @@ test("each student gets their first failure, under the name that Moodle's upload
 
   unzip(archive, folder);
   const read = (student: string) => readFileSync(join(folder, `${student}_assignsubmission_file_feedback.txt`), 'utf8');
-  expect(read('Ann Ash_101')).toMatch(/Step 01, .* of 10 points\n.*\n  First failure: .*\n +your code .*\n +expected /);
+  expect(read('Ann Ash_101')).toMatch(
+    /Step 01, .* of 10 points\n.*\n  First failure: .*\n +given .*\n +your code .*\n +expected /,
+  );
   expect(read('Ann Ash_101')).not.toContain('Bob');
   expect(read('Bob Birch_102')).toContain('got function selectPeers() { [native code] }');
   expect(parseCsv(readFileSync(sheet)).rows[1]![6]!.text).toMatch(/^Très.*\nAnn<pre>.*your code/);
