@@ -662,7 +662,7 @@ check('gives a peer until the next round to answer', () => {
     // This only selects the message: correct code may track its probe in another field.
     const isForgotten = 'askOthers' in one.node && 'probe' in one.node && one.node.probe === undefined;
     one.round();
-    ensure(deadFor(one).join() === String(target), {
+    ensure(deadFor(one).length === 1 && deadFor(one).join() === String(target), {
       given: `it pinged node ${target}, got no ack, then a round began`,
       did: `considered ${list(deadFor(one))} dead`,
       gap: isForgotten ? 'askOthers' : undefined,

@@ -42,7 +42,7 @@ test('check says for programs that nothing is wrong, and where a solution or a s
   expect([code, said.ready]).toEqual([1, false]);
   const [first, second] = said.steps;
   expect(first!.passed).toBeLessThan(first!.tests);
-  expect(first!.problems[0]).toMatch(/^the solution fails ".+": your code /);
+  expect(first!.problems[0]).toMatch(/^the solution fails ".+": given .*\nyour code /);
   expect(second!.problems).toContainEqual(expect.stringMatching(/^steps.02-push.push.ts has been edited.*node rumor check 2$/));
   expect(second!.problems.join()).not.toContain('reset');
 });
