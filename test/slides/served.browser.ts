@@ -15,7 +15,7 @@ const COPIED = ['slides', 'src', 'solutions', 'steps', 'test/mistakes', 'rumor.j
 /** A presenter's own copy of the repository, so that saving a step disturbs nobody. */
 async function copyInto(folder: string): Promise<void> {
   for (const name of COPIED) await cp(join(root, name), join(folder, name), { recursive: true });
-  await cp(join(root, 'solutions'), join(folder, 'steps'), { recursive: true, filter: (from) => !from.endsWith('tsconfig.json') });
+  await cp(join(root, 'solutions'), join(folder, 'steps'), { recursive: true, filter: (from) => !/(tsconfig\.json|\.md)$/.test(from) });
   await symlink(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
 }
 
@@ -198,10 +198,11 @@ describe.skipIf(SKIP)('the served deck', () => {
 
   test('serves a saved question of a lesson, and says on the page what is wrong with a new section', async () => {
     await withServed(async ({ page }) => {
-      const lesson = join(folder, 'steps/02-push/README.md');
-      await writeFile(lesson, (await readFile(lesson, 'utf8')).replaceAll('b) ', 'b) just saved '));
       await writeFile(join(folder, 'slides/content/ours.md'), '<!-- minutes=four -->\n## Ours\n');
       await expect.poll(() => page.textContent('body')).toContain('ours, slide 1: the first line');
+      // One save at a time: a page that is reloading cannot hear of the next one.
+      const lesson = join(folder, 'steps/02-push/README.md');
+      await writeFile(lesson, (await readFile(lesson, 'utf8')).replaceAll('b) ', 'b) just saved '));
       const course = async (): Promise<string> => (await fetch(`${url}@id/__x00__virtual:course`)).text();
       await expect.poll(course).toContain('just saved');
     });
