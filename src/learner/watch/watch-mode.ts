@@ -222,6 +222,7 @@ class WatchMode implements Host {
             return recording;
           });
         } finally {
+          isWanted = false;
           if (session.prompt?.onKey === onKey) session.ask(undefined);
           closed(viewing);
         }

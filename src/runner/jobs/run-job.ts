@@ -84,9 +84,13 @@ export function runJob<J extends Job>(
     const round = last?.type === 'progress' ? last.progress.round : undefined;
     return { ok: false, fault: crashFault(failure, round, options), exitCode, printed };
   };
+  // On a busy machine, the child can outlive its result by seconds, when the caller is no longer waiting.
+  const reportBusy = (): void => {
+    if (last?.type !== 'result') options.onBusy?.();
+  };
   return new Promise((resolve) => {
     child.watch({
-      onBusy: options.onBusy,
+      onBusy: options.onBusy && reportBusy,
       onStuck: (failure) => (stuck = failure),
       onMessage(message: JobMessage<J>) {
         last = message;
