@@ -92,6 +92,8 @@ export interface PageRecording extends RunRecording, Spot {
   readonly views: readonly ViewName[];
   /** The animation has only some of the messages. Counts and node states are complete. */
   readonly isSampled: boolean;
+  /** It is the published recording of a withheld solution, so its scenario cannot be changed. */
+  readonly isPublished: boolean;
   readonly printed: string;
 }
 
@@ -129,8 +131,8 @@ export interface RunnerApi {
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
-  /** Repeats an experiment's run to measure it. */
-  conclude: (files: Files, experiment: Experiment, prediction: string) => Promise<Conclusion>;
+  /** Repeats an experiment's run to measure it, with `flags` added to its command. */
+  conclude: (files: Files, experiment: Experiment, prediction: string, flags?: string) => Promise<Conclusion>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
   inspect: (files: Files, args: string, view: ViewName, inspection: Inspection) => Promise<NodeHistory>;
   inspectTest: (files: Files, step: number, inspect: string) => Promise<readonly NodeHistory[]>;

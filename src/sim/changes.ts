@@ -10,6 +10,7 @@ import { DEFAULTS, isNodeFailure, type Fault, type Scenario } from './scenario.t
 /** So many rounds at least are played after a change, to see what comes of it. */
 const ROUNDS_AFTER = 10;
 const MOST_ROUNDS = 100_000;
+const EARLY_CRASH = 3;
 const LETTERS = 26;
 
 type LinkFault = Extract<Fault, { type: 'link' }>;
@@ -79,6 +80,24 @@ export function cutBetween(scenario: Scenario, [from, to]: readonly [readonly No
 export function mend(scenario: Scenario, round: number): Change {
   const faults = scenario.faults.flatMap((fault) => (isCut(fault, round) ? endedBefore(fault as LinkFault, round) : [fault]));
   return { scenario: withFaults(scenario, faults, round), said: `${outageIn(scenario, round) === 'link' ? 'the link is restored' : 'the partition heals'} in round ${round}` };
+}
+
+/**
+ * The round for a change to a run that has ended. A crash or a partition would find nothing left to disturb, so it
+ * moves to the start. Anything else, such as a heal or a write, continues the run in round `next`.
+ */
+export function roundAfterEnd(scenario: Scenario, change: (round: number) => Change, next: number): number {
+  function outageAddedIn(round: number): Fault | undefined {
+    const added = change(round).scenario.faults.filter((fault) => !scenario.faults.includes(fault));
+    return added.find((fault) => fault.at === round && (fault.type === 'crash' || carriesNothing(fault)));
+  }
+  const outage = outageAddedIn(next);
+  if (outage === undefined) return next;
+  // A partition must come before the rumor crosses it. A crash waits, so that it cannot wipe out the only copy.
+  let round = outage.type === 'crash' ? Math.min(next, EARLY_CRASH) : 1;
+  // Where the scenario already has this outage, the same action would end it.
+  while (outageAddedIn(round) === undefined) round++;
+  return round;
 }
 
 /** A client writes at `node` in `round`: something newer than all before, or `again` what was written first. */

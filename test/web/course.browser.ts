@@ -47,6 +47,19 @@ test('the page is at most 10 MB with recordings in place of solutions', () => {
   expect(statSync(new URL(url)).size).toBeLessThanOrEqual(10e6);
 });
 
+test('the tour plays the recordings of withheld steps, and offers no changes to them', async () => {
+  const page = await openWith({});
+  await page.goto(`${url}#4?watch=experiment-1`);
+  await page.click('#guide .answers button');
+  await expectText(page, '#guide .conclusion', '21 of 40 nodes had never heard');
+  await expectText(page, '#guide figcaption', 'This is a recording');
+  expect(await page.isVisible('#guide button:text("Partition")')).toBe(false);
+  await page.goto(`${url}#7?watch=finale`);
+  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
+  await page.click('#write');
+  await expectText(page, '#guide .waiting .primary', 'Go to step 1');
+});
+
 test('a correction of one operator reaches a begun step, and can be undone', async () => {
   const withBug = (code: string): string => code.replace(/^( +if \(.*)===/m, '$1!==');
   const starter = starterOf(solution(5), 5);

@@ -54,7 +54,8 @@ test('the experiment has most of the window until the learner returns to the cod
   const ring = (await page.locator('#guide .network').boundingBox())!;
   const label = (await page.locator('#guide .numbers span:text-is("10")').boundingBox())!;
   await page.mouse.click(label.x - 12, ring.y + ring.height / 2);
-  await expectText(page, '#guide figcaption', 'Node 10 goes down in round 30.');
+  await expectText(page, '#guide figcaption', 'Node 10 goes down in round 3.');
+  await expect.poll(() => page.innerText('#guide')).not.toContain('20 of 40 replicas');
   await expectText(page, '#guide .legend', 'crashed');
   await page.click('#guide button:text("Reset")');
   await page.waitForSelector('#guide .concluded');

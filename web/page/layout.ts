@@ -48,6 +48,11 @@ export function setUpLayout(): void {
   on('edited', () => enlargeGuide(false));
   // A press must land where it was aimed, so the editor grows only after it.
   for (const type of ['click', 'keyup']) byId('code').addEventListener(type, () => enlargeGuide(false));
+  // Any click outside the small screen's menu button is a choice, or dismisses the menu.
+  document.body.addEventListener('click', ({ target }) => {
+    const menu = byId('menu');
+    menu.ariaExpanded = String(menu.contains(target as Node) && menu.ariaExpanded !== 'true');
+  });
   applySizes();
 }
 
@@ -59,7 +64,7 @@ export function enlargeGuide(isEnlarged: boolean): void {
 /** The result only grows while the tests keep failing, so that the editor does not jump with every edit. */
 function fitFailure(): void {
   const panel = byId(resultPanel);
-  const failure = panel.querySelector('.failure, .violation, .gap-task, .success .row');
+  const failure = panel.querySelector('.failure, .violation, .gap-task, .waiting, .success .row');
   if (failure === null || failure.closest('.success') !== null) failureHeight = 0;
   if (failure?.checkVisibility()) {
     // The lab scrolls its choices out of view on purpose.
@@ -126,7 +131,7 @@ export function returnTo({ pane, panel, side: saved = 'lesson' }: Place): void {
   if (!isSidePanel(panel)) showPane(isSidePanel(pane) ? side : pane);
 }
 
-function maximize(name: string | undefined): void {
+export function maximize(name: string | undefined): void {
   if (name === undefined) delete workshop.dataset.maximized;
   else workshop.dataset.maximized = name;
   for (const id of ['maximize', 'maximize-run']) byId(id).textContent = name === undefined ? 'Maximize' : 'Restore';

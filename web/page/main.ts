@@ -12,15 +12,15 @@ import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/edi
 import { emit, on } from './events.ts';
 import { clearHints } from './hints.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
-import { returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
+import { maximize, returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
 import { scrollToSection, showDocument } from './lesson/markdown.ts';
 import { setUpRoom } from './room.ts';
-import { currentRoute, historyState, WELCOME } from './route.ts';
+import { currentRoute, historyState, linkToTask, WELCOME } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
-import { runTests, scheduleTests } from './test-loop.ts';
+import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
 import { standingOfStep, surveySteps } from './testing.ts';
 import { download, importFiles } from './transfer.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
@@ -28,14 +28,18 @@ import { setUpUpdates } from './update.ts';
 import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
 import { beginVisit } from './guide/visit.ts';
 import { refreshSuccess } from './panels.ts';
+import { findStop, type Stop } from '../../src/learner/model/tour.ts';
+import { goToTask } from './guide/parts.ts';
+import { TOUR, tourLink } from './guide/tour.ts';
 
 const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
 );
 const reader = byId('lesson');
-/** The step in the editor. It is undefined at first, and beside an incident. */
+/** The step in the editor. It is undefined at first, on the tour, and beside an incident. */
 let lesson: Lesson | undefined;
 let page = '';
+let stop: Stop | undefined;
 
 function openRoute(): void {
   const route = currentRoute();
@@ -44,16 +48,19 @@ function openRoute(): void {
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
   const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
-  const previous = page;
+  const previous = stop === undefined ? page : undefined;
+  stop = route.stop === undefined ? undefined : findStop(TOUR, Number(wanted), route.stop);
   page = article?.id ?? String(step?.number ?? WELCOME);
   // Remove the section from the address, so that a reload keeps the reader's place.
-  if (route.page !== page || route.section !== undefined) history.replaceState(null, '', `#${page}`);
+  if (route.page !== page || route.section !== undefined || route.skipsOpening)
+    history.replaceState(null, '', `#${page}`);
   closeDialog();
   if (page === previous && route.section !== undefined) return showSection(route.section);
   discardFigures();
   closeGuide();
   document.body.classList.toggle('welcome', step === undefined);
   document.body.classList.toggle('incident', article !== undefined);
+  document.body.classList.toggle('touring', stop !== undefined);
   byId('welcome').hidden = step !== undefined;
   byId('workshop').hidden = step === undefined;
   if (step === undefined) {
@@ -62,6 +69,8 @@ function openRoute(): void {
     void surveySteps();
     return;
   }
+  byId('menu-step').textContent = article ? '' : labelOf(step.number);
+  if (stop !== undefined) return openStop(step);
   openPage(step, article);
   if (article) {
     lesson = undefined;
@@ -72,6 +81,7 @@ function openRoute(): void {
     openStep(step);
     if (route.run) play(route.run);
     if (place) returnTo(place);
+    if (route.skipsOpening) goToTask();
   }
   if (route.section !== undefined) showSection(route.section);
 }
@@ -122,10 +132,26 @@ function openStep(step: Lesson): void {
   void runTests(step);
 }
 
+function openStop(step: Lesson): void {
+  lesson = undefined;
+  cancelTests();
+  document.title = `${step.title} · Rumor Has It`;
+  byId('menu-title').textContent = step.title;
+  byId<HTMLAnchorElement>('write').href = linkToTask(step.number);
+  resetSimulation(step);
+  selectPanel('guide');
+  showPane('guide');
+  maximize(undefined);
+  showProgress();
+  beginVisit(step, stop);
+  openGuide(step);
+}
+
 function showProgress(): void {
   for (const [index, each] of lessons.entries()) {
     const link = links[index]!;
     const standing = standingOfStep(each);
+    link.href = (stop && tourLink(each)) ?? `#${each.number}`;
     link.className = standing.replace(' ', '-');
     link.title = `${each.title} (${standing === 'unknown' ? 'not tested yet' : standing})`;
     link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');
@@ -180,7 +206,7 @@ addEventListener('hashchange', openRoute);
 // A link to a section of the open page adds no history entry, from which Back would lead nowhere.
 addEventListener('click', (event) => {
   const [linked, section] = (event.target as Element).closest('a')?.getAttribute('href')?.split('?section=') ?? [];
-  if (linked !== `#${page}` || section === undefined) return;
+  if (stop !== undefined || linked !== `#${page}` || section === undefined) return;
   event.preventDefault();
   closeDialog();
   showSection(section);

@@ -20,6 +20,7 @@ import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import type { NextActions } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
+import { renderWaiting } from './guide/parts.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -51,16 +52,16 @@ export function showReport(lesson: Lesson, report: TestReport): void {
   const { outcome } = report;
   const phase = currentPhase({ isOpening: false, experiment: undefined });
   const panel = byId('tests');
-  if (phase.kind === 'writing' && phase.gap !== undefined) {
+  if (phase.kind === 'waiting') {
+    showStatus(`Waiting for step ${phase.awaited.number}`, 'dim');
+    panel.replaceChildren(renderWaiting(lesson, phase.awaited));
+  } else if (phase.kind === 'writing' && phase.gap !== undefined) {
     showStatus(`Next: write ${phase.gap.name}`, 'dim');
     panel.replaceChildren(...renderTask(phase.gap, holds(outcome)));
   } else {
     const test = 'test' in phase ? phase.test : undefined;
     const tests = required(outcome);
-    const count =
-      test?.failure?.kind === 'todo' && test.failure.step < lesson.number
-        ? `Waiting for step ${test.failure.step}`
-        : `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
+    const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
     showStatus(phase.kind === 'broken' ? 'The tests cannot run' : count, phase.kind === 'passed' ? 'good' : 'bad');
     panel.replaceChildren(...renderResult(lesson, report, test));
     if (phase.kind === 'passed') panel.prepend(renderSuccess(lesson, phase));

@@ -1,5 +1,6 @@
-/** The URL fragment: `home`, a step number or an article's folder, optionally followed by a section or a run. */
+/** The URL fragment: `home`, a step number or an article's folder, optionally followed by a place within that page. */
 import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
+import type { Stop } from '../../src/learner/model/tour.ts';
 
 export const WELCOME = 'home';
 
@@ -14,12 +15,29 @@ export interface LinkedRun extends PlayCommand {
   readonly view?: string | undefined;
 }
 
-export function currentRoute(): { page: string; run?: LinkedRun; section?: string | undefined } {
+export interface Route {
+  readonly page: string;
+  readonly run?: LinkedRun;
+  readonly section?: string | undefined;
+  /** The name of a stop on the tour. */
+  readonly stop?: string | undefined;
+  readonly skipsOpening?: boolean;
+}
+
+export function currentRoute(): Route {
   const [page = '', ...query] = location.hash.slice(1).split('?');
   const parameters = new URLSearchParams(query.join('?'));
-  const args = parameters.get('play');
-  if (args === null) return { page, section: parameters.get('section') ?? undefined };
-  return { page, run: { args, file: parameters.get('file') ?? undefined, view: parameters.get('view') ?? undefined } };
+  const { play: args, file, view, section, watch: stop } = Object.fromEntries(parameters);
+  if (args === undefined) return { page, section, stop, skipsOpening: parameters.has('task') };
+  return { page, run: { args, file, view } };
+}
+
+export function linkToStop({ step, name }: Stop): string {
+  return `#${step}?watch=${name}`;
+}
+
+export function linkToTask(step: number): string {
+  return `#${step}?task`;
 }
 
 /** The address of the current page with this run in its simulation. */

@@ -12,7 +12,8 @@ import { stopSurvey, surveySteps, TEST_TIMEOUT_MS, testResults, testStep, writte
 import { CancelledError, WorkerClient } from './worker-client.ts';
 import { unfinishedDependency } from '../../src/learner/model/standing.ts';
 import { followResult } from './guide/guide.ts';
-import { noteInVisit } from './guide/visit.ts';
+import { currentPhase, noteInVisit } from './guide/visit.ts';
+import { awaitedStep } from '../../src/learner/model/phase.ts';
 
 const TYPING_PAUSE_MS = 350;
 const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
@@ -25,7 +26,7 @@ export function scheduleTests(lesson: Lesson): void {
   typingTimer = window.setTimeout(() => void runTests(lesson), TYPING_PAUSE_MS);
 }
 
-function cancelTests(): void {
+export function cancelTests(): void {
   stopSurvey();
   clearTimeout(typingTimer);
   runner.cancel();
@@ -41,7 +42,7 @@ export async function runTests(lesson: Lesson): Promise<void> {
     const files = currentFiles();
     const report = await testStep(lesson, runner);
     if (run !== latestRun) return;
-    noteInVisit({ outcome: report.outcome });
+    noteInVisit({ outcome: report.outcome, awaited: awaitedStep(lesson, writtenSteps(), report.outcome) });
     showReport(lesson, report);
     if (report.gapLine !== undefined && firstFailure(report.outcome) !== undefined) openAtFailure(report.gapLine);
     offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
@@ -60,7 +61,7 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
   await surveySteps(lesson);
   if (!isCurrent()) return;
   const unfinished = unfinishedDependency(lesson, writtenSteps(), testResults());
-  if (unfinished && !isDone(report.outcome)) {
+  if (unfinished && !isDone(report.outcome) && currentPhase({ isOpening: false }).kind !== 'waiting') {
     showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
   }
 }

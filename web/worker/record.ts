@@ -50,6 +50,7 @@ export async function record(text: string, view?: ViewName): Promise<PageRecordi
     views: viewsOf(step, recording.scenario),
     frames: kindOf(step).sendsJson ? frames.map(withShortMessages) : frames,
     isSampled: sample.isPartial,
+    isPublished: plan.loadDemo !== undefined,
     printed: printer.text,
   };
 }

@@ -20,6 +20,7 @@ import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js'
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
 import { incidentPages } from '../../course/content/incidents.ts';
+import { FINALE } from '../../course/content/finale.ts';
 
 /** Its imports include the simulator and the recorder. */
 const THIS_FILE = 'src/classroom/publish/record-demos.ts';
@@ -29,13 +30,13 @@ const PLAY: Grammar = {
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard and featured run, and every `play` command that a page quotes. */
+/** Records each withheld step's standard and featured run, the finale, and every `play` command that a page quotes. */
 export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
-  const runs = [...standardRuns, ...pages.flatMap(runsInPage)];
+  const runs = [...standardRuns, ...[FINALE.run, FINALE.baseline, ...pages.flatMap(commandsIn)].map(runOf)];
   const read = readerOf(ROOT);
   const demos = new Map<string, Buffer>();
   for (const { step, scenario } of runs) {
@@ -59,10 +60,11 @@ async function recordDemo(step: Step, scenario: Scenario, read: FileReader): Pro
   return demo;
 }
 
-function runsInPage(page: string): { step: Step; scenario: Scenario }[] {
-  const commands = readText(ROOT, page).matchAll(/^\$ node rumor play (.+)$/gm);
-  return [...commands].map(([, words]) => {
-    const { request } = wantedRun(parse(PLAY, words!.trim().split(/\s+/)), join(ROOT, 'solutions'));
-    return { step: ALL_STEPS[request.step - 1]!, scenario: request.scenario };
-  });
+function commandsIn(page: string): string[] {
+  return [...readText(ROOT, page).matchAll(/^\$ node rumor play (.+)$/gm)].map(([, args]) => args!);
+}
+
+function runOf(args: string): { step: Step; scenario: Scenario } {
+  const { request } = wantedRun(parse(PLAY, args.trim().split(/\s+/)), join(ROOT, 'solutions'));
+  return { step: ALL_STEPS[request.step - 1]!, scenario: request.scenario };
 }

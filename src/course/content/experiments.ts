@@ -96,19 +96,20 @@ export function runsToMeasure({ run, readings, standardReadings }: Experiment): 
 
 /**
  * `figures` has one entry for each reading of `runsToMeasure`. Code that passes its tests can still behave
- * differently from the lesson, and then the prediction is not judged.
+ * differently from the lesson, and then the prediction is not judged. An empty prediction gets only the answer.
  */
 export function conclude(experiment: Experiment, prediction: string, figures: readonly Figure[]): Conclusion {
   const { question, caption, conditions, readings } = experiment;
   const own = figures.slice(conditions.length, readings.length);
   const standard = figures.slice(readings.length);
   const result = caption.replace(PLACEHOLDER, (_, prefix?: string) => String((prefix ? standard : own).shift()));
-  const predicted = `You predicted ${labeledAnswer(question, prediction)}.`;
   const answer = labeledAnswer(question, question.right);
   const explanation = question.because;
   if (!conditions.every((condition, index) => isMet(condition, figures[index]!))) {
     return { result, verdict: `This run is unusual. With most solutions, the answer is ${answer}.`, explanation };
   }
+  if (prediction === '') return { result, verdict: `The answer is ${answer}.`, explanation };
+  const predicted = `You predicted ${labeledAnswer(question, prediction)}.`;
   const verdict = prediction === question.right ? `${predicted} Correct.` : `${predicted} The answer is ${answer}.`;
   return { result, verdict, explanation };
 }

@@ -1,13 +1,19 @@
 /** Says where the learner is in a step, what to show there, and what comes next. Both editions present it. */
 import type { Experiment } from '../../course/content/experiments.ts';
-import { ALL_STEPS, nextStep, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, nextStep, type Step } from '../../course/content/steps.ts';
 import type { OpenGap } from '../../course/source/partial-step.ts';
 import type { Walkthrough } from '../../recording/walkthrough.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+import type { Written } from './standing.ts';
+import type { Stop } from './tour.ts';
 
 /** What has happened since the learner opened the step. */
 export interface Visit {
+  /** The learner is on the tour, where their code plays no part. */
+  readonly stop?: Stop | undefined;
+  /** See `awaitedStep`. */
+  readonly awaited?: Step | undefined;
   /** The step's file is still the starter, and the learner has not moved past its introduction. */
   readonly isOpening?: boolean;
   /** The latest complete test result. */
@@ -29,8 +35,11 @@ export interface NextActions {
 }
 
 export type Phase =
+  | { readonly kind: 'touring'; readonly stop: Stop }
   /** Shows the problem and the walkthrough. */
   | { readonly kind: 'opening' }
+  /** An earlier step is not written, which is no failure. Offers to watch this step, or to catch up. */
+  | { readonly kind: 'waiting'; readonly awaited: Step }
   /** There is no result yet. */
   | { readonly kind: 'testing' }
   /** Everything that is written passes. Shows the task and the example of the next gap. */
@@ -47,8 +56,10 @@ export type Phase =
 export type Evidence = 'event' | 'run';
 
 export function phaseOf(visit: Visit): Phase {
-  const { isOpening, outcome, early, experiment, experiments = [], experimentsTried = 0 } = visit;
+  const { stop, awaited, isOpening, outcome, early, experiment, experiments = [], experimentsTried = 0 } = visit;
+  if (stop !== undefined) return { kind: 'touring', stop };
   if (isOpening === true) return { kind: 'opening' };
+  if (awaited !== undefined) return { kind: 'waiting', awaited };
   if (early !== undefined) return failing(early);
   if (outcome === undefined) return { kind: 'testing' };
   const test = firstFailure(outcome);
@@ -64,6 +75,16 @@ export function phaseOf(visit: Visit): Phase {
 function failing(test: TestOutcome): Phase {
   if (!hasEvents(test)) return { kind: 'failing', test, evidence: undefined };
   return { kind: 'failing', test, evidence: replayOfFailure(test) === test.input?.replay ? 'event' : 'run' };
+}
+
+/** The unwritten earlier step that holds up this one. Once the learner edits this one, its own failures come first. */
+export function awaitedStep(step: Step, files: readonly Written[], outcome?: StepOutcome): Step | undefined {
+  const isEmpty = ({ number }: Step): boolean => files[number - 1]?.file === 'starter';
+  const earlier = dependenciesOf(step);
+  const failure = outcome && firstFailure(outcome)?.failure;
+  const withOpenGap = earlier.find(({ number }) => failure?.kind === 'todo' && failure.step === number);
+  if (withOpenGap === undefined && !isEmpty(step)) return undefined;
+  return earlier.find((each) => isEmpty(each) || each === withOpenGap);
 }
 
 /** The index of the walkthrough's row that shows a gap at work. */

@@ -1,5 +1,5 @@
 /** The keys of the full-screen viewer. */
-import { isCutIn, isDownIn, stepLoss, toggleCut, toggleNode, type Change } from '../../sim/changes.ts';
+import { isCutIn, isDownIn, roundAfterEnd, stepLoss, toggleCut, toggleNode, type Change } from '../../sim/changes.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { bindingFor, DIGITS, type Binding } from '../../terminal/bindings.ts';
 import type { Size } from '../../terminal/line.ts';
@@ -158,11 +158,14 @@ function nextSeed(viewer: Viewer): Viewer {
   return { ...viewer, wanted: { scenario: { ...scenarioOf(viewer), seed }, restart: true, said } };
 }
 
-/** A change takes effect in the next round. */
+/** A change takes effect in the next round, except that a new outage replays a run that has ended. */
 function change(viewer: Viewer, apply: (scenario: Scenario, round: number) => Change): Viewer {
-  const { scenario, said } = apply(scenarioOf(viewer), viewer.player.round + 1);
-  if (scenario === scenarioOf(viewer)) return { ...viewer, notice: said };
-  return { ...viewer, wanted: { scenario, restart: viewer.wanted?.restart ?? false, said } };
+  const before = scenarioOf(viewer);
+  const next = viewer.player.round + 1;
+  const start = isAtEnd(viewer.player) ? roundAfterEnd(before, (round) => apply(before, round), next) : next;
+  const { scenario, said } = apply(before, start);
+  if (scenario === before) return { ...viewer, notice: said };
+  return { ...viewer, wanted: { scenario, restart: start < next || viewer.wanted?.restart === true, said } };
 }
 
 function openEvents(viewer: Viewer): Viewer {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { cutBetween, isCutIn, isDownIn, lossIn, outageIn, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
+import { cutBetween, isCutIn, isDownIn, lossIn, outageIn, roundAfterEnd, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from '../view/films.ts';
 
 const calm = defineScenario({ rounds: 20 });
@@ -120,4 +120,24 @@ it.each([
 ] as const)('a dead link %j is called a %s', (ends, kind) => {
   const scenario = defineScenario({ nodes: 4, faults: [{ type: 'link', loss: 1, at: 2, ...ends }] });
   expect([outageIn(scenario, 1), outageIn(scenario, 2)]).toEqual([undefined, kind]);
+});
+
+describe('after the end of a run', () => {
+  const crashed = toggleNode(calm, 17, 2).scenario;
+  const split = toggleCut(calm, 1).scenario;
+  const toggle17: typeof toggleCut = (scenario, round) => toggleNode(scenario, 17, round);
+  const write: typeof toggleCut = (scenario, round) => writeAt(scenario, 0, round);
+
+  it.each([
+    ['a crash', 3, calm, toggle17],
+    ['a crash beside another fault', 3, split, toggle17],
+    ['a partition', 1, crashed, toggleCut],
+    ['a second partition', 8, toggleCut(split, 8).scenario, toggleCut],
+    ['a second crash of one node', 9, toggle17(crashed, 8).scenario, toggle17],
+    ['a recovery', 21, crashed, toggle17],
+    ['a heal', 21, split, toggleCut],
+    ['a write', 21, calm, write],
+  ])('%s happens in round %i', (_, expected, scenario, change) => {
+    expect(roundAfterEnd(scenario, (round) => change(scenario, round), 21)).toBe(expected);
+  });
 });

@@ -192,6 +192,12 @@ describe('a change of the world', () => {
     }
   });
 
+  it('that partitions a finished run plays it again, with the rumor on one side', () => {
+    const { player } = grant(press(open(last), 'c'));
+    expect(player).toMatchObject({ round: 0, isPlaying: true });
+    expect(player.recording.frames.at(-1)!.knowing).toBe(film.scenario.nodes / 2);
+  });
+
   it('to the next seed stays paused in the same round', () => {
     const viewer = grant(press(open(3), 'n'));
     expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, notice: 'seed 8 (space to resume)' });

@@ -38,6 +38,7 @@ export function setUpGuide(): void {
     leaveOpening();
   });
   on('workReplaced', () => {
+    isInUse = false;
     if (material !== undefined && !isStarter(material.lesson, workOn(material.lesson).source)) leaveOpening();
   });
   on('movedOn', () => {
@@ -67,7 +68,7 @@ export function openGuide(lesson: Lesson): void {
 }
 
 function primaryButton(): HTMLElement | null {
-  return panel.querySelector('.opening .primary');
+  return panel.querySelector(':is(.opening, .stop .onward, .waiting) .primary');
 }
 
 /** Call this with each test result. `inspect` repeats a failing test, and records its events. */
@@ -121,12 +122,17 @@ function render(): boolean {
   const phase = currentPhase();
   const parts = partsOf(phase, material!);
   // The guide's button is then the one to press, and not that of the test result.
-  document.body.classList.toggle('guided', phase.kind === 'opening');
+  document.body.classList.toggle('guided', phase.kind === 'opening' || phase.kind === 'waiting');
   if (phase.kind === 'passed') material = { ...material!, hasSeenRun: true };
   if (parts.map(({ key }) => key).join() === [...shown.keys()].join()) return false;
   if (!shown.has(parts[0]!.key)) panel.scrollTop = 0;
   shown = new Map(parts.map((part) => [part.key, shown.get(part.key) ?? part.render()]));
-  panel.replaceChildren(...shown.values());
+  // Detaching a part that stays would take the focus from it.
+  const elements: Element[] = [...shown.values()];
+  for (const child of Array.from(panel.children)) if (!elements.includes(child)) child.remove();
+  for (const [index, element] of elements.entries()) {
+    if (panel.children[index] !== element) panel.insertBefore(element, panel.children.item(index));
+  }
   return true;
 }
 

@@ -2,22 +2,27 @@
 import { renderCard } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
-import { featuredArguments, labelOf } from '../../../src/course/content/steps.ts';
-import { REAL_SYSTEMS_PAGE, takeawaysAfter } from '../../../src/course/content/takeaways.ts';
-import { exampleOf, type Phase } from '../../../src/learner/model/phase.ts';
+import { dependenciesOf, labelOf, type Step } from '../../../src/course/content/steps.ts';
+import { takeawaysAfter } from '../../../src/course/content/takeaways.ts';
+import { exampleOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
 import { exchangesIn, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { Lesson, TestReport } from '../../protocol.ts';
 import { focusEditor } from '../editor/editor.ts';
 import { replayRun } from '../lesson/commands.ts';
-import { renderExperiment } from '../lesson/experiment.ts';
-import { addFigure, renderFigure } from '../lesson/figure.ts';
+import { renderExperiment, renderFinale } from '../lesson/experiment.ts';
+import { renderFigure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
-import { showDocument } from '../lesson/markdown.ts';
 import { currentPhase, moveOn } from './visit.ts';
-import { byId } from '../dom.ts';
+import { catchUp } from '../actions.ts';
+import { showPane } from '../layout.ts';
+import { lessonOf } from '../store.ts';
+import { hasPassed } from '../testing.ts';
+import { renderOnward, renderStandardRun, renderTakeaways, titleOf } from './pieces.ts';
+import { renderStop, tourLink } from './tour.ts';
+import { FINALE } from '../../../src/course/content/finale.ts';
 
 export interface Material {
   readonly lesson: Lesson;
@@ -34,10 +39,30 @@ export interface Part {
 }
 
 export function partsOf(phase: Phase, material: Material): Part[] {
-  const { lesson, report, event } = material;
-  if (phase.kind === 'opening') return [{ key: 'opening', render: () => renderOpening(lesson) }];
-  if (phase.kind === 'passed') return [heading('Your code in a cluster'), runPart(material), ...takeawayParts(lesson)];
-  if (phase.kind === 'experiment') return [experimentPart(lesson, phase.experiment)];
+  const { lesson } = material;
+  switch (phase.kind) {
+    case 'touring':
+      return [{ key: 'stop', render: () => renderStop(phase.stop, lesson) }];
+    case 'opening':
+      return [{ key: 'opening', render: () => renderOpening(lesson) }];
+    case 'waiting':
+      return [
+        heading(titleOf(lesson)),
+        { key: phase.awaited.folder, render: () => renderWaiting(lesson, phase.awaited) },
+      ];
+    case 'passed':
+      return [...runParts(material), ...takeawayParts(lesson), nextPart(phase)];
+    case 'experiment':
+      return [
+        experimentPart(lesson, phase.experiment),
+        ...(phase.untried === phase.experiment ? [] : [nextPart(phase)]),
+      ];
+    default:
+      return [...taskParts(phase, material), onwardPart('Go to the code', goToTask)];
+  }
+}
+
+function taskParts(phase: Phase, { lesson, report, event }: Material): Part[] {
   const task = { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
   const replay = phase.kind === 'failing' ? replayOfFailure(phase.test) : undefined;
   if (replay !== undefined) {
@@ -67,22 +92,50 @@ function titleRow(...content: HTMLElement[]): HTMLElement {
   return el('div', { class: 'row' }, ...content);
 }
 
+/** A small screen shows the guide without the editor and the result, so it needs a way on of its own. */
+function onwardPart(label: string, run: () => void): Part {
+  return { key: label, render: () => renderOnward(button(label, run, 'primary')) };
+}
+
+function nextPart({ untried, nextStep }: NextActions): Part {
+  if (untried !== undefined) return onwardPart(`Now break it: ${untried.title}`, () => moveOn({ experiment: untried }));
+  if (nextStep === undefined) return onwardPart('Show the result', () => showPane('result'));
+  return onwardPart(`On to step ${nextStep.number}`, () => location.assign(`#${nextStep.number}`));
+}
+
+export function goToTask(): void {
+  moveOn({ isOpening: false });
+  const phase = currentPhase();
+  if (phase.kind === 'waiting' || phase.kind === 'passed' || phase.kind === 'experiment') return;
+  focusEditor(phase.kind === 'writing' ? phase.gap?.line : undefined);
+}
+
 function renderOpening(lesson: Lesson): HTMLElement {
-  const { number, title, opening, walkthrough } = lesson;
-  function leave(): void {
-    moveOn({ isOpening: false });
-    const phase = currentPhase();
-    // On a small screen, the editor would hide the task.
-    if (phase.kind === 'writing' && byId('editor').checkVisibility()) focusEditor(phase.gap?.line);
-  }
-  const name = el('h2', {}, `Step ${labelOf(number)}: ${title}`);
+  const { number, opening, walkthrough } = lesson;
+  const name = el('h2', {}, titleOf(lesson));
   const problem = renderExcerpt(opening, lesson);
   if (walkthrough === undefined) {
     const lessonLink = el('a', { href: `#${number}?section=the-idea` }, 'Read the idea first');
-    return el('div', {}, titleRow(name), problem, titleRow(button('Your turn', leave, 'primary'), lessonLink));
+    return el('div', {}, titleRow(name), problem, titleRow(button('Your turn', goToTask, 'primary'), lessonLink));
   }
-  const skip = button('Skip to the task', leave, 'link');
-  return el('div', { class: 'opening' }, titleRow(name, skip), problem, renderWalkthrough(walkthrough, leave));
+  const href = tourLink(lesson, 'run');
+  const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
+  const scene = renderWalkthrough(walkthrough, { onward: { label: 'Your turn', run: goToTask }, alternative });
+  return el('div', { class: 'opening' }, titleRow(name, button('Skip to the task', goToTask, 'link')), problem, scene);
+}
+
+export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
+  const href = tourLink(lesson);
+  const canCatchUp = dependenciesOf(lesson).every((step) => lessonOf(step).solution !== undefined || hasPassed(step));
+  const choices: HTMLElement[] = [
+    el('a', { href: `#${awaited.number}`, class: 'button' }, `Go to step ${awaited.number}`),
+  ];
+  if (canCatchUp) choices.unshift(button('Catch up', () => void catchUp(lesson)));
+  if (href !== undefined) choices.push(el('a', { href, class: 'button' }, 'Watch this step'));
+  choices[0]!.classList.add('primary');
+  const reason = `This step builds on step ${labelOf(awaited.number)}, which you have not finished.`;
+  const remedy = canCatchUp ? ' Catching up fills in the earlier steps for you.' : '';
+  return el('div', { class: 'waiting' }, el('p', {}, reason, remedy), el('p', { class: 'row wrap' }, ...choices));
 }
 
 function eventPart(event: FailingEvent): Part {
@@ -95,28 +148,26 @@ function eventPart(event: FailingEvent): Part {
   return { key: JSON.stringify(event), render };
 }
 
-function runPart({ lesson, hasSeenRun }: Material): Part {
-  function render(): HTMLElement {
-    const figure = addFigure({ args: featuredArguments(lesson) }, '', { allowsChanges: true });
-    figure.openToChanges();
-    if (hasSeenRun === true) figure.skipToEnd();
-    return figure.element;
+/** The page cannot start real processes, so the cluster's step ends on the finale. */
+function runParts({ lesson, hasSeenRun: opensAtResult }: Material): Part[] {
+  if (lesson.reward === 'cluster') {
+    return [heading(FINALE.title), { key: 'run', render: () => renderFinale({}, opensAtResult) }];
   }
-  return { key: 'run', render };
+  return [
+    heading('Your code in a cluster'),
+    { key: 'run', render: () => renderStandardRun(lesson, { opensAtResult }) },
+  ];
 }
 
 function takeawayParts(lesson: Lesson): Part[] {
   const takeaways = takeawaysAfter(lesson);
-  if (takeaways === undefined) return [];
-  const text = [...takeaways.rules, takeaways.reference].join(' ');
-  const open = (): void => showDocument(REAL_SYSTEMS_PAGE);
-  const render = (): HTMLElement => el('p', {}, `${text} `, button('How real systems converge', open, 'link'));
-  return [{ key: 'takeaways', render }];
+  return takeaways === undefined ? [] : [{ key: 'takeaways', render: () => renderTakeaways(takeaways) }];
 }
 
 function experimentPart({ experiments }: Lesson, experiment: Experiment): Part {
   const index = experiments.indexOf(experiment);
   const onPredicted = (): void => moveOn({ experimentsTried: index + 1 });
-  const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderExperiment(experiment, onPredicted));
+  const render = (): HTMLElement =>
+    el('div', { class: 'experiment' }, ...renderExperiment(experiment, { onPredicted }));
   return { key: `experiment ${index}`, render };
 }

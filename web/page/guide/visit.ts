@@ -1,13 +1,16 @@
 /** What has happened since the learner opened the step, as input for the shared model. */
-import { phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
+import { awaitedStep, phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
 import type { Lesson } from '../../protocol.ts';
 import { emit } from '../events.ts';
 import { isStarter, workOn } from '../store.ts';
+import { writtenSteps } from '../testing.ts';
+import type { Stop } from '../../../src/learner/model/tour.ts';
 
 let visit: Visit = {};
 
-export function beginVisit(lesson: Lesson): void {
-  visit = { isOpening: isStarter(lesson, workOn(lesson).source), experiments: lesson.experiments };
+export function beginVisit(lesson: Lesson, stop?: Stop): void {
+  const isOpening = isStarter(lesson, workOn(lesson).source);
+  visit = { stop, isOpening, awaited: awaitedStep(lesson, writtenSteps()), experiments: lesson.experiments };
 }
 
 /** `overrides` asks where the learner would be, for example without the opening. */

@@ -1,62 +1,61 @@
-/** A lesson's experiment: a prediction, then the run, and at its end what happened and why. */
+/** A question beside its network, then the run, and at its end what happened. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
+import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
+import type { PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { currentFiles } from '../store.ts';
-import { describeError } from '../syntax-error.ts';
-import { addFigure } from './figure.ts';
+import { ConcludedRun, type RunContext } from './concluded-run.ts';
 
+const LETTERS = 'abc';
 const recorder = createRecorder();
 
-export function renderExperiment(experiment: Experiment, onPredicted?: () => void): HTMLElement[] {
-  const { title, question } = experiment;
-  const answers = el('div', { class: 'answers', role: 'group', 'aria-label': question.text });
-  for (const [index, answer] of question.answers.entries()) {
-    const letter = 'abc'[index]!;
-    const label = `${letter}) ${answer}`;
-    const predict = (): void => {
-      startRun(experiment, letter, `You predicted ${label}.`, answers);
-      onPredicted?.();
-    };
-    answers.append(button(label, predict));
-  }
-  return [el('p', {}, el('strong', {}, `Experiment: ${title}.`), ` ${question.text}`), answers];
+export interface ExperimentContext extends RunContext {
+  /** A letter that the learner has already chosen. It is empty if they went on without a prediction. */
+  readonly prediction?: string | undefined;
+  readonly onPredicted?: (prediction: string) => void;
 }
 
-function startRun(experiment: Experiment, prediction: string, predicted: string, answers: HTMLElement): void {
-  const args = experiment.run.join(' ');
-  const skip = button('Skip to the result', () => figure.skipToEnd(), 'link');
-  const outcome = el('p', { role: 'status', tabindex: '-1' }, skip);
-  let resultRound: number | undefined;
-  const onMove = (): void => {
-    const isAtResult = !figure.isChanged && resultRound !== undefined && figure.stage.run?.now.round === resultRound;
-    figure.element.classList.toggle('concluded', isAtResult);
-    outcome.classList.toggle('dim', figure.isChanged);
-  };
-  const showOutcome = async (): Promise<void> => {
-    const { recording } = figure.stage;
-    const hadFocus = outcome.contains(document.activeElement);
-    outcome.replaceChildren();
-    if (hadFocus) outcome.focus({ preventScroll: true });
-    // The picture already says where the code failed.
-    if (recording?.fault !== undefined) return;
-    try {
-      const { result, verdict, explanation } = await recorder.call('conclude', currentFiles(), experiment, prediction);
-      if (figure.stage.recording !== recording) return;
-      figure.stage.showRound(experiment.round ?? Infinity);
-      resultRound = figure.stage.run?.now.round;
-      onMove();
-      // The question is about the run as it is, so changes wait for its answer.
-      figure.openToChanges();
-      outcome.replaceChildren(el('strong', {}, result), ` ${verdict} ${explanation}`);
-    } catch (error) {
-      outcome.replaceChildren(await describeError(error));
-    }
-  };
-  // After an edit, the figure records the run again, and reaches its end at once.
-  const figure = addFigure({ args }, predicted, { onEnd: () => void showOutcome(), onMove, allowsChanges: true });
-  answers.replaceWith(figure.element, outcome);
-  // The question stays in view above its run.
-  figure.element.previousElementSibling!.scrollIntoView();
-  skip.focus({ preventScroll: true });
+export function renderExperiment(experiment: Experiment, context: ExperimentContext = {}): HTMLElement[] {
+  const { title, question, round } = experiment;
+  let prediction = '';
+  const run = new ConcludedRun({ args: experiment.run.join(' ') }, { ...context, round, conclude });
+  const prompt = el('p', {}, el('strong', {}, `Experiment: ${title}.`), ` ${question.text}`);
+  const labels = question.answers.map((answer, index) => `${LETTERS[index]}) ${answer}`);
+  const buttons = labels.map((label, index) => button(label, () => predict(LETTERS[index]!)));
+  const answers = el('div', { class: 'answers', role: 'group', 'aria-label': question.text }, ...buttons);
+
+  function predict(letter: string): void {
+    prediction = letter;
+    answers.hidden = true;
+    run.figure.caption.textContent = letter && `You predicted ${labels[LETTERS.indexOf(letter)]}.`;
+    run.start();
+    // The question stays in view above its run.
+    prompt.scrollIntoView();
+    context.onPredicted?.(letter);
+  }
+
+  async function conclude(): Promise<(Node | string)[]> {
+    const conclusion = await recorder.call('conclude', currentFiles(), experiment, prediction, codeFlag(context));
+    return [el('strong', {}, conclusion.result), ` ${conclusion.verdict} ${conclusion.explanation}`];
+  }
+
+  if (context.prediction === undefined) context.offer?.({ label: 'Run without guessing', run: () => predict('') });
+  else predict(context.prediction);
+  return [prompt, answers, run.figure.element, run.conclusion];
+}
+
+export function renderFinale(context: RunContext = {}, opensAtResult = false): HTMLElement {
+  async function conclude(recording: PageRecording): Promise<Node[]> {
+    const baseline = await recorder.call('play', currentFiles(), FINALE.baseline + codeFlag(context));
+    return [el('strong', {}, concludeFinale(recording, baseline))];
+  }
+  const run = new ConcludedRun({ args: FINALE.run, view: 'values' }, { ...context, conclude });
+  run.start();
+  if (opensAtResult) run.figure.skipToEnd();
+  return el('div', { class: 'experiment' }, el('p', {}, FINALE.setting), run.figure.element, run.conclusion);
+}
+
+function codeFlag({ isOnTour }: RunContext): string {
+  return isOnTour === true ? ' --code solutions' : '';
 }

@@ -2,7 +2,7 @@
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
 import { flagValue, withFlag, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
 import { isCutIn, toggleCut, toggleNode } from '../../../src/sim/changes.ts';
-import { byId } from '../dom.ts';
+import { byId, prefersStillness } from '../dom.ts';
 import { on } from '../events.ts';
 import { changeRun, cutAlong, type ScenarioChange } from '../simulation/change-run.ts';
 import { addGain, createRecorder, filesFor } from '../simulation/recorder.ts';
@@ -12,10 +12,14 @@ import { CancelledError } from '../worker-client.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
 import { describeError } from '../syntax-error.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
+import type { Playhead } from '../../../src/canvas/model/playhead.ts';
+import type { PageRecording } from '../../protocol.ts';
+import type { LinkedRun } from '../route.ts';
 
-/** The first fault in a finished run comes after these rounds, in which its rumor gets going. */
-const FIRST_ROUNDS = 2;
-const HELP = 'Click a node to crash it, or drag to partition the network.';
+const HELP = matchMedia('(pointer: coarse)').matches
+  ? 'Tap a node to crash it.'
+  : 'Click a node to crash it, or drag to partition the network.';
+const PUBLISHED = 'This is a recording: the solution is not released, so the run cannot be changed.';
 
 const recorder = createRecorder();
 const figures = new Map<Element, Figure>();
@@ -61,10 +65,15 @@ export interface FigureOptions {
   readonly onMove?: () => void;
   /** It will be opened to changes, so a drag draws a line. */
   readonly allowsChanges?: boolean;
+  /** It runs the reference solution, and does not lead to the Simulation panel. */
+  readonly isOnTour?: boolean | undefined;
+  /** Until `release`, it shows the network just before the first fault, and gives nothing else away. */
+  readonly isHeld?: boolean;
 }
 
-export function addFigure(command: PlayCommand, caption: string, options: FigureOptions = {}): Figure {
-  const figure = new Figure(quotedRun(command), caption, options);
+export function addFigure({ view, ...command }: LinkedRun, caption: string, options: FigureOptions = {}): Figure {
+  const quoted = options.isOnTour === true ? withFlag(command, 'code', 'solutions') : quotedRun(command);
+  const figure = new Figure({ ...quoted, view }, caption, options);
   figures.set(figure.stage.element, figure);
   observer.observe(figure.stage.element);
   return figure;
@@ -88,26 +97,33 @@ export class Figure {
   #view: ViewName | undefined;
   #isVisible = false;
   #isSkipped = false;
-  #isLive = false;
+  #isOpen = false;
+  #isHeld: boolean;
+  #resultRound: number | undefined;
   /** The inputs of the run on screen. */
   #recorded = '';
   /** The learner has changed the run, so what the lesson says about it no longer applies. */
   isChanged = false;
 
-  constructor(command: PlayCommand, caption: string, { onEnd, onMove, allowsChanges = false }: FigureOptions) {
+  constructor({ view: firstView, ...command }: LinkedRun, caption: string, options: FigureOptions) {
+    const { onEnd, onMove, allowsChanges = false, isOnTour = false, isHeld = false } = options;
     const sentence = el('span', { role: 'status' }, caption);
     let ended: Stage['run'];
     this.caption = sentence;
     this.#command = command;
     this.#quoted = command;
+    this.#view = firstView as ViewName | undefined;
+    this.#isHeld = isHeld;
     this.stage = new Stage({
-      node: (node) =>
-        this.#isLive ? this.#change((each, round) => toggleNode(each, node, round)) : this.explore(node),
+      node: (node) => {
+        if (this.#isLive) this.#change((each, round) => toggleNode(each, node, round));
+        else if (!isOnTour && !this.#isHeld) this.explore(node);
+      },
       ...(allowsChanges && { cut: (line) => this.#change(cutAlong(line, this.stage.run!)) }),
       moved: () => {
         const { run, isAtEnd } = this.stage;
         setText(this.#partition, run && isCutIn(run.film.scenario, run.now.round + 1) ? 'Heal' : 'Partition');
-        if (run === undefined) return;
+        if (this.#recorded === '' || this.#isHeld) return;
         onMove?.();
         if (run === ended || !isAtEnd || this.isChanged) return;
         ended = run;
@@ -127,25 +143,46 @@ export class Figure {
     this.stage.showLoading();
     this.stage.element.classList.add('screen');
     const explore = button('Explore', () => this.explore(), 'choice', `Explore: ${caption || 'this run'}`);
+    explore.hidden = isOnTour;
     this.#reset.hidden = true;
     this.#partition.hidden = true;
     const controls = el('figcaption', {}, sentence, ...(allowsChanges ? [this.#partition, this.#reset] : []), explore);
-    this.element = el('figure', { class: 'run' }, this.stage.element, controls);
+    this.element = el('figure', { class: isHeld ? 'run held' : 'run' }, this.stage.element, controls);
+  }
+
+  get #isLive(): boolean {
+    return this.#isOpen && this.stage.recording?.isPublished === false;
+  }
+
+  get isAtResult(): boolean {
+    return !this.isChanged && this.#resultRound !== undefined && this.stage.run?.now.round === this.#resultRound;
+  }
+
+  /** Rests on the round that a conclusion describes. */
+  showResult(round: number): void {
+    this.stage.showRound(round);
+    this.#resultRound = this.stage.run?.now.round;
+  }
+
+  release(): void {
+    this.#isHeld = false;
+    this.element.classList.remove('held');
+    if (prefersStillness()) this.stage.showRound(Infinity);
+    else this.stage.replay();
   }
 
   /** From now on, a click crashes a node instead of inspecting it, and a drag partitions the network. */
   openToChanges(): void {
-    this.#isLive = true;
-    this.#partition.hidden = false;
-    this.caption.textContent = HELP;
+    const isPublished = this.stage.recording?.isPublished === true;
+    this.#isOpen = true;
+    this.#partition.hidden = isPublished;
+    setText(this.caption, isPublished ? PUBLISHED : HELP);
   }
 
   #change(change: ScenarioChange | undefined): void {
     const { run, isAtEnd, element } = this.stage;
     if (!this.#isLive || run === undefined || change === undefined || element.ariaBusy === 'true') return;
-    // A first fault would find nothing left to disturb in a run that has ended.
-    if (isAtEnd && run.film.scenario.faults.length === 0) this.stage.showRound(Math.min(run.end, FIRST_ROUNDS));
-    const { command, round, said } = changeRun(this.#command, run, change);
+    const { command, round, said } = changeRun(this.#command, run, change, isAtEnd || this.isAtResult);
     this.#command = command;
     this.isChanged = true;
     this.#reset.hidden = false;
@@ -182,13 +219,10 @@ export class Figure {
     this.stage.element.ariaBusy = 'true';
     try {
       const recording = await recorder.call('play', files, this.#command.args, this.#view);
-      // Only the first recording plays by itself: motion beside the editor would distract.
-      const playing =
-        this.stage.run === undefined && this.#isVisible && !this.#isSkipped && recording.round === undefined;
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
-      const position = from ?? (playing ? 0 : (recording.round ?? Infinity));
-      this.stage.show({ ...recording, author }, { position, playing: playing || from !== undefined });
+      this.stage.show({ ...recording, author }, this.#startOf(recording, from));
+      if (this.#isOpen && !this.isChanged) this.openToChanges();
       void addGain(this.stage, recorder, files, this.#command.args);
     } catch (error) {
       const message = await describeError(error);
@@ -197,6 +231,17 @@ export class Figure {
       else this.stage.showNothing(message);
     }
     this.stage.element.ariaBusy = 'false';
+  }
+
+  #startOf({ round, scenario }: PageRecording, from: number | undefined): Playhead {
+    if (from !== undefined) return { position: from, playing: true };
+    if (this.#isHeld) {
+      const [firstFault = 1] = scenario.faults.map(({ at }) => at).sort((a, b) => a - b);
+      return { position: firstFault - 1, playing: false };
+    }
+    // Only the first recording plays by itself: motion beside the editor would distract.
+    const playing = this.stage.run === undefined && this.#isVisible && !this.#isSkipped && round === undefined;
+    return { position: playing ? 0 : (round ?? Infinity), playing };
   }
 
   /** This also works while the run is still being recorded. */

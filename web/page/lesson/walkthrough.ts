@@ -2,13 +2,25 @@
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { Scene } from '../../../src/canvas/draw/scene.ts';
 import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
+import type { Action } from './concluded-run.ts';
 
 const SIZE = { width: 500, height: 300 };
 /** It shares the guide with a failing event. */
 const EXAMPLE_SIZE = { width: 500, height: 240 };
 
-/** Without `onEnd`, it starts over at its end. */
-export function renderWalkthrough(walkthrough: Walkthrough, onEnd?: () => void): HTMLElement {
+interface WalkthroughOptions {
+  /** What follows the last row. Without it, the walkthrough starts over. */
+  readonly onward?: Action;
+  /** Offered beside `onward`. */
+  readonly alternative?: HTMLElement | undefined;
+  /** Where Back leads from the first row. */
+  readonly onBack?: () => void;
+  readonly row?: number | undefined;
+  readonly onSelect?: (row: number) => void;
+}
+
+export function renderWalkthrough(walkthrough: Walkthrough, options: WalkthroughOptions = {}): HTMLElement {
+  const { onward, alternative, onBack, onSelect } = options;
   const { rows } = walkthrough;
   const scene = new Scene(walkthrough, SIZE);
   const part = el('strong');
@@ -17,27 +29,28 @@ export function renderWalkthrough(walkthrough: Walkthrough, onEnd?: () => void):
   const fanout = el('input', { type: 'range', min: '1' });
   const slider = el('label', {}, 'Fanout', fanout);
   let current = 0;
-  const isEnding = (): boolean => onEnd !== undefined && current === rows.length - 1;
-  const back = button('Back', () => select(Math.max(0, current - 1)));
-  const next = button('Next', () => (isEnding() ? onEnd!() : select((current + 1) % rows.length)));
-  next.className = onEnd === undefined ? 'next' : 'next primary';
+  const isEnding = (): boolean => onward !== undefined && current === rows.length - 1;
+  const back = button('Back', () => (current === 0 ? onBack?.() : select(current - 1)));
+  const next = button('Next', () => (isEnding() ? onward!.run() : select((current + 1) % rows.length)));
+  next.className = onward === undefined ? 'next' : 'next primary';
 
   function select(index: number): void {
-    if (index > current) scene.play(index);
-    else scene.show(index);
+    scene.play(index);
     current = index;
     const row = rows[current]!;
     part.textContent = partOf(row);
     count.textContent = `${current + 1} of ${rows.length}`;
     caption.textContent = row.caption;
-    next.textContent = isEnding() ? 'Your turn' : 'Next';
+    next.textContent = isEnding() ? onward!.label : 'Next';
+    alternative?.toggleAttribute('hidden', !isEnding());
+    onSelect?.(index);
     slider.hidden = row.crowd === undefined;
     fanout.max = String(row.crowd?.peers[0]?.length);
     fanout.value = String(row.crowd?.fanout);
   }
-  select(0);
+  select(Math.min(options.row ?? 0, rows.length - 1));
   fanout.oninput = () => scene.show(current, fanout.valueAsNumber);
-  const controls = el('figcaption', {}, el('span', {}, part, ' ', count), slider, back, next);
+  const controls = el('figcaption', {}, el('span', {}, part, ' ', count), slider, back, alternative ?? '', next);
   const figure = el('figure', { class: 'walkthrough screen' }, scene.element, caption, controls);
   figure.onkeydown = ({ key, target }) => {
     if (target === fanout) return;

@@ -4,7 +4,7 @@ import { sides } from '../../../src/canvas/model/place.ts';
 import { withoutFlags, withScenario, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
 import type { Replay } from '../../../src/canvas/model/replay.ts';
 import type { Across } from '../../../src/canvas/model/run-state.ts';
-import { cutBetween, type Change } from '../../../src/sim/changes.ts';
+import { cutBetween, roundAfterEnd, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { asSentence } from '../dom.ts';
 
@@ -16,18 +16,19 @@ export interface ChangedRun extends Change {
   readonly round: number;
 }
 
-/** The change applies from the round after the one on screen. */
-export function changeRun(command: PlayCommand, run: Replay, change: ScenarioChange): ChangedRun {
-  const { round } = run.now;
+/** Until the run has ended, the change applies from the round after the one on screen. */
+export function changeRun(command: PlayCommand, run: Replay, change: ScenarioChange, hasEnded: boolean): ChangedRun {
   const before = run.player.recording.scenario;
-  const { scenario, said } = change(before, round + 1);
+  const next = run.now.round + 1;
+  const start = hasEnded ? roundAfterEnd(before, (round) => change(before, round), next) : next;
+  const { scenario, said } = change(before, start);
   const edited = withScenario(
     withoutFlags(command, 'round', 'node'),
     lessons[run.settings.step - 1]!,
     before,
     scenario,
   );
-  return { command: edited, round, scenario, said: asSentence(said) };
+  return { command: edited, round: start - 1, scenario, said: asSentence(said) };
 }
 
 /** Undefined if every node is on the same side of the line. */

@@ -3,7 +3,7 @@ import { LEAST_NUMBERED, NUMBERED, toScreen, viewOf } from '../../../src/canvas/
 import { RING, type Point } from '../../../src/canvas/model/place.ts';
 
 /** In pixels: the room that a number needs along the ring, and its distance from the node. */
-const SPACING = 15;
+const SPACING = 19;
 const OFFSET = 11;
 
 /** Node IDs around the ring. A disc has room only for those that are pointed out. */

@@ -277,7 +277,7 @@ function updateAddress(): void {
 function changeScenario(change: ScenarioChange | undefined): void {
   const { recording, run } = stage;
   if (!recording || !run || !change || isRecording) return;
-  const { command: edited, scenario, round, said } = changeRun(command, run, change);
+  const { command: edited, scenario, round, said } = changeRun(command, run, change, stage.isAtEnd);
   const isWrite = scenario.writes.length > recording.scenario.writes.length;
   // After a write, the learner wants to see values. They may converge early, which must not shorten the run.
   if (isWrite) view = 'values';

@@ -38,7 +38,7 @@ import { spotlightCards } from '../../../src/recording/story/spotlight.ts';
 
 /** The chart code sizes its labels for a projector. */
 const MAX_CARDS = 3;
-const CHART_SCALE = 0.48;
+const CHART_SCALE = 0.5;
 const SAMPLED = 'Only a sample of the messages is drawn. The counts include all of them.';
 
 export interface StageOptions extends Pick<Pointed, 'node'> {

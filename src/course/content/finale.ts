@@ -1,0 +1,31 @@
+/** The run that answers the course's opening question: how does one update reach every node, despite faults? */
+import { liveNodes } from '../../recording/reading.ts';
+import type { Recording } from '../../recording/recording.ts';
+import { ALL_STEPS, hasFeature, labelOf, STORE_STEP } from './steps.ts';
+
+const RUMOR_STEP = ALL_STEPS.find(({ number }) => hasFeature(number, 'decay'))!;
+/** The two steps have different defaults for fanout and k, which would make the comparison unfair. */
+const CLUSTER = '--nodes 100 --fanout 1 --k 2 --rounds 20 --seed 11 --write 0=a@1';
+const FAULTS = '--loss 0.05 --kill 17@2 --kill 40@2 --kill 60@3 --slow 9@1:600';
+
+export const FINALE = {
+  title: 'Does the update reach every node?',
+  setting:
+    'One node has an update. Three nodes crash, one is slow, and the network drops 5% of the messages. ' +
+    'This cluster has 100 nodes, because a thousand take too long to simulate here.',
+  /** The arguments of `play`, for the whole protocol and for rumor mongering alone. */
+  run: `${STORE_STEP.number} ${CLUSTER} ${FAULTS}`,
+  baseline: `${RUMOR_STEP.number} ${CLUSTER} ${FAULTS}`,
+} as const;
+
+export function concludeFinale(run: Recording, baseline: Recording): string {
+  const result = `With anti-entropy (step ${labelOf(STORE_STEP.number)}), the update reached ${reach(run)} live nodes.`;
+  if (baseline.fault !== undefined) return result;
+  return `${result} Under the same faults, rumors alone (step ${labelOf(RUMOR_STEP.number)}) reached ${reach(baseline)}.`;
+}
+
+function reach(recording: Recording): string {
+  const last = recording.frames.at(-1)!;
+  const live = liveNodes(recording, last);
+  return last.knowing === live ? `all ${live}` : `${last.knowing} of ${live}`;
+}

@@ -1,0 +1,85 @@
+/** A figure that ends on a measured conclusion, after which the learner can change the run. */
+import { button, el } from '../../../src/canvas/draw/controls.ts';
+import type { PageRecording } from '../../protocol.ts';
+import type { LinkedRun } from '../route.ts';
+import { describeError } from '../syntax-error.ts';
+import { addFigure, type Figure, type FigureOptions } from './figure.ts';
+
+export interface Action {
+  readonly label: string;
+  readonly run: () => void;
+}
+
+export interface RunContext extends Pick<FigureOptions, 'isOnTour'> {
+  /** Presents what the learner can do next, in place of a link. Undefined means that the run has nothing left. */
+  readonly offer?: (action: Action | undefined) => void;
+}
+
+interface Options extends RunContext {
+  /** The round that the conclusion is about, if it is not the last. */
+  readonly round?: number | undefined;
+  readonly conclude: (recording: PageRecording) => Promise<(Node | string)[]>;
+}
+
+/** It shows a still picture of the network until `start`. */
+export class ConcludedRun {
+  readonly figure: Figure;
+  readonly conclusion = el('p', { class: 'conclusion', role: 'status', tabindex: '-1' });
+  readonly #options: Options;
+
+  constructor(run: LinkedRun, options: Options) {
+    this.#options = options;
+    this.figure = addFigure(run, '', {
+      isOnTour: options.isOnTour,
+      isHeld: true,
+      allowsChanges: true,
+      // After an edit, the figure records the run again, and reaches its end at once.
+      onEnd: () => void this.#conclude(),
+      onMove: () => this.#followFigure(),
+    });
+  }
+
+  start(): void {
+    const { offer } = this.#options;
+    const skip: Action = { label: 'Skip to the result', run: () => this.#skip() };
+    if (offer === undefined) this.conclusion.append(button(skip.label, skip.run, 'link'));
+    else offer(skip);
+    this.conclusion.querySelector('button')?.focus({ preventScroll: true });
+    this.figure.release();
+  }
+
+  #skip(): void {
+    // A run that cannot be recorded never ends, which must not stop the tour.
+    this.#options.offer?.(undefined);
+    this.figure.skipToEnd();
+  }
+
+  #followFigure(): void {
+    const { element, isChanged, isAtResult, stage } = this.figure;
+    element.classList.toggle('concluded', isAtResult);
+    this.conclusion.hidden = isChanged || stage.run === undefined;
+  }
+
+  async #conclude(): Promise<void> {
+    const { figure, conclusion } = this;
+    const recording = figure.stage.recording!;
+    const hadFocus = conclusion.contains(document.activeElement);
+    conclusion.replaceChildren();
+    if (hadFocus) conclusion.focus({ preventScroll: true });
+    this.#options.offer?.(undefined);
+    // The picture already says where the code failed.
+    if (recording.fault !== undefined) return;
+    try {
+      const sentences = await this.#options.conclude(recording);
+      if (figure.stage.recording !== recording) return;
+      figure.showResult(this.#options.round ?? Infinity);
+      this.#followFigure();
+      // The question is about the run as it is, so changes wait for its answer.
+      figure.openToChanges();
+      conclusion.replaceChildren(...sentences);
+      if (conclusion.closest('#guide')) conclusion.scrollIntoView({ block: 'nearest' });
+    } catch (error) {
+      conclusion.replaceChildren(await describeError(error));
+    }
+  }
+}
