@@ -44,7 +44,7 @@ async function screenFaults(primary: string): Promise<string[]> {
 
 test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whatever the saved code', async (viewport) => {
   const page = await openPhone('#home', ['export function selectPeers('], viewport);
-  const stored = () => page.evaluate(() => ({ ...localStorage }));
+  const stored = () => page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
   const before = await stored();
   const texts = new Map<string, string>();
   await page.tap('text=Watch without coding');

@@ -21,7 +21,8 @@ export const FINALE = {
 export function concludeFinale(run: Recording, baseline: Recording): string {
   const result = `With anti-entropy (step ${labelOf(STORE_STEP.number)}), the update reached ${reach(run)} live nodes.`;
   if (baseline.fault !== undefined) return result;
-  return `${result} Under the same faults, rumors alone (step ${labelOf(RUMOR_STEP.number)}) reached ${reach(baseline)}.`;
+  const rumors = `rumors alone (step ${labelOf(RUMOR_STEP.number)})`;
+  return `${result} Under the same faults, ${rumors} reached ${reach(baseline)}.`;
 }
 
 function reach(recording: Recording): string {

@@ -173,7 +173,9 @@ describe('whatever the code does, there is a verdict', () => {
   test('output and errors cannot move the cursor', async () => {
     const outcome = await inBody("console.log('\\x1b[2Jred\\rover'); throw new Error('\\x1b[31mred');");
     expect(outcome.printed).toMatch(/^(redover\n)+$/);
-    expect(outcome.tests[0]!.message).toMatch(/^Error: red$/m);
+    expect(outcome.tests[0]!.message).toBe(
+      'Error: red\ngiven      selectPeers(4, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10], 3, seeded(1))',
+    );
   });
 
   test('code that runs out of memory is told as that', async () => {
