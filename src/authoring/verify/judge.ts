@@ -20,7 +20,8 @@ export function messageProblems({ message = '', place, example }: TestOutcome): 
   if (library !== undefined) problems.push(`mentions ${JSON.stringify(library)}, an implementation detail of the tests`);
   if (explanationIn(message) === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
   const stranger = example === 'failed' ? nodeOnlyInReason(message) : undefined;
-  if (stranger !== undefined) problems.push(`names ${stranger} only in its reason, which must also fit the test's example`);
+  if (stranger !== undefined)
+    problems.push(`names ${stranger} only in its reason, which must also fit the test's example`);
   return problems;
 }
 

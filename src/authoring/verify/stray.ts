@@ -15,7 +15,10 @@ export function findStray(root: string, step: Step, options: { readonly inSteps:
   const code = [step.file, ...imported.map((file) => basename(file))];
   const answer = filesIn(root, `solutions/${step.folder}`).filter((name) => name === 'README.md');
   const inSteps: Content = [`steps/${step.folder}`, ['README.md', 'hints.md', ...code, 'tsconfig.json', ...new Set(ownTestsOf(join(root, 'steps'), step).map((name) => name.split('/')[0]!))]];
-  const expected: readonly Content[] = [[`solutions/${step.folder}`, [...code, ...answer]], ...(options.inSteps ? [inSteps] : [])];
+  const expected: readonly Content[] = [
+    [`solutions/${step.folder}`, [...code, ...answer]],
+    ...(options.inSteps ? [inSteps] : []),
+  ];
   const mutants = `test/mutants/${step.folder}`;
   const problem = `is not read: move this mistake into test/mistakes/${step.folder}.md (see docs/authoring.md)`;
   const unread = filesIn(root, mutants).map((name) => ({ where: `${mutants}/${name}`, problem }));

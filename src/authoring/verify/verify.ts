@@ -74,7 +74,9 @@ const DOCUMENTS = ['README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'AGENTS.md'];
 /** The pages that belong to no step. */
 export function generalPages(root: string): string[] {
   const manual = filesIn(root, 'docs').filter((name) => name.endsWith('.md')).map((name) => `docs/${name}`);
-  const answers = ['solutions/README.md', ...ALL_STEPS.map(workedAnswerFile)].filter((name) => isFile(join(root, name)));
+  const answers = ['solutions/README.md', ...ALL_STEPS.map(workedAnswerFile)].filter((name) =>
+    isFile(join(root, name)),
+  );
   return [...DOCUMENTS, ...manual, ...answers, INCIDENT_INDEX, ...incidentPages(root)];
 }
 

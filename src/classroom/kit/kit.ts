@@ -111,7 +111,8 @@ export async function makeKit({ root, file, say, buildPage, edition, exclude }: 
     if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
     const names = edition ? [...edition.keys()] : files.filter((name) => !isExcluded(name, exclude));
     const entries = [...contentsOf(root, names, forNpm, edition), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
-    for (const { name, text } of edition ? [] : courseTestCopies(root)) entries.push({ name: `${TOP}/rumor-has-it/${name}`, read: () => Buffer.from(text) });
+    for (const { name, text } of edition ? [] : courseTestCopies(root))
+      entries.push({ name: `${TOP}/rumor-has-it/${name}`, read: () => Buffer.from(text) });
     if (page) entries.push({ name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) });
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };

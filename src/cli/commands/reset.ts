@@ -16,7 +16,11 @@ export const reset: Command = {
     const { positionals } = args;
     if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${ALL_STEPS.length}, or all`);
     const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], ALL_STEPS)];
-    if (args.on('tests')) tellChange(restoreTests(ROOT, positionals[0] === 'all' ? ALL_STEPS : steps, new Date()), "the course's version again");
+    if (args.on('tests'))
+      tellChange(
+        restoreTests(ROOT, positionals[0] === 'all' ? ALL_STEPS : steps, new Date()),
+        "the course's version again",
+      );
     else tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },

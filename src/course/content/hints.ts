@@ -40,7 +40,10 @@ function partsOf(root: string, step: Step): Hint[] {
 export const HINT_LIMITS = ['none', 'questions', 'all'] as const;
 export type HintLimit = (typeof HINT_LIMITS)[number];
 
-const WITHHELD: Hint = { title: 'Not released yet', text: "Your instructor releases this step's hints with its solution." };
+const WITHHELD: Hint = {
+  title: 'Not released yet',
+  text: "Your instructor releases this step's hints with its solution.",
+};
 
 /** The step's hints file, without the hints that `limit` withholds and without the notes on the solution. */
 export function limitedHintsFile(root: string, step: Step, limit: Exclude<HintLimit, 'all'>): string {

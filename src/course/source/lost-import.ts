@@ -31,8 +31,11 @@ export function lostMethod(message: string, root = ROOT): string[] {
   const defined = new RegExp(`(?<![\\w.])${name}\\b`);
   const step = ALL_STEPS.find((each) => {
     const source = readIfThere(join(root, 'steps', fileOf(each)));
-    return source !== undefined && !defined.test(withoutComments(source).replaceAll(INTERFACE, '')) && provided.test(knownStarters(root, each)[0] ?? '');
+    const isMissing = source !== undefined && !defined.test(withoutComments(source).replaceAll(INTERFACE, ''));
+    return isMissing && provided.test(knownStarters(root, each)[0] ?? '');
   });
   if (step === undefined) return [];
-  return [`Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or restore that step's backup with Undo (node rumor undo --list).`];
+  return [
+    `Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or restore that step's backup with Undo (node rumor undo --list).`,
+  ];
 }

@@ -76,7 +76,9 @@ async function bundle(entry: string, options: Parameters<typeof build>[0]): Prom
   }).catch((error: Partial<BuildFailure>) => {
     const { location, text } = error.errors?.[0] ?? {};
     // `describeBuildFailure` explains a file in UTF-16.
-    throw location && !location.lineText.includes('\0') ? new UsageError(`${location.file}:${location.line}: ${text}`) : error;
+    throw location && !location.lineText.includes('\0')
+      ? new UsageError(`${location.file}:${location.line}: ${text}`)
+      : error;
   });
   return outputFiles![0]!.text;
 }
@@ -107,7 +109,8 @@ function asInRealm(): Plugin {
         const target = path.startsWith('.') ? resolve(resolveDir, path) : path;
         if (target in STAND_INS) return { path: target, namespace: 'stand-in' };
         if (target.startsWith(steps + sep)) return { path: `steps/${slashed(relative(steps, target))}`, external: true };
-        if (target.startsWith('node:')) return { errors: [{ text: `the tests import ${target}, which is not available in the sandbox` }] };
+        if (target.startsWith('node:'))
+          return { errors: [{ text: `the tests import ${target}, which is not available in the sandbox` }] };
         return undefined;
       });
       onLoad({ filter: /.*/, namespace: 'stand-in' }, ({ path }) => ({ contents: STAND_INS[path]!, loader: 'js' }));

@@ -20,7 +20,10 @@ export function explain(result: CellResult, modules: ReadonlyMap<string, Compile
   };
 }
 
-function outcomeOf({ title, passed, thrown, endless, skipped }: CellTest, modules: ReadonlyMap<string, Compiled>): TestResult {
+function outcomeOf(
+  { title, passed, thrown, endless, skipped }: CellTest,
+  modules: ReadonlyMap<string, Compiled>,
+): TestResult {
   const further = title.startsWith(FURTHER);
   return {
     title: further ? title.slice(FURTHER.length) : title,

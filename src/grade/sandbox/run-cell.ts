@@ -168,7 +168,12 @@ class Protocol {
     if (refusal !== undefined) return { tests: titles.map(notRun), refusal, ...rest };
     const tests = titles.map((title, i) => this.#tests[i] ?? notRun(title));
     const extras = this.#skippedExtras.length > 0 ? { skippedExtras: this.#skippedExtras } : {};
-    return { tests, ...extras, ...rest, ...(trouble === undefined ? {} : { trouble: { message: trouble, frames: this.#thrown?.frames ?? [] } }) };
+    return {
+      tests,
+      ...extras,
+      ...rest,
+      ...(trouble === undefined ? {} : { trouble: { message: trouble, frames: this.#thrown?.frames ?? [] } }),
+    };
   }
 
   #misfit(ending: Ending | undefined, troubled: boolean, titles: readonly string[]): string | undefined {

@@ -68,7 +68,9 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(new Map([...solutions, ...readHelpers(ROOT, 'solutions')]))]);
   const provided = readHelpers(ROOT, 'steps');
   // The sandbox rejects a run with other titles than these, which would blame the code for an edit of the tests.
-  const edited = steps.filter((step) => published.length > 0 && editedTests(ROOT, step).length > 0).map(({ folder }) => folder);
+  const edited = steps
+    .filter((step) => published.length > 0 && editedTests(ROOT, step).length > 0)
+    .map(({ folder }) => folder);
   const starters = new Map(steps.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
@@ -78,7 +80,9 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
     copies: new Map(steps.map((step) => [fileOf(step), knownSolutions(ROOT, step)])),
     starters,
     solutions: fingerprintsOfSolutions(steps),
-    titles: Object.fromEntries(published.filter(([folder]) => !edited.includes(folder)).map(([folder, { tests }]) => [folder, tests])),
+    titles: Object.fromEntries(
+      published.filter(([folder]) => !edited.includes(folder)).map(([folder, { tests }]) => [folder, tests]),
+    ),
     baselines: Object.fromEntries(published.map(([folder, { baseline }]) => [folder, baseline])),
     store,
     running: new Map(),
@@ -160,9 +164,13 @@ async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<read
   const reason = right.refusal ?? right.trouble?.message ?? (first && `${first.title}\n${first.thrown?.message ?? ''}`);
   const declared = first && locateTest(readerOf(ROOT), step, first.title);
   const where = declared === undefined ? testFileOf(step) : `${declared.file}:${declared.line}`;
-  if (first?.skipped) throw new BenchError(`${where}: cannot grade while "${first.title}" is skipped; remove .only, .skip or .todo`);
+  if (first?.skipped)
+    throw new BenchError(`${where}: cannot grade while "${first.title}" is skipped; remove .only, .skip or .todo`);
   const advice = right.trouble === undefined ? '' : `\nTo see where: node rumor step ${step.number} --code solutions`;
-  if (reason !== undefined || right.tests.length === 0) throw new BenchError(`cannot grade: the reference solution for step ${step.folder} fails on this machine, in ${where}: ${reason ?? 'it has no tests'}${advice}`);
+  if (reason !== undefined || right.tests.length === 0) {
+    const failure = `the reference solution for step ${step.folder} fails on this machine, in ${where}`;
+    throw new BenchError(`cannot grade: ${failure}: ${reason ?? 'it has no tests'}${advice}`);
+  }
   return right.tests.map(({ title }) => title);
 }
 

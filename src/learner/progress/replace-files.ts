@@ -53,7 +53,8 @@ export function reset(root: string, steps: readonly Step[], now: Date): Change {
 export function restoreTests(root: string, steps: readonly Step[], now: Date): Change {
   const originals = new Map<string, Buffer>();
   for (const { file, original } of steps.flatMap((step) => editedTests(root, step))) {
-    if (original === undefined) throw new UsageError(`this copy has no original of ${file}; back it up, and copy it from your download`);
+    if (original === undefined)
+      throw new UsageError(`this copy has no original of ${file}; back it up, and copy it from your download`);
     originals.set(file, Buffer.from(original));
   }
   return replace(root, [], () => '', now, { why: 'reset --tests' }, originals);

@@ -51,7 +51,10 @@ export function verdictLines(outcome: StepOutcome, telling: Telling = {}): Line[
 /** Damaged markers matter only until the step is done. Edited tests may also be why it is. */
 export function warningLines(outcome: StepOutcome, { width = Infinity }: Telling = {}): Line[] {
   const warnings = isDone(outcome) ? [] : (outcome.warnings ?? []);
-  return [...warnings, outcome.editNotice ?? []].flat().flatMap((text) => wrap(`  ${text}`, width)).map((text) => line(text, 'suspect'));
+  return [...warnings, outcome.editNotice ?? []]
+    .flat()
+    .flatMap((text) => wrap(`  ${text}`, width))
+    .map((text) => line(text, 'suspect'));
 }
 
 /** The same in two parts: where there is little room, the first can be shortened. */
@@ -64,7 +67,10 @@ export function verdictParts(outcome: StepOutcome, telling: Telling = {}): { rea
 
 /** One test that failed, explained. */
 export function failureLines(test: TestOutcome, telling: Telling = {}): Line[] {
-  return [join(test.skipped ? line('  skipped: ', 'suspect') : line('  x ', 'bad'), line(test.title, 'bold')), ...testExplanation(test, telling)];
+  return [
+    join(test.skipped ? line('  skipped: ', 'suspect') : line('  x ', 'bad'), line(test.title, 'bold')),
+    ...testExplanation(test, telling),
+  ];
 }
 
 /** The message of a step's test, and where to read that test. */
@@ -149,7 +155,11 @@ export function locationLines(
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
   if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
   if (step !== undefined) {
-    const besides = [...lostImport(message, place?.file), ...lostMethod(message), ...fromEarlier(failure, caller ?? place, step)];
+    const besides = [
+      ...lostImport(message, place?.file),
+      ...lostMethod(message),
+      ...fromEarlier(failure, caller ?? place, step),
+    ];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return lines;
@@ -220,7 +230,10 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   const rest = failure === undefined || waiting < 1 ? '' : `; ${waiting} more ${waiting === 1 ? 'test' : 'tests'} failing`;
   const further = furtherTasks(outcome).length;
   return [
-    ...wrap(`  ${passed} of ${needed.length} tests pass${rest}${skipped === 0 ? '' : `; ${skipped} skipped`}`, width).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
+    ...wrap(
+      `  ${passed} of ${needed.length} tests pass${rest}${skipped === 0 ? '' : `; ${skipped} skipped`}`,
+      width,
+    ).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
     ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (press t to list them)' : ''}`, 'dim')]),
   ];
 }

@@ -10,7 +10,13 @@ import { currentTests, supportImportsSteps, type TestSuite } from '../../course/
 import { slashed } from '../../platform/fs/slashed.ts';
 import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { CHAI_CONFIG, describeUnpaired, escapeRegExp, locateTest, runsTest } from '../../course/content/declared-tests.ts';
+import {
+  CHAI_CONFIG,
+  describeUnpaired,
+  escapeRegExp,
+  locateTest,
+  runsTest,
+} from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
 import { missingExportIn } from './exports.ts';
@@ -18,13 +24,29 @@ import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from 
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
-import { FURTHER, holds, isDone, isWaiting, maySkip, testOutcome, type StepOutcome, type StepTestMeta, type TestOutcome, type Trouble } from './outcome.ts';
+import {
+  FURTHER,
+  holds,
+  isDone,
+  isWaiting,
+  maySkip,
+  testOutcome,
+  type StepOutcome,
+  type StepTestMeta,
+  type TestOutcome,
+  type Trouble,
+} from './outcome.ts';
 import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { partialOutcome } from './partial-outcome.ts';
 import { stepTests } from './step-tests.ts';
 import { findUnreadableStep, strayCopyProblem, unreadableTests, promiseIn } from './source-problems.ts';
-import { describeEditedTests, editedTests, keepCourseTests, type EditedTest } from '../../course/source/edited-tests.ts';
+import {
+  describeEditedTests,
+  editedTests,
+  keepCourseTests,
+  type EditedTest,
+} from '../../course/source/edited-tests.ts';
 
 export interface RunnerOptions {
   /** The folder of the repository. */
@@ -173,9 +195,14 @@ export class TestRunner {
     });
     warnings.push(...tested.tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)));
     const editNotice = describeEditedTests(step, this.#editsOf(step));
-    const outcome = { ...tested, ...(warnings.length > 0 && { warnings }), ...(editNotice !== undefined && { editNotice }) };
+    const outcome = {
+      ...tested,
+      ...(warnings.length > 0 && { warnings }),
+      ...(editNotice !== undefined && { editNotice }),
+    };
     // The second opinion reads the step's file, so it cannot judge another source. It also needs the course's tests.
-    if (!isDone(outcome) || options.source !== undefined || editNotice !== undefined || other?.isNeeded(step) !== true) return outcome;
+    if (!isDone(outcome) || options.source !== undefined || editNotice !== undefined || other?.isNeeded(step) !== true)
+      return outcome;
     const trouble = await other.objection(step, options.signal);
     options.signal?.throwIfAborted();
     return { ...outcome, trouble };
@@ -224,7 +251,13 @@ export class TestRunner {
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
     const failed = tests.some((test) => !test.passed && !test.skipped && !test.further);
     const trouble = this.#troubleOf(step, result) ?? (failed ? cause : undefined);
-    return { step: step.number, tests, printed, trouble, ...(extras.length > 0 && { skippedExtras: extras.map(({ name }) => name) }) };
+    return {
+      step: step.number,
+      tests,
+      printed,
+      trouble,
+      ...(extras.length > 0 && { skippedExtras: extras.map(({ name }) => name) }),
+    };
   }
 
   /** A learner may skip a test of their own, but none that runs in the course's version of the file. */
@@ -233,7 +266,8 @@ export class TestRunner {
     const meta = test.meta() as StepTestMeta;
     if (edited === undefined || test.name.startsWith(FURTHER)) return maySkip(test.name, meta);
     // Without the original, only the checks tell which tests are the course's.
-    if (edited.original === undefined) return maySkip(test.name, meta) && existsSync(join(this.#root, checksFileOf(step)));
+    if (edited.original === undefined)
+      return maySkip(test.name, meta) && existsSync(join(this.#root, checksFileOf(step)));
     return maySkip(test.name, meta) && !runsTest(edited.original, test.name);
   }
 
@@ -370,7 +404,9 @@ export class TestRunner {
 
   /** The innermost frame in one of these files. */
   #placeAmong(files: readonly string[], { stacks = [] }: VitestError): Place | undefined {
-    return stacks.map(({ file, line }) => ({ file: slashed(relative(this.#root, file)), line })).find(({ file }) => files.includes(file));
+    return stacks
+      .map(({ file, line }) => ({ file: slashed(relative(this.#root, file)), line }))
+      .find(({ file }) => files.includes(file));
   }
 
   #located(step: Step, test: TestOutcome): TestOutcome {
@@ -434,7 +470,10 @@ function isSkipped({ options }: TestCase): boolean {
   return options.mode === 'skip' || options.mode === 'todo';
 }
 
-function errorOutsideTests(module: TestModule | undefined, unhandledErrors: readonly unknown[]): VitestError | undefined {
+function errorOutsideTests(
+  module: TestModule | undefined,
+  unhandledErrors: readonly unknown[],
+): VitestError | undefined {
   const suites = module === undefined ? [] : [module, ...module.children.allSuites()];
   return (suites.flatMap((suite) => suite.errors())[0] ?? unhandledErrors[0]) as VitestError | undefined;
 }

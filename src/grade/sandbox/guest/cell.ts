@@ -54,7 +54,13 @@ function play(unit: Unit): void {
   const testFile = compile(realm.context, tests[unit.step]!, 'tests.js');
   const thrown = attempt(() => realm.load(testFile, `test/${unit.step}.test.ts`));
   const titles = parse(realm.titles()) as string[];
-  say({ type: 'loaded', titles, skippedExtras: parse(realm.skippedExtras()) as string[], ...thrown, ...refused(realm.refusal()) });
+  say({
+    type: 'loaded',
+    titles,
+    skippedExtras: parse(realm.skippedExtras()) as string[],
+    ...thrown,
+    ...refused(realm.refusal()),
+  });
   if (thrown === undefined) {
     // A refusal is told at once: a later test may not come back.
     for (let index = unit.from; index < titles.length; index++) {

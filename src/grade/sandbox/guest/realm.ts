@@ -162,7 +162,9 @@ export const realm: Realm = Object.freeze({
   place: (name: string, factory: Factory) => void factories.set(name, factory),
   load: (factory: Factory, path: string) => {
     findFile = finderAmong(factories.keys());
-    return attempt(() => vitest.collectFile(path, () => factory({}, requireForTests, { exports: {} }, proxyForTests, globalThis)));
+    return attempt(() =>
+      vitest.collectFile(path, () => factory({}, requireForTests, { exports: {} }, proxyForTests, globalThis)),
+    );
   },
   titles: () => JSON.stringify(tests().map(({ name }) => name)),
   skippedExtras: () => JSON.stringify(vitest.registered.tasks.filter(isSkippedExtra).map(({ name }) => name)),
