@@ -259,13 +259,14 @@ test('imported steps that pass are marked as done without being opened', async (
   }));
   const page = await open();
   await goToStep(page, 4);
-  await expectText(page, '#tests', 'Step 1 has not passed');
+  await expectText(page, '#tests', 'builds on step 01');
   await page.setInputFiles('#file', {
     name: 'di.zip',
     mimeType: 'application/zip',
     buffer: Buffer.concat([...writeZip(entries)]),
   });
   await expect.poll(() => page.locator('nav .done').count()).toBe(3);
+  await expectText(page, '#status', 'Next: write');
   expect(await page.textContent('#tests')).not.toContain('has not passed');
 });
 

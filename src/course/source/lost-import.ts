@@ -35,7 +35,6 @@ export function lostMethod(message: string, root = ROOT): string[] {
     return isMissing && provided.test(knownStarters(root, each)[0] ?? '');
   });
   if (step === undefined) return [];
-  return [
-    `Your step ${labelOf(step.number)} has no \`${name}\`. Add it there, or restore that step's backup with Undo (node rumor undo --list).`,
-  ];
+  const advice = "Add it there, or restore that step's backup with Undo (node rumor undo --list).";
+  return [`Your step ${labelOf(step.number)} has no \`${name}\`. ${advice}`];
 }

@@ -99,7 +99,7 @@ function onwardPart(label: string, run: () => void): Part {
 
 function nextPart({ untried, nextStep }: NextActions): Part {
   if (untried !== undefined) return onwardPart(`Now break it: ${untried.title}`, () => moveOn({ experiment: untried }));
-  if (nextStep === undefined) return onwardPart('Show the result', () => showPane('result'));
+  if (nextStep === undefined) return onwardPart('What next?', () => showPane('result'));
   return onwardPart(`On to step ${nextStep.number}`, () => location.assign(`#${nextStep.number}`));
 }
 
@@ -125,7 +125,7 @@ function renderOpening(lesson: Lesson): HTMLElement {
 }
 
 export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
-  const href = tourLink(lesson);
+  const href = tourLink(lesson, currentPhase().kind === 'opening' ? 'scene' : 'run');
   const canCatchUp = dependenciesOf(lesson).every((step) => lessonOf(step).solution !== undefined || hasPassed(step));
   const choices: HTMLElement[] = [
     el('a', { href: `#${awaited.number}`, class: 'button' }, `Go to step ${awaited.number}`),
