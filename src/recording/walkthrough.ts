@@ -1,6 +1,7 @@
 /** The events of a small run, in captioned rows with the nodes' cards. The deck and both editions present this. */
 import type { NodeId } from '../gossip/types.ts';
 import { describeCard, isChanged, withChanges, type Card } from './cards/card.ts';
+import type { Role } from './views/roles.ts';
 
 export interface Walkthrough {
   readonly nodes: number;
@@ -36,6 +37,8 @@ export interface RowEvent {
   readonly label: string;
   /** The label where the event is not what the caption is about. */
   readonly shortLabel: string;
+  /** For a message that carries an update, the role of a card that holds it. This gives the message its color. */
+  readonly role?: Role | undefined;
   readonly lost?: boolean | undefined;
   /** The script names it. */
   readonly isNamed?: boolean | undefined;

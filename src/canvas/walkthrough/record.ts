@@ -3,7 +3,8 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { CreateNode, NodeId } from '../../gossip/types.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
 import { withoutRoutine, type Card, type CardField } from '../../recording/cards/card.ts';
-import { readCard } from '../../recording/cards/read-card.ts';
+import { readCard, roleOfUpdate } from '../../recording/cards/read-card.ts';
+import type { Role } from '../../recording/views/roles.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { simulate, Simulation } from '../../sim/simulate.ts';
 import { readSettings, scenarioOf, type Attributes } from '../model/settings.ts';
@@ -16,6 +17,8 @@ export interface Entry {
   readonly event: Exclude<TraceEvent, { type: 'sent' | 'doubled' | 'learned' }> | Turn;
   /** The event that sent this message, or that led to this belief or cooling. */
   readonly cause: Entry | undefined;
+  /** The role of the first update that the message carries. */
+  readonly role: Role | undefined;
   cards: readonly Card[];
   /** The recipients of the messages that the node sent in this event. */
   readonly sent: NodeId[];
@@ -39,7 +42,10 @@ export function recordRun(attributes: Attributes, cues: readonly Cue[], createNo
   let handling: Entry;
 
   function add(event: Entry['event'], cause?: Entry): Entry {
-    entries.push({ event: structuredClone(event), cause, cards: entries.at(-1)?.cards ?? [], sent: [], timers: [] });
+    const update = 'message' in event ? event.message.updates?.[0] : undefined;
+    const role = update && roleOfUpdate(update, topic);
+    const cards = entries.at(-1)?.cards ?? [];
+    entries.push({ event: structuredClone(event), cause, role, cards, sent: [], timers: [] });
     return entries.at(-1)!;
   }
   function refresh(node: NodeId, isDown = false): void {

@@ -117,7 +117,8 @@ class RunReader {
     const now = this.#entries[this.#position]!.event.at;
     return drawn.flatMap((entry) => {
       const index = this.#entries.indexOf(entry);
-      const event = { ...describeEntry(entry, this.#entries), isNamed: named.includes(entry) || undefined };
+      const isNamed = named.includes(entry) || undefined;
+      const event = { ...describeEntry(entry, this.#entries), role: entry.role, isNamed };
       const isNew = index > this.#position;
       const [before, after] = [index - 1, index].map((each) => this.#cardsAt(each, now)[event.node]!);
       const changed = isNew && !isSame(before!, after!) ? { ...event, before } : event;

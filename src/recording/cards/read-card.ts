@@ -1,5 +1,5 @@
 /** Reads a card from a real node. An entry is left out unless the node has its field, in the step's shape. */
-import type { Belief, GossipNode, NodeId } from '../../gossip/types.ts';
+import type { Belief, GossipNode, NodeId, Update } from '../../gossip/types.ts';
 import { deathKey, memberKey, memberUpdate, versionOf } from '../../host/node/membership.ts';
 import { beliefText, DEFAULT_KEY, keyText, membershipParts, updateText } from '../../host/node/notation.ts';
 import { unwrap } from '../../host/node/wrapped.ts';
@@ -52,6 +52,12 @@ export function showsMembers(fields: readonly CardField[]): boolean {
   return fields.includes('member') || fields.includes('belief');
 }
 
+/** A written value has the role of its group, and a membership update has that of its state. "Alive" has none. */
+export function roleOfUpdate({ key, value }: Pick<Update, 'key' | 'value'>, topic: CardTopic): Role | undefined {
+  if (!topic.keys.includes(key)) return BELIEF_ROLES[value];
+  return Math.max(0, topic.values.indexOf(value)) % DISTINCT_VALUE_SHAPES;
+}
+
 /** Wrong code can leave anything in a field. The tests report that; a card only shows less. */
 function orNothing(read: () => CardEntry[]): CardEntry[] {
   try {
@@ -61,12 +67,12 @@ function orNothing(read: () => CardEntry[]): CardEntry[] {
   }
 }
 
-function updateEntry(node: ReadableNode, key: string, { values }: CardTopic): CardEntry {
+function updateEntry(node: ReadableNode, key: string, topic: CardTopic): CardEntry {
   const name = `update ${key}`;
   const update = node.read(key);
   if (update === undefined)
     return { name, text: `no ${key === DEFAULT_KEY ? 'value' : `key ${keyText(key)}`}`, role: 'empty' };
-  return { name, text: updateText(update), role: Math.max(0, values.indexOf(update.value)) % DISTINCT_VALUE_SHAPES };
+  return { name, text: updateText(update), role: roleOfUpdate({ key, value: update.value }, topic) };
 }
 
 function heatEntries(node: ReadableNode, key: string, { keys }: CardTopic): CardEntry[] {
