@@ -3,6 +3,9 @@ import type { NodeId } from '../gossip/types.ts';
 import { describeCard, isChanged, withChanges, type Card } from './cards/card.ts';
 import type { Role } from './views/roles.ts';
 
+/** A crowd reaches its fanout in this many flights' time. */
+const CROWD_DURATION = 2;
+
 export interface Walkthrough {
   readonly nodes: number;
   readonly rows: readonly Row[];
@@ -16,8 +19,8 @@ export interface Row {
   readonly caption: string;
   /** The functions whose work this row shows. It is the picture for their gaps. */
   readonly gaps?: readonly string[] | undefined;
-  /** Set if the row jumps in time: to its first event, or to the end of its round. */
-  readonly skipsTo?: 'event' | 'end' | undefined;
+  /** Set if the row jumps in time: ahead to its first event or to the end of its round, or to the start of a run. */
+  readonly skipsTo?: 'event' | 'end' | 'start' | undefined;
   /** In time order: the events that the script names, those that change a card, and those that they answer. */
   readonly events: readonly RowEvent[];
   /** Every node's card afterward, with the changes that the events made. */
@@ -77,6 +80,7 @@ function turnsOf({ events }: Row): number[] {
 
 /** How long the row plays, where a message flies for one unit of time. */
 export function durationOf(row: Row): number {
+  if (row.crowd !== undefined) return CROWD_DURATION;
   const last = row.events.findLastIndex(({ label }) => label !== '');
   return last === -1 ? 0 : turnsOf(row)[last]! + 1;
 }
@@ -97,6 +101,12 @@ export function frameAt(row: Row, time = Infinity): Frame {
   return { cards, events: timed.filter(({ event, hasBegun }) => hasBegun && event.label !== '') };
 }
 
+/** A crowd grows or thins out from the fanout of the previous row. */
+export function crowdAt(crowd: Crowd, previous: Row | undefined, time = Infinity): Crowd {
+  const start = previous?.crowd?.fanout ?? 1;
+  return { ...crowd, fanout: Math.round(start + (crowd.fanout - start) * Math.min(1, time / CROWD_DURATION)) };
+}
+
 /** The rows of the same run that lead up to a row, including it. */
 export function rowsUpTo({ rows }: Walkthrough, index: number): Row[] {
   return rows.slice(0, index + 1).filter(({ isProblem }) => isProblem === rows[index]!.isProblem);
@@ -106,10 +116,11 @@ export function partOf({ isProblem }: Row): string {
   return isProblem === true ? 'The problem' : 'How it works';
 }
 
-/** `round 3`, `rounds 2 to 3`, or `skipping ahead: round 30`. */
+/** `round 3`, `rounds 2 to 3`, `skipping ahead: round 30`, or `the run starts over: round 1`. */
 export function timeOf({ round, skipsTo, events }: Row): string {
   const first = events[0]?.round ?? round;
   const span = first < round ? `rounds ${first} to ${round}` : `round ${round}`;
+  if (skipsTo === 'start') return `the run starts over: ${span}`;
   return skipsTo === undefined ? span : `skipping ahead: ${skipsTo === 'end' ? 'end of ' : ''}${span}`;
 }
 

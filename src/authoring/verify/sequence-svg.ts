@@ -40,7 +40,8 @@ export function sequenceSvg(nodes: number, rows: readonly Row[]): string {
   }
   for (const row of rows) {
     const events = visibleEvents(row);
-    if (row.skipsTo !== undefined) add(labelMarks(timeOf(row), WIDTH / 2, MUTED), LINE_HEIGHT + 8);
+    const skipsAhead = row.skipsTo !== undefined && row.skipsTo !== 'start';
+    if (skipsAhead) add(labelMarks(timeOf(row), WIDTH / 2, MUTED), LINE_HEIGHT + 8);
     for (const event of events) add(eventMarks(event, center), ARROW_HEIGHT, event.round);
     const isShown = ({ node, entries }: Card): boolean =>
       node === (events.at(-1)?.node ?? node) || entries.some(isChanged);

@@ -10,6 +10,8 @@ export interface Script {
 
 /** One line of a script: the event to show next, and its caption. */
 export interface Cue extends Pick<Row, 'isProblem' | 'round' | 'caption' | 'gaps'> {
+  /** The row leaves out what happened in earlier rounds. */
+  readonly skips: boolean;
   /** A message type if there is a sender; `end` for the end of the round; otherwise a local event, such as `write`. */
   readonly event: string;
   /** How the ID of the timer starts. */
@@ -21,7 +23,7 @@ export interface Cue extends Pick<Row, 'isProblem' | 'round' | 'caption' | 'gaps
 }
 
 const EVENT = /([\w-]+)(?: ([a-z]+))? (?:(\d+|all) to|at) (\d+|all)|fanout (\d+)/;
-const CUE = new RegExp(`^(problem, )?round (\\d+)(?:, (?:${EVENT.source}))?(?: \\(([\\w, ]+)\\))?: (.+)$`);
+const CUE = new RegExp(`^(problem, )?(skip to )?round (\\d+)(?:, (?:${EVENT.source}))?(?: \\(([\\w, ]+)\\))?: (.+)$`);
 
 /** The walkthroughs in a section of the deck. */
 export function walkthroughsIn(markdown: string): Script[] {
@@ -34,20 +36,21 @@ export function walkthroughsIn(markdown: string): Script[] {
   });
 }
 
-/** Parses lines such as `round 1, push 0 to 2 (handle): Caption` and `problem, round 2: Caption`. */
+/** Parses lines such as `round 1, push 0 to 2 (handle): Caption` and `problem, skip to round 9: Caption`. */
 export function parseScript(script: string): Cue[] {
   const lines = script
     .split('\n')
     .map((line) => line.trim())
     .filter(Boolean);
   return lines.map((line) => {
-    const [, problem, round, event = 'end', timer, from, node, fanout, gaps, caption] = CUE.exec(line) ?? [];
+    const [, problem, skip, round, event = 'end', timer, from, node, fanout, gaps, caption] = CUE.exec(line) ?? [];
     if (caption === undefined || (from === undefined && node === 'all')) {
       throw new Error(`Cannot read “${line}”. Expected a line like “round 1, push 0 to 2: Caption”.`);
     }
     return {
       isProblem: problem === undefined ? undefined : true,
       round: Number(round),
+      skips: skip !== undefined,
       event,
       timer,
       from: partyOf(from),

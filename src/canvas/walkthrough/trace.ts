@@ -11,6 +11,16 @@ import type { Cue, Script } from './script.ts';
 /** Beside those that the script names. A row that would need more skips time instead. */
 const MAX_EVENTS = 5;
 
+/** The part of a run from the previous row to a cue. */
+interface Span {
+  /** The index of its last entry, and the time at which it ends. */
+  readonly end: number;
+  readonly endsAt: number;
+  /** The entries that the cue names, and those that change a card. */
+  readonly named: readonly Entry[];
+  readonly changes: readonly Entry[];
+}
+
 /** Throws if the script describes a different run. */
 export async function traceWalkthrough(
   { attributes, cues }: Script,
@@ -22,7 +32,11 @@ export async function traceWalkthrough(
     if (own.length === 0) continue;
     const run = isProblem === true ? problemAttributes(attributes) : attributes;
     const reader = new RunReader(recordRun(run, own, await loadNode(readSettings(run))), own);
-    rows.push(...own.map((cue) => reader.rowFor(cue, cues.indexOf(cue) + 1)));
+    for (const cue of own) {
+      const row = reader.rowFor(cue, cues.indexOf(cue) + 1);
+      const startsOver = cue === own[0] && rows.length > 0;
+      rows.push(startsOver ? { ...row, skipsTo: 'start' } : row);
+    }
   }
   return { nodes: readSettings(attributes).nodes, rows };
 }
@@ -51,34 +65,63 @@ class RunReader {
   rowFor(cue: Cue, line: number): Row {
     const { isProblem, round, caption, gaps, fanout } = cue;
     const heading = { isProblem, round, caption, gaps };
-    const found = this.#find(cue);
-    if (found.length === 0 || (typeof cue.node === 'number' && cue.node >= this.#entries[0]!.cards.length)) {
-      throw new Error(`Line ${line}: this run has no matching ${cue.event} in round ${round}.`);
-    }
+    const span = this.#spanTo(cue);
+    if (span === undefined) throw new Error(`Line ${line}: this run has no matching ${cue.event} in round ${round}.`);
     if (fanout !== undefined) return { ...heading, events: [], cards: [], crowd: this.#crowdIn(round, fanout) };
 
-    const end = this.#entries.indexOf(found.at(-1)!) - (cue.event === 'end' ? 1 : 0);
+    const drawn = this.#entriesToDraw(cue, span);
+    const events = this.#eventsOf(drawn, span.named);
+    if (cue.event === 'read') events.push(describeRead(this.#entries[span.end]!, cue.node as NodeId));
+    const skipsTo = this.#skipOf(cue, span, drawn, events);
+    const cards = this.#cardsAfter(span, events);
+
+    for (const entry of drawn) this.#drawn.add(entry);
+    this.#position = span.end;
+    this.#round = round;
+    return { ...heading, skipsTo, events, cards };
+  }
+
+  /** Returns undefined if the rest of the run has no event that matches the cue. */
+  #spanTo(cue: Cue): Span | undefined {
+    const found = this.#find(cue);
+    const last = found.at(-1);
+    if (last === undefined) return undefined;
+    if (typeof cue.node === 'number' && cue.node >= last.cards.length) return undefined;
+    // The end of a round matches the first entry of the next round, which is not part of the span.
+    const end = this.#entries.indexOf(last) - (cue.event === 'end' ? 1 : 0);
     const named = cue.event === 'end' || cue.event === 'read' ? [] : found;
     const changes = this.#entries.slice(this.#position + 1, end + 1).filter((entry) => this.#changesCard(entry));
-    const lastRound = cue.event === 'end' ? [] : changes.filter(({ event }) => event.round === round);
-    const choices = [changes, lastRound, []].map((some) => this.#withCauses([...some, ...named]));
-    const isFew = (some: Entry[]): boolean =>
-      this.#eventsOf(some, named).filter(({ label, isNamed }) => label !== '' && !isNamed).length <= MAX_EVENTS;
-    const drawn = choices.find(isFew) ?? choices.at(-1)!;
-    const events = this.#eventsOf(drawn, named);
-    if (cue.event === 'read') events.push(describeRead(this.#entries[end]!, cue.node as NodeId));
+    return { end, endsAt: last.event.at, named, changes };
+  }
 
-    const skips = changes.some((entry) => !drawn.includes(entry)) || (events[0]?.round ?? round) > this.#round + 1;
-    const cards = this.#cardsAt(end, found.at(-1)!.event.at).map((card) => {
-      // A jump to the end of a round has no events, and shows what has changed since the previous row.
-      const previous = events.length === 0 && this.#round > 0 ? this.#entries[this.#position]!.cards[card.node]! : card;
-      const before = events.find((event) => event.before?.node === card.node)?.before ?? previous;
+  /** The named entries, with as many changes as fit: all of them, those of the cue's round, or none. */
+  #entriesToDraw(cue: Cue, { named, changes }: Span): Entry[] {
+    const all = this.#withCauses([...changes, ...named]);
+    if (!cue.skips && this.#fitsInRow(all, named)) return all;
+    const thisRound = this.#withCauses([...changes.filter(({ event }) => event.round === cue.round), ...named]);
+    if (cue.event !== 'end' && this.#fitsInRow(thisRound, named)) return thisRound;
+    return this.#withCauses(named);
+  }
+
+  #fitsInRow(drawn: readonly Entry[], named: readonly Entry[]): boolean {
+    return this.#eventsOf(drawn, named).filter(({ label, isNamed }) => label !== '' && !isNamed).length <= MAX_EVENTS;
+  }
+
+  #skipOf(cue: Cue, { changes }: Span, drawn: readonly Entry[], events: readonly RowEvent[]): Row['skipsTo'] {
+    const omitsChange = changes.some((entry) => !drawn.includes(entry));
+    const omitsRound = (events[0]?.round ?? cue.round) > this.#round + 1;
+    if (!omitsChange && !omitsRound) return undefined;
+    return events.length === 0 ? 'end' : 'event';
+  }
+
+  /** Marks what the events changed. A row without events marks what has changed since the previous row. */
+  #cardsAfter({ end, endsAt }: Span, events: readonly RowEvent[]): Card[] {
+    const isJump = events.length === 0 && this.#round > 0;
+    const earlier = isJump ? this.#entries[this.#position]!.cards : events.flatMap(({ before }) => before ?? []);
+    return this.#cardsAt(end, endsAt).map((card) => {
+      const before = earlier.find(({ node }) => node === card.node) ?? card;
       return { ...card, entries: withChanges(before.entries, card.entries) };
     });
-    for (const entry of drawn) this.#drawn.add(entry);
-    this.#position = end;
-    this.#round = round;
-    return { ...heading, skipsTo: skips ? (events.length === 0 ? 'end' : 'event') : undefined, events, cards };
   }
 
   /** The next entry that matches, or for `all`, every such entry. */

@@ -1,13 +1,13 @@
 /** Draws one row of a walkthrough: the nodes' cards, the messages so far below them, and the caption. */
 import type { NodeId } from '../../gossip/types.ts';
 import { isChanged } from '../../recording/cards/card.ts';
-import { frameAt, rowsUpTo, visibleEvents } from '../../recording/walkthrough.ts';
+import { crowdAt, frameAt, rowsUpTo, visibleEvents } from '../../recording/walkthrough.ts';
 import type { Frame, Row, RowEvent, Walkthrough } from '../../recording/walkthrough.ts';
 import { ascii, beside, fit, inline, join, line, widthOf } from '../../terminal/line.ts';
 import type { Line, Size, Style } from '../../terminal/line.ts';
 import { Sketch } from '../../terminal/sketch.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import { lostSymbol, narrow } from '../panels/glyphs.ts';
+import { lostSymbol, narrow, symbolOf } from '../panels/glyphs.ts';
 import { boxRows, drawBox, drawInRow, fitsIn, flow, onlyChanges, strokesOf } from './cards.ts';
 import { drawCrowd } from './crowd.ts';
 
@@ -41,7 +41,8 @@ export function drawWalkthrough(walkthrough: Walkthrough, index: number, options
   const row = walkthrough.rows[index]!;
   const caption = wrap(` ${(unicode ? inline : ascii)(row.caption)}`, columns).map((text) => line(text, 'bold'));
   if (row.crowd !== undefined) {
-    return [...drawCrowd(row.crowd, { columns, rows: options.rows - caption.length }, unicode), ...caption];
+    const crowd = crowdAt(row.crowd, walkthrough.rows[index - 1], time);
+    return [...drawCrowd(crowd, { columns, rows: options.rows - caption.length }, unicode), ...caption];
   }
   const nodes = row.cards.length;
   const stage = { nodes, lane: Math.min(MAX_LANE, Math.floor(columns / nodes)), columns, unicode };
@@ -112,7 +113,7 @@ function drawElbow(shown: Frame['events'][number] | undefined, stage: Stage, bor
   if (shown === undefined) return sketch.lines();
   const { event, progress } = shown;
   if (event.from === undefined) {
-    drawLabel(sketch, event.label, centerOf(stage, event.node), 1, 'fresh');
+    drawLabel(sketch, labelAt(event, progress), centerOf(stage, event.node), 1, 'fresh');
     return sketch.lines();
   }
   const [from, to] = [centerOf(stage, event.from), centerOf(stage, event.node)];
@@ -153,7 +154,7 @@ function drawDiagram(past: readonly RowEvent[], frame: Frame, stage: Stage, room
     if (round !== '') sketch.text({ x: 1, y: 0 }, round, { style: 'dim', rank: RANKS.lifeline });
     if (event.from === undefined || !isInline) {
       const center = Math.max((start + end) / 2, round.length + 2 + narrow(event.label).length / 2);
-      drawLabel(sketch, event.label, center, 0, isPast ? 'dim' : 'fresh');
+      drawLabel(sketch, labelAt(event, progress), center, 0, isPast ? 'dim' : 'fresh');
     }
     if (event.from !== undefined) {
       const path = { start, end: end - Math.sign(end - start), y: sketch.rows - 1, progress };
@@ -178,8 +179,9 @@ function arrowWidth({ label, lost }: RowEvent): number {
   return narrow(label).length + ARROW_COLUMNS + (lost ? LOST.length + 2 : 0);
 }
 
-function arrowStyle({ lost }: RowEvent): Style {
-  return lost ? 'dead' : 'infective';
+function arrowStyle({ lost, role }: RowEvent): Style {
+  if (lost) return 'dead';
+  return role === undefined ? 'plain' : symbolOf(role, false).style;
 }
 
 function drawArrow(sketch: Sketch, event: RowEvent, { start, end, y, progress }: Path, isPast = false): void {
@@ -196,6 +198,11 @@ function drawArrow(sketch: Sketch, event: RowEvent, { start, end, y, progress }:
     sketch.text({ x: head, y }, direction > 0 ? right : left, pen);
   }
   drawLabel(sketch, event.label, (start + last + 1) / 2, y, isPast ? 'dim' : 'fresh');
+}
+
+/** A local event has no arrow to move, so its label is typed out instead. */
+function labelAt({ from, label }: RowEvent, progress: number): string {
+  return from === undefined ? label.slice(0, Math.ceil(label.length * progress)).padEnd(label.length) : label;
 }
 
 function drawLabel(sketch: Sketch, label: string, center: number, y: number, style: Style): void {

@@ -62,7 +62,6 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
     line(`  ${index + 1}/${count}, `),
     line(timeOf(row), row.skipsTo === undefined ? 'plain' : 'marked'),
   );
-  const hasMessage = row.events.some(({ from }) => from !== undefined);
   let elapsed = 0;
   return {
     key: KEY,
@@ -76,7 +75,7 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
       { ...pageKey(['return'], isLast ? undefined : 'skip to the task', () => goTo(count)), aliases: ['escape', KEY] },
     ],
     content(state, { columns, unicode, compact }): Block[] {
-      const isPlaying = state.playback.hasMotion && hasMessage && elapsed < durationOf(row) * FLIGHT_MS;
+      const isPlaying = state.playback.hasMotion && elapsed < durationOf(row) * FLIGHT_MS;
       const time = isPlaying ? elapsed / FLIGHT_MS : Infinity;
       return [
         textBlock(compact ? withLesson(title, state, columns) : [join(title, line('. Press space to continue.')), []]),
