@@ -35,7 +35,7 @@ type Settings = { fanout: number; k: number; suspectRounds: number; randomInt: (
 export function createNode(id: number, peers: readonly number[], send: Send, settings: Settings): Node {
   const { fanout, k, suspectRounds, randomInt } = settings;
 
-  // ---- Rumor mongering. `merge`, `isNewer` and `decay` are unchanged. ----
+  // ---- Rumor mongering. `pickPeers`, `merge`, `isNewer` and `decay` are unchanged. ----
 
   // The store holds the newest update for each key. Each hot rumor has a count of its redundant pushes in a row.
   const store = new Map<string, Update>();
@@ -43,8 +43,9 @@ export function createNode(id: number, peers: readonly number[], send: Send, set
 
   // Peer selection: draw until there are `count` different peers.
   function pickPeers(among: readonly number[], count = fanout): Set<number> {
+    const n = Math.min(count, among.length);
     const picked = new Set<number>();
-    while (picked.size < Math.min(count, among.length)) {
+    while (picked.size < n) {
       const i = randomInt(among.length);
       picked.add(among[i]!);
     }

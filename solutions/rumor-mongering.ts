@@ -23,20 +23,20 @@ export function createNode(peers: readonly number[], settings: Settings): Node {
   const store = new Map<string, Update>();
   const hot = new Map<Update, number>();
 
-  // Peer selection: draw until there are `fanout` different peers. With fewer peers than that, take them all.
-  function pickPeers(): Set<number> {
-    const n = Math.min(fanout, peers.length);
+  // Peer selection: draw until there are `count` different peers. With fewer peers than that, take them all.
+  function pickPeers(among: readonly number[], count = fanout): Set<number> {
+    const n = Math.min(count, among.length);
     const picked = new Set<number>();
     while (picked.size < n) {
-      const i = randomInt(peers.length);
-      picked.add(peers[i]!);
+      const i = randomInt(among.length);
+      picked.add(among[i]!);
     }
     return picked;
   }
 
   // Push: once per round, send the hot rumors and nothing else.
   function push(send: Send): void {
-    for (const peer of pickPeers()) {
+    for (const peer of pickPeers(peers)) {
       for (const update of hot.keys()) {
         send(peer, update);
       }

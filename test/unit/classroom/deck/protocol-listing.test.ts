@@ -14,13 +14,13 @@ function signatures(html: string): string[] {
 }
 
 test('the retry loop is listed with the limit that makes it end', () => {
-  expect(withProtocolListings('{protocol pickPeers}', SOURCE, vi.fn())).toContain('Math.min(fanout, peers.length)');
+  expect(withProtocolListings('{protocol pickPeers}', SOURCE, vi.fn())).toContain('Math.min(count, among.length)');
 });
 
 test('the listing has every function of the protocol, and nothing of the driver', () => {
   const html = withProtocolListings('{protocol}', SOURCE, vi.fn());
   expect(signatures(html)).toEqual([
-    'pickPeers()',
+    'pickPeers(among, count = fanout)',
     'push(send)',
     'deliver(from, to, update)',
     'merge(update)',
