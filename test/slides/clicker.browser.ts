@@ -126,12 +126,12 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
 
   test('a listing is large, and its highlight follows the stops in both directions', async () => {
-    const page = await open('Addition 2: probe one peer at a time');
+    const page = await open('Addition 2: a live suspect refutes');
     const highlighted = () => page.locator('section.present .highlighted').last().textContent();
     for (const [key, line] of [
-      ['PageDown', 'pingRandomPeer();'],
-      ['PageDown', 'askProxies(unacked);'],
-      ['PageUp', 'pingRandomPeer();'],
+      ['PageDown', "if (stateOf(id) !== 'alive') {"],
+      ['PageDown', "announce(id, 'alive');"],
+      ['PageUp', "if (stateOf(id) !== 'alive') {"],
     ] as const) {
       await page.keyboard.press(key);
       await expect.poll(highlighted).toBe(line);
@@ -154,7 +154,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
 
   test('a long listing shrinks to fit its box', async () => {
-    const page = await open('Addition 2: probe one peer at a time');
+    const page = await open('Addition 2: a live suspect refutes');
     const overflow = await page.$eval('.present .excerpt', (box: HTMLElement) => {
       const code = box.querySelector('code')!;
       code.innerHTML = code.innerHTML.repeat(4);

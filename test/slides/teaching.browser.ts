@@ -33,12 +33,12 @@ describe.skipIf(SKIP)('explanatory slides', () => {
   test('a clicker steps through a walkthrough in both directions, then leaves the slide', async () => {
     await show(PROBE);
     expect(await visible('.label')).toEqual([]);
-    for (let i = 0; i < 5; i++) await page.keyboard.press('PageDown');
-    expect(await visible('.label')).toEqual(['ping-req {seq: 1, target: 3}']);
+    for (let i = 0; i < 8; i++) await page.keyboard.press('PageDown');
+    expect(await visible('.label')).toEqual(['ping-req {seq: 2, target: 3}']);
     expect(await visible('.state')).toEqual([expect.stringContaining('probing 3'), '3 is alive', '3 is alive']);
     await page.keyboard.press('PageUp');
     expect(await visible('.label')).toEqual(['timer fires']);
-    for (let i = 0; i < 9; i++) await page.keyboard.press('PageDown');
+    for (let i = 0; i < 11; i++) await page.keyboard.press('PageDown');
     expect(await visible('h2')).toEqual(['Detect crashed peers']);
   });
 
@@ -90,7 +90,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     await page.goto(`${inject('deck')}?view=print&path=all`);
     await page.waitForSelector('body[data-printable]');
     await settled(page);
-    expect(await page.locator('gossip-walkthrough .head').count()).toBe(9);
+    expect(await page.locator('gossip-walkthrough .head').count()).toBe(10);
     for (const selector of ['.row p', '.row:last-child .scene', '.pair .said']) {
       expect(await page.locator(`${selector}:visible`).count()).toBe(await page.locator(selector).count());
     }

@@ -165,13 +165,16 @@ class RunReader {
       const isNew = index > this.#position;
       const [before, after] = [index - 1, index].map((each) => this.#cardsAt(each, now)[event.node]!);
       const changed = isNew && !isSame(before!, after!) ? { ...event, before } : event;
-      const results = drawn.filter(({ cause }) => cause === entry);
-      // The start of a round needs no label of its own if all that it led to is a message.
-      const isPlain =
-        entry.event.type === 'turn' && results.length > 0 && results.every((each) => 'message' in each.event);
-      if (!isPlain) return changed;
+      if (!this.#onlySends(entry, drawn)) return changed;
       return 'before' in changed ? { ...changed, label: '', shortLabel: '' } : [];
     });
+  }
+
+  /** A node's start of a round needs no label if a drawn message shows it, and it changed no belief. */
+  #onlySends(entry: Entry, drawn: readonly Entry[]): boolean {
+    if (entry.event.type !== 'turn') return false;
+    const results = this.#entries.filter(({ cause }) => cause === entry);
+    return results.some((each) => drawn.includes(each)) && results.every(({ event }) => 'message' in event);
   }
 
   /** The cards after an entry. Each has the share that is left, at time `now`, of a timer that the script is about. */

@@ -1,18 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { beatsOf } from '../../../slides/model/beats.ts';
-import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
 import { deckOf } from '../../../slides/sections.ts';
 import { textOf, type Slide } from '../../../slides/slides.ts';
-import * as reliable from '../../../solutions/reliable-gossip.ts';
-import { heightsSoFar } from '../../../src/canvas/draw/curves.ts';
-import { Run } from '../../../src/canvas/model/run.ts';
 import { readSettings, type Attributes } from '../../../src/canvas/model/settings.ts';
 import { withProtocolListings, withReliableListings } from '../../../src/classroom/deck/protocol-listing.ts';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
 import { questionsOf } from '../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { sceneOf } from '../../../src/recording/views/scene.ts';
 
 const WORDS_PER_MINUTE = 130;
 const SECONDS = { press: 2, vote: 20, liveDemo: 60 };
@@ -78,20 +73,4 @@ test('every listing beside a run highlights lines at each of its stops', () => {
     expect(highlighted.size, markdown).toBe(readSettings(simulationIn(markdown)!).stops.length);
   }
   expect(warn.mock.calls).toEqual([]);
-});
-
-test('at each stop of the probe slide, that probe is the only bright thing', () => {
-  const { markdown } = talk.find((slide) => slide.markdown.includes('{reliable probe'))!;
-  const run = new Run(readSettings(simulationIn(markdown)!), heightsSoFar);
-  run.load(simulatedReliableNode(reliable, ['sync', 'probes']));
-  const bright = run.settings.stops.map(({ round }) => {
-    run.seek(round);
-    const messages = sceneOf(run.film!, round).messages.filter(({ isFaint }) => !isFaint);
-    return messages.map(({ role, flight }) => `${role} ${flight.from}>${flight.to}`);
-  });
-  expect(bright).toEqual([
-    ['probe 0>4'],
-    ['indirect 0>3', 'indirect 0>6', 'indirect 3>4', 'indirect 6>4'],
-    ['suspect 0>3', 'suspect 3>7'],
-  ]);
 });

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
+import * as reliable from '../../../solutions/reliable-gossip.ts';
 import { walkthroughProblems } from '../../../src/authoring/verify/walkthrough-checks.ts';
 import { parseScript, walkthroughsIn, type Script } from '../../../src/canvas/walkthrough/script.ts';
 import { traceWalkthrough } from '../../../src/canvas/walkthrough/trace.ts';
@@ -11,6 +13,8 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { describeRow, durationOf, frameAt, timeOf, visibleEvents } from '../../../src/recording/walkthrough.ts';
 
 function trace(script: Script) {
+  const additions = script.attributes.getAttribute('additions')?.split(' ');
+  if (additions !== undefined) return traceWalkthrough(script, async () => simulatedReliableNode(reliable, additions));
   return traceWalkthrough(script, ({ step }) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!));
 }
 
@@ -55,8 +59,8 @@ test.each(CLAIMS)('in the %s walkthrough, “%s” shows on the card of node %i'
 test.each(ALL_STEPS.slice(0, 7))('step $number shows its problem, and then every gap', async (step) => {
   const { rows } = await inSection(step.folder.slice('01-'.length));
   const parts = rows.map(({ isProblem }) => (isProblem === true ? 'p' : 's')).join('');
-  expect(parts).toMatch(/^p{2,3}s+$/);
-  expect(rows.length).toBeLessThanOrEqual(12);
+  expect(parts).toMatch(/^p{2,}s+$/);
+  expect(timeOf(rows[parts.indexOf('s')]!)).toBe('the run starts over: round 1');
   const solution = solutionOf(ROOT, step);
   expect(rows.flatMap(({ gaps = [] }) => gaps).sort()).toEqual(parsePartialStep(solution, solution)!.gaps.toSorted());
 });
@@ -99,10 +103,15 @@ test('a row that would need too many events says that it skips time', async () =
   expect(rows.map(timeOf)).toEqual(['round 1', 'skipping ahead: end of round 6']);
 });
 
+test('“skip to” leaves out earlier rounds that would have fit', async () => {
+  const [, row] = (await scripted(DECAY, 'round 2, feedback 1 to 0: A\nskip to round 3, push 1 to 2: B')).rows;
+  expect(timeOf(row!)).toBe('skipping ahead: round 3');
+});
+
 test('a timer shows from the event that sets it until it fires', async () => {
   const { rows } = await inSection('suspicion');
-  const timers = rows.slice(2, 8).map(({ cards }) => cards[0]!.timer !== undefined);
-  expect(timers).toEqual([false, true, true, true, true, false]);
+  const timers = rows.slice(4, 11).map(({ cards }) => cards[0]!.timer !== undefined);
+  expect(timers).toEqual([false, true, true, true, true, true, false]);
 });
 
 test.each([
@@ -113,8 +122,48 @@ test.each([
   expect(walkthroughProblems(await scripted(DECAY, script))).toContain(problem);
 });
 
-test('the walkthrough that no lesson shows passes the same checks', async () => {
-  expect(walkthroughProblems(await inSection('why-gossip'))).toEqual([]);
+const SECTIONS = ['why-gossip', ...ALL_STEPS.slice(0, 7).map(({ folder }) => folder.slice('01-'.length))];
+
+describe.each(SECTIONS)('in the scenes of %s', async (section) => {
+  const scenes = await Promise.all(walkthroughsIn(readText(ROOT, `slides/content/${section}.md`)).map(trace));
+  const rows = scenes.flatMap((scene) => scene.rows).filter(({ crowd }) => crowd === undefined);
+
+  test('each row draws what its caption names, and the cause of each change', () => {
+    expect(scenes.flatMap(walkthroughProblems)).toEqual([]);
+  });
+
+  test('each row plays one round: one or two events, or up to four of one type', () => {
+    for (const row of rows) {
+      const events = visibleEvents(row);
+      const isOneType = events.every(({ type }) => type === events[0]!.type);
+      expect(new Set(events.map(({ round }) => round)), row.caption).toEqual(new Set([row.round]));
+      expect(events.length, row.caption).toBeLessThanOrEqual(isOneType ? 4 : 2);
+    }
+  });
+
+  test('a lost message is the only message in its row', () => {
+    for (const { events, caption } of rows) {
+      const messages = events.filter(({ from }) => from !== undefined);
+      if (messages.some(({ lost }) => lost)) expect(messages, caption).toHaveLength(1);
+    }
+  });
+
+  test('a push has the color of what its sender still holds', () => {
+    for (const { events, cards, caption } of rows) {
+      for (const { from, role } of events.filter(({ type }) => type === 'push')) {
+        expect(role, caption).toBeOneOf(cards[from!]!.entries.map((entry) => entry.role));
+      }
+    }
+  });
+
+  test('a new probe shows its ping', () => {
+    for (const row of rows) {
+      for (const { text, was } of row.cards.flatMap(({ entries }) => entries)) {
+        const seq = /^probing \d+, seq (\d+)/.exec(text)?.[1];
+        if (seq !== undefined && was !== undefined) expect(describeRow(row)).toContain(`ping {seq: ${seq},`);
+      }
+    }
+  });
 });
 
 test.each([

@@ -14,6 +14,7 @@ import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { runOf } from '../../recording/step-runs.ts';
 import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
 import { drawEvent } from '../../../../src/view/close-up/event.ts';
+import { drawWalkthrough } from '../../../../src/view/close-up/walkthrough.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 
 const spread = await runOf(2, { rounds: 2 });
@@ -45,7 +46,9 @@ test.each(
   const watch = untouched(step.number);
   watch.resize(columns, rows);
   for (const row of watch.walkthrough.rows) {
-    watch.draw().layout.animate?.(10_000);
+    const start = watch.screen();
+    watch.draw().layout.animate!(10_000);
+    expect(watch.screen(), 'the row plays').not.toBe(start);
     const entries = row.cards.flatMap((card) => card.entries.map(({ text }) => text));
     const labels = row.events.map(({ shortLabel }) => shortLabel);
     for (const text of [row.caption.replaceAll(/[“”]/g, '"'), timeOf(row), ...labels, ...entries])
@@ -59,9 +62,17 @@ test.each(
 });
 
 test('a tall window keeps the earlier messages of the same run in view', () => {
-  const watch = untouched(5).resize(100, 30).after('space', 'space', 'space', 'space', 'space');
-  expect(watch.screen()).toMatch(/lost[^]*timer fires[^]*ping-req \{seq: 1, target: 3\}[^]*ping \{seq: 1, origin: 0\}/);
+  const watch = untouched(5).resize(100, 30);
+  for (let i = 0; i < 8; i++) watch.after('space');
+  expect(watch.screen()).toMatch(/lost[^]*timer fires[^]*ping-req \{seq: 2, target: 3\}[^]*ping \{seq: 2, origin: 0\}/);
   expect(watch.screen()).not.toContain('push {');
+});
+
+test('a push has the color of a card that holds its value', () => {
+  const lines = drawWalkthrough(untouched(3).walkthrough, 2, { columns: 81, rows: 7, unicode: true });
+  const styleOf = (part: string) => lines.flat().find(({ text }) => text.includes(part))!.style;
+  expect(styleOf('▴')).toBe(styleOf('"b" v1'));
+  expect(styleOf('▴')).not.toBe(styleOf('"a" v1'));
 });
 
 test.each(ALL_STEPS.slice(7, 10))('step $number opens with its problem, which fits at 81x10', (step) => {
@@ -104,7 +115,7 @@ test.each([
   });
   watch.resize(columns, rows).after(tested({ ...GREEN, step: 5, gaps: gapsOf(source) }));
   watch.after(found({ simulation: { recording: { ...spread, usesReference: true } } }));
-  expect(watch.screen()).toMatch(/askOthers[^]*ping-req \{seq: 1, target: 3\}[^]*reference/);
+  expect(watch.screen()).toMatch(/askOthers[^]*ping-req \{seq: 2, target: 3\}[^]*reference/);
 });
 
 const failingEvent = {
