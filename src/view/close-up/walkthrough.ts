@@ -87,7 +87,7 @@ function listOf(events: readonly RowEvent[], { columns, unicode }: Pick<Stage, '
       const { from, node, lost } = event;
       const isRepeat = index > 0 && labelOf(events[index - 1]!) === labelOf(event);
       const separator = line(index === 0 ? ' ' : isRepeat ? ', ' : '; ');
-      const label = line(labelOf(event), event.isNamed ? 'fresh' : 'plain');
+      const label = line(labelOf(event), labelStyle(event));
       if (from === undefined) return join(separator, line(`node ${node}: `, arrowStyle(event)), label);
       const route = line(`${from}${arrow}${node}${lost ? ` ${LOST}` : ''}`, arrowStyle(event));
       return isRepeat ? join(separator, route) : join(separator, label, line(' '), route);
@@ -113,7 +113,7 @@ function drawElbow(shown: Frame['events'][number] | undefined, stage: Stage, bor
   if (shown === undefined) return sketch.lines();
   const { event, progress } = shown;
   if (event.from === undefined) {
-    drawLabel(sketch, labelAt(event, progress), centerOf(stage, event.node), 1, 'fresh');
+    drawLabel(sketch, labelAt(event, progress), centerOf(stage, event.node), 1, labelStyle(event));
     return sketch.lines();
   }
   const [from, to] = [centerOf(stage, event.from), centerOf(stage, event.node)];
@@ -126,7 +126,7 @@ function drawElbow(shown: Frame['events'][number] | undefined, stage: Stage, bor
   const [start, end] = [from - direction * shift, to + direction * shift];
   const pen = { style: arrowStyle(event), rank: RANKS.label };
   drawArrow(sketch, { ...event, label: fits ? event.label : '' }, { start, end, y: 1, progress });
-  if (!fits) drawLabelBeside(sketch, event.label, start, end);
+  if (!fits) drawLabelBeside(sketch, event, start, end);
   sketch.text({ x: start, y: 0 }, tee, pen);
   sketch.text({ x: start, y: 1 }, corners[direction > 0 ? 2 : 3]!, pen);
   if (progress >= 1 && !event.lost) {
@@ -154,7 +154,7 @@ function drawDiagram(past: readonly RowEvent[], frame: Frame, stage: Stage, room
     if (round !== '') sketch.text({ x: 1, y: 0 }, round, { style: 'dim', rank: RANKS.lifeline });
     if (event.from === undefined || !isInline) {
       const center = Math.max((start + end) / 2, round.length + 2 + narrow(event.label).length / 2);
-      drawLabel(sketch, labelAt(event, progress), center, 0, isPast ? 'dim' : 'fresh');
+      drawLabel(sketch, labelAt(event, progress), center, 0, isPast ? 'dim' : labelStyle(event));
     }
     if (event.from !== undefined) {
       const path = { start, end: end - Math.sign(end - start), y: sketch.rows - 1, progress };
@@ -179,9 +179,12 @@ function arrowWidth({ label, lost }: RowEvent): number {
   return narrow(label).length + ARROW_COLUMNS + (lost ? LOST.length + 2 : 0);
 }
 
-function arrowStyle({ lost, role }: RowEvent): Style {
-  if (lost) return 'dead';
-  return role === undefined ? 'plain' : symbolOf(role, false).style;
+function labelStyle({ role }: RowEvent): Style {
+  return role === undefined ? 'bold' : symbolOf(role, false).style;
+}
+
+function arrowStyle(event: RowEvent): Style {
+  return event.lost ? 'dead' : labelStyle(event);
 }
 
 function drawArrow(sketch: Sketch, event: RowEvent, { start, end, y, progress }: Path, isPast = false): void {
@@ -197,7 +200,7 @@ function drawArrow(sketch: Sketch, event: RowEvent, { start, end, y, progress }:
   } else {
     sketch.text({ x: head, y }, direction > 0 ? right : left, pen);
   }
-  drawLabel(sketch, event.label, (start + last + 1) / 2, y, isPast ? 'dim' : 'fresh');
+  drawLabel(sketch, event.label, (start + last + 1) / 2, y, isPast ? 'dim' : labelStyle(event));
 }
 
 /** A local event has no arrow to move, so its label is typed out instead. */
@@ -213,10 +216,10 @@ function drawLabel(sketch: Sketch, label: string, center: number, y: number, sty
 }
 
 /** On the side of the arrow that has more room. */
-function drawLabelBeside(sketch: Sketch, label: string, start: number, end: number): void {
+function drawLabelBeside(sketch: Sketch, event: RowEvent, start: number, end: number): void {
   const [left, right] = [Math.min(start, end), Math.max(start, end)];
-  const half = narrow(label).length / 2 + 1;
-  drawLabel(sketch, label, left > sketch.columns - right ? left - half : right + 1 + half, 1, 'fresh');
+  const half = narrow(event.label).length / 2 + 1;
+  drawLabel(sketch, event.label, left > sketch.columns - right ? left - half : right + 1 + half, 1, labelStyle(event));
 }
 
 /** For a very small area: the row's main event and the card that it changed, and the caption if that fits too. */

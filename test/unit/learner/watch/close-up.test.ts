@@ -72,6 +72,7 @@ test('a push has the color of a card that holds its value', () => {
   const lines = drawWalkthrough(untouched(3).walkthrough, 2, { columns: 81, rows: 7, unicode: true });
   const styleOf = (part: string) => lines.flat().find(({ text }) => text.includes(part))!.style;
   expect(styleOf('▴')).toBe(styleOf('"b" v1'));
+  expect(styleOf('push')).toBe(styleOf('"b" v1'));
   expect(styleOf('▴')).not.toBe(styleOf('"a" v1'));
 });
 

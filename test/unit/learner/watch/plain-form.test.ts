@@ -59,7 +59,7 @@ test('a page is printed each time that its key is pressed', () => {
 test('an untouched step prints its walkthrough once, before the first result', () => {
   const walkthrough = readWalkthrough(ROOT, ALL_STEPS[0]!);
   const [start, result] = printed({ files: [], lesson: { walkthrough } }, tested(RED));
-  expect(start).toMatch(/The problem:\n {2}1\. A node is[^]*How it works:\n {2}3\. Take a cluster/);
+  expect(start).toMatch(/The problem:\n {2}1\. A node is[^]*How it works:\n {2}3\. Take a .*the run starts over/);
   expect(result).not.toContain('How it works');
 });
 
