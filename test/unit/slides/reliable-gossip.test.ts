@@ -61,9 +61,10 @@ test('a dead node that restarts empty rejoins and catches up', () => {
   expect(nodes[2]!.read(DEFAULT_KEY)?.value).toBe('b');
 });
 
-test('merge, isNewer and decay are those of rumor-mongering.ts', () => {
-  const [shared] = /function merge[^]*function decay[^]*?^ {2}\}/m.exec(readText(ROOT, STANDALONE.file))!;
-  expect(SOURCE).toContain(shared);
+test('pickPeers, merge, isNewer and decay are those of rumor-mongering.ts', () => {
+  for (const pattern of [/function pickPeers[^]*?^ {2}\}/m, /function merge[^]*function decay[^]*?^ {2}\}/m]) {
+    expect(SOURCE).toContain(pattern.exec(readText(ROOT, STANDALONE.file))![0]);
+  }
 });
 
 test('only the UDP driver uses a clock or global randomness', () => {
