@@ -1,22 +1,21 @@
 /** Draws and plays a walkthrough's rows, for the deck and the browser edition. scene.css has the styles. */
 import type { Card } from '../../recording/cards/card.ts';
 import { markerOf, type Role, type Shape } from '../../recording/views/roles.ts';
-import { describeCrowd, describeRow, durationOf, frameAt, timeOf, visibleEvents } from '../../recording/walkthrough.ts';
+import { describeCrowd, describeRow, durationOf, frameAt, timeOf } from '../../recording/walkthrough.ts';
 import type { Crowd, Row, RowEvent, Walkthrough } from '../../recording/walkthrough.ts';
 import { renderEntries } from './cards.ts';
 import { el } from './controls.ts';
 import { lookOf } from './looks.ts';
 import { Ticker } from './ticker.ts';
 import { places, type Point } from '../model/place.ts';
-import { CLEARANCE, RADIUS, SceneLayout, type Size } from '../walkthrough/layout.ts';
+import { LINE_HEIGHT, notesOf, pointOn, RADIUS, SceneLayout } from '../walkthrough/layout.ts';
+import type { Box, Line, Size } from '../walkthrough/layout.ts';
+import { placeLabels, type Label } from '../walkthrough/place-labels.ts';
 
 const FLIGHT_SECONDS = 0.8;
 /** A crowd thins out in this many flights' time. */
 const THINNING_FLIGHTS = 2;
 const REPLIES = ['feedback', 'ack', 'delta'];
-/** With more events, the labels are as short as they can be. */
-const MAX_FULL_LABELS = 4;
-const PATH_POINTS = 12;
 /** With a radius of 10. */
 const SHAPES: Readonly<Record<Shape, string>> = {
   ring: 'M-9 0a9 9 0 1 0 18 0a9 9 0 1 0-18 0',
@@ -30,13 +29,18 @@ const SHAPES: Readonly<Record<Shape, string>> = {
 export class Scene {
   readonly element = el('div', { class: 'scene', role: 'img' });
   readonly #rows: readonly Row[];
-  readonly #size: Size;
+  /** Undefined until the element has a size, so a scene on a hidden slide costs nothing. */
+  #layout: SceneLayout | undefined;
+  #shown: { row: Row; time: number } | undefined;
+  #labels = new WeakMap<Row, Labels>();
   #ticker: Ticker | undefined;
 
-  /** The scene keeps the proportions of `size`, and grows with its element. */
+  /** The scene fills its element. Its text is 14 pixels high in an element of about `size`, and never below 12. */
   constructor({ rows }: Walkthrough, size: Size) {
     this.#rows = rows;
-    this.#size = size;
+    new ResizeObserver(([entry]) => {
+      if (entry!.contentRect.width > 0) this.#resize(new SceneLayout(rows, size, entry!.contentRect));
+    }).observe(this.element);
   }
 
   /** Shows a row's finished frame. `fanout` overrides that of a crowd. */
@@ -67,82 +71,88 @@ export class Scene {
         ...row.crowd,
         fanout: Math.round(start + ((row.crowd.fanout - start) * time) / duration),
       };
-      this.#draw({ ...row, crowd }, time);
+      this.#draw(crowd ? { ...row, crowd } : row, time);
     };
     this.#ticker = new Ticker(tick);
     this.#ticker.start();
     tick(0);
   }
 
+  #resize(layout: SceneLayout): void {
+    this.#layout = layout;
+    this.#labels = new WeakMap();
+    if (this.#shown !== undefined) this.#draw(this.#shown.row, this.#shown.time);
+    // Browsers report an error if an observer's callback resizes its own element.
+    requestAnimationFrame(() => this.element.style.setProperty('min-height', `${layout.minHeight}px`));
+  }
+
   #draw(row: Row, time: number): void {
-    const part = this.#rows.filter(({ isProblem }) => isProblem === row.isProblem);
-    const layout = new SceneLayout(part, row.cards.length, this.#size);
-    const { width, height } = layout.size;
-    const [marks, texts] = row.crowd ? drawCrowd(row.crowd, layout.size) : drawFrame(row, time, layout);
+    this.#shown = { row, time };
+    const layout = this.#layout;
+    if (layout === undefined) return;
+    const labels = this.#labels.get(row) ?? placeLabels(row, layout);
+    this.#labels.set(row, labels);
+    const width = layout.size.width;
+    const height = layout.size.height + LINE_HEIGHT;
+    const [marks, texts] = row.crowd ? drawCrowd(row.crowd, layout.size) : drawFrame(row, time, layout, labels);
     const drawing = svg('svg', { viewBox: `0 0 ${width} ${height}` }, ...marks);
-    const clock = el('span', { class: row.skipsTo === undefined ? 'time' : 'time skips' }, timeOf(row));
-    this.element.style.cssText = `--width: ${width}; --height: ${height}`;
-    this.element.replaceChildren(el('div', {}, drawing, ...texts), row.crowd ? '' : clock);
+    this.element.replaceChildren(el('div', { style: `--width: ${width}; --height: ${height}` }, drawing, ...texts));
   }
 }
 
+type Labels = ReadonlyMap<RowEvent, Label>;
 type Layers = [marks: SVGElement[], texts: HTMLElement[]];
 
-function drawFrame(row: Row, time: number, layout: SceneLayout): Layers {
+function drawFrame(row: Row, time: number, layout: SceneLayout, labels: Labels): Layers {
   const { cards, events } = frameAt(row, time);
-  const labels = labelsOf(row);
-  const centers = layout.placeLabels(labels, row);
-  const links = layout.places.flatMap((a, i) => layout.places.slice(0, i).map((b) => `M${a.x} ${a.y} ${b.x} ${b.y}`));
+  const centers = cards.map(({ node }) => layout.centerOf(node, row));
+  const links = centers.flatMap((start, i) => centers.slice(0, i).map((end) => pathOf({ start, end })));
   const marks = [svg('path', { class: 'links', d: links.join('') })];
-  const texts: HTMLElement[] = [];
-  const hasSubject = row.events.some(({ isNamed, label }) => isNamed && label !== '');
+  const texts = [el('span', { class: row.skipsTo === undefined ? 'time' : 'time skips' }, timeOf(row))];
   for (const { event, progress } of events) {
-    const tone = event.lost && progress === 1 ? 'lost' : REPLIES.includes(event.type) ? 'reply' : 'request';
-    const style = `${event.from === undefined ? 'local' : tone}${hasSubject && !event.isNamed ? ' aside' : ''}`;
-    if (event.from !== undefined) marks.push(svg('g', { class: style }, ...drawArrow(event, progress, layout)));
-    const text = labels.get(event);
-    if (text !== undefined) texts.push(placed(el('span', { class: `label ${style}` }, text), centers.get(event)!));
+    const look = attributesOf(event, progress, row);
+    if (event.from !== undefined) {
+      marks.push(svg('g', look, ...drawArrow(layout.arrowOf(event, row), progress, event.lost)));
+    }
+    const label = labels.get(event);
+    if (label === undefined) continue;
+    marks.push(svg('g', look, svg('path', { class: 'leader', d: pathOf(label.leader) })));
+    texts.push(placed(el('span', { ...look, class: `label ${look.class}` }, label.lines.join('\n')), label));
   }
   for (const card of cards) {
     const firing = events.find(({ event }) => event.type === 'timer' && event.node === card.node);
     const timer = card.timer && card.timer * (firing && firing.progress < 1 ? 1 - firing.progress : 1);
-    const { x, y } = layout.places[card.node]!;
-    const isLeft = layout.isLeft(card.node);
-    const notes = [card.isDown && 'down', card.timer !== undefined && 'timer running'].filter((note) => note);
-    const lines = [...renderEntries(card), ...notes.map((note) => el('span', { class: 'note' }, String(note)))];
+    const { x, y } = centers[card.node]!;
     const [shape, number] = drawNode(card, timer);
     marks.push(svg('g', { transform: `translate(${x} ${y})` }, ...shape));
     texts.push(placed(number, { x, y }));
-    const state = el('div', { class: `state ${isLeft ? 'left' : 'right'}` }, ...lines);
-    texts.push(placed(state, { x: x + (isLeft ? -CLEARANCE : CLEARANCE), y }));
+    const box = layout.cardOf(card.node, row);
+    const notes = notesOf(card).map((note) => el('span', { class: 'note' }, note));
+    texts.push(placed(el('div', { class: `state ${box.side}` }, ...renderEntries(card), ...notes), box));
   }
   return [marks, texts];
 }
 
-/** The script's own events come first, and only the first of equal ones has the full label. */
-function labelsOf(row: Row): Map<RowEvent, string> {
-  const labels = new Map<RowEvent, string>();
-  const events = visibleEvents(row).toSorted((a, b) => Number(b.isNamed ?? 0) - Number(a.isNamed ?? 0));
-  for (const event of events) {
-    const equal = events.filter(({ label, isNamed }) => isNamed && label === event.label);
-    const isRepeat = event.isNamed && equal[0] !== event;
-    const hasFullLabel = equal[0] === event && (equal.length === 1 || events.length <= MAX_FULL_LABELS);
-    if (isRepeat && event.label === event.shortLabel) continue;
-    const when = event.round < row.round && events.length <= MAX_FULL_LABELS ? `, round ${event.round}` : '';
-    labels.set(event, `${hasFullLabel ? event.label : event.shortLabel}${event.lost ? ', lost' : ''}${when}`);
-  }
-  return labels;
+/** An arrow and its label have the same color. Both are fainter if the caption is about another event. */
+function attributesOf(event: RowEvent, progress: number, row: Row): { class: string; style?: string } {
+  const hasSubject = row.events.some(({ isNamed, label }) => isNamed && label !== '');
+  const aside = hasSubject && !event.isNamed ? ' aside' : '';
+  if (event.from === undefined) return { class: `local${aside}` };
+  if (event.lost && progress === 1) return { class: `lost${aside}` };
+  if (REPLIES.includes(event.type)) return { class: `reply${aside}` };
+  if (event.role === undefined) return { class: `request${aside}` };
+  return { class: `request${aside}`, style: `--color: ${lookOf({ label: '', role: event.role }).color}` };
 }
 
-function drawArrow(event: RowEvent, progress: number, layout: SceneLayout): SVGElement[] {
-  const points = Array.from({ length: PATH_POINTS + 1 }, (_, i) => layout.pointOn(event, (progress * i) / PATH_POINTS));
-  const [behind, { x, y }] = [layout.pointOn(event, progress - 0.05), points.at(-1)!];
-  const degrees = (180 * Math.atan2(y - behind.y, x - behind.x)) / Math.PI;
-  const head: Record<string, string> =
-    event.lost && progress === 1
-      ? { d: SHAPES.cross, transform: `translate(${x} ${y}) scale(0.85)` }
-      : { d: 'M3 0-8 5V-5z', class: 'tip', transform: `translate(${x} ${y}) rotate(${degrees})` };
-  return [svg('polyline', { points: points.map((each) => `${each.x},${each.y}`).join(' ') }), svg('path', head)];
+function drawArrow({ start, end }: Line, progress: number, isLost = false): SVGElement[] {
+  const { x, y } = pointOn({ start, end }, progress);
+  const degrees = (180 * Math.atan2(end.y - start.y, end.x - start.x)) / Math.PI;
+  const transform = `translate(${x} ${y}) rotate(${degrees})`;
+  const head =
+    isLost && progress === 1
+      ? svg('path', { d: SHAPES.cross, transform: `${transform} scale(0.85)` })
+      : svg('path', { class: 'tip', d: 'M3 0-8 5V-5z', transform });
+  return [svg('path', { class: 'shaft', d: pathOf({ start, end: { x, y } }) }), head];
 }
 
 /** As in a large run: what the node believes about a member, or else its rumor's heat, or else its value. */
@@ -171,26 +181,30 @@ function drawNode(card: Card, timer: number | undefined): [shape: SVGElement[], 
 }
 
 function drawCrowd(crowd: Crowd, { width, height }: Size): Layers {
-  const radius = (height - CLEARANCE) / 2 - 8;
+  const radius = Math.min(width, height) / 2 - 12;
   const points = places(crowd.peers.length).map(({ x, y }) => ({
     x: width / 2 + x * radius,
-    y: 12 + (1 + y) * radius,
+    y: height / 2 + y * radius,
   }));
   // Translucent paths add up, so the density shows.
   const paths = crowd.peers.map((peers, node) => {
-    const { x, y } = points[node]!;
-    const lines = peers.slice(0, crowd.fanout).map((peer) => `M${x} ${y} ${points[peer]!.x} ${points[peer]!.y}`);
+    const lines = peers.slice(0, crowd.fanout).map((peer) => pathOf({ start: points[node]!, end: points[peer]! }));
     return svg('path', { class: node === 0 ? 'request' : 'crowd', d: lines.join('') });
   });
   const dots = points.map(({ x, y }, node) =>
     svg('circle', { class: node ? 'dot' : 'dot request', cx: x, cy: y, r: 5 }),
   );
-  const count = placed(el('b', { class: 'label' }, describeCrowd(crowd)), { x: width / 2, y: height - 13 });
+  const count = el('b', { class: 'label count' }, describeCrowd(crowd));
   return [[...paths.reverse(), ...dots], [count]];
 }
 
-function placed(element: HTMLElement, { x, y }: Point): HTMLElement {
-  element.style.cssText += `--x: ${x}; --y: ${y}`;
+function pathOf({ start, end }: Line): string {
+  return `M${start.x} ${start.y} ${end.x} ${end.y}`;
+}
+
+function placed(element: HTMLElement, place: Point | Box): HTMLElement {
+  element.style.cssText += `--x: ${place.x}; --y: ${place.y}`;
+  if ('width' in place) element.style.cssText += `--box-width: ${place.width}; --box-height: ${place.height}`;
   return element;
 }
 

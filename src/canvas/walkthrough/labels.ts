@@ -1,6 +1,6 @@
 /** How a walkthrough words each recorded event. */
 import { beliefText, isVersion, messageLabel, updateText, type StepMessage } from '../../host/node/notation.ts';
-import type { RowEvent } from '../../recording/walkthrough.ts';
+import { visibleEvents, type Row, type RowEvent } from '../../recording/walkthrough.ts';
 import type { Entry } from './record.ts';
 
 const LOCAL_LABELS = {
@@ -37,6 +37,23 @@ export function describeRead({ event, cards }: Entry, node: number): RowEvent {
   const values = cards[node]!.entries.filter(({ name }) => name.startsWith('update ')).map(({ text }) => text);
   const label = values.length === 0 ? 'read' : `read returns ${values.join(', ')}`;
   return { type: 'read', round: event.round, node, label, shortLabel: label, isNamed: true };
+}
+
+/** What a scene may write at an event, best first. Only what the caption is about is spelled out, and only once. */
+export function wordingsOf(event: RowEvent, row: Row): string[] {
+  const { label, shortLabel, lost, round } = event;
+  const isSubject = event === row.events.find((other) => other.isNamed && other.label === label);
+  const suffix = (lost ? ', lost' : '') + (round < row.round ? `, round ${round}` : '');
+  return isSubject ? [label + suffix, shortLabel + suffix] : [shortLabel + suffix];
+}
+
+/** If a row shows nothing but equal messages without content, such as step 01's picks, one label is enough. */
+export function labeledEvents(row: Row): RowEvent[] {
+  const events = visibleEvents(row);
+  const areAlike = events.every(
+    ({ from, label, lost }) => from !== undefined && !lost && label === events[0]!.shortLabel,
+  );
+  return areAlike ? events.slice(0, 1) : events;
 }
 
 function labelsOf(message: StepMessage, cause: Entry | undefined): Pick<RowEvent, 'label' | 'shortLabel'> {

@@ -1,5 +1,6 @@
-/** Where a scene has its nodes, arrows and labels. Lengths are in units in which the text is 14 high. */
+/** Fits a scene's nodes, cards and arrows into a box. Lengths are in units in which the font size is 14. */
 import type { NodeId } from '../../gossip/types.ts';
+import type { Card } from '../../recording/cards/card.ts';
 import type { Row, RowEvent } from '../../recording/walkthrough.ts';
 import type { Point } from '../model/place.ts';
 
@@ -8,115 +9,134 @@ export interface Size {
   readonly height: number;
 }
 
-interface Box extends Point, Size {}
+/** The point is its center. */
+export interface Box extends Point, Size {}
+
+export interface Line {
+  readonly start: Point;
+  readonly end: Point;
+}
 
 export const RADIUS = 19;
-/** From a node's center to its state, and to the ends of its arrows. */
-export const CLEARANCE = 31;
-/** An estimate for a wide fallback font. Only the spacing depends on it. */
-const CHARACTER_WIDTH = 7.9;
-const LINE_HEIGHT = 19;
-const LABEL_HEIGHT = 24;
-const LABEL_PADDING = 18;
-/** From a node's center to a label above or below it. */
-const LABEL_OFFSET = 40;
-const MIN_DISTANCE = 170;
-const MAX_DISTANCE = 300;
-/** Opposite messages bend to opposite sides, by this share of their length. */
-const BEND = 0.13;
-/** The share of its way after which a lost message fails. */
-const LOST_REACH = 0.62;
+/** From a node's center to its card, and to the ends of its arrows. */
+const CLEARANCE = 31;
+export const LINE_HEIGHT = 19;
+/** Keeps the text at 12 pixels or more. */
+const MIN_SCALE = 12 / 14;
+/** The preferred size in a box that is taller than it is wide. */
+const UPRIGHT_SIZE = { width: 390, height: 440 };
+/** Between the centers of the outermost nodes. */
+const MIN_SPREAD = { width: 190, height: 125 };
+const MAX_SPREAD = 320;
+/** The room for a label above a horizontal arrow, and above a node. */
+const ARROW_MARGIN = 41;
+const NODE_MARGIN = 58;
+/** Between arrows that connect the same two nodes. */
+const LANE_WIDTH = 16;
+/** A lost message ends after this fraction of its way. */
+const LOST_REACH = 0.7;
 
 export class SceneLayout {
+  /** The drawing, without the line below it that shows the round. */
   readonly size: Size;
-  readonly places: readonly Point[];
+  /** In pixels. A box of this width must be this tall to fit the scene. */
+  readonly minHeight: number;
+  /** The cards are above and below the nodes, instead of beside them. */
+  readonly #isStacked: boolean;
+  readonly #spread: Size;
 
-  /** The nodes stand clockwise in two columns, with their state outside. `rows` decide how much room that needs. */
-  constructor(rows: readonly Row[], nodes: number, { width, height }: Size) {
-    const texts = rows.flatMap(({ cards }) => cards.flatMap(({ entries }) => entries.map(({ text }) => text)));
-    const margin = CLEARANCE + widthOf(texts.reduce((a, b) => (b.length > a.length ? b : a), '')) - 6;
-    this.size = { width: Math.max(width, 2 * margin + MIN_DISTANCE), height };
-    const distance = Math.min(MAX_DISTANCE, this.size.width - 2 * margin);
-    const right = Math.min(nodes - 1, Math.ceil(nodes / 2));
-    const top = LABEL_OFFSET + LABEL_HEIGHT / 2 + 2;
-    this.places = Array.from({ length: nodes }, (_, node) => {
-      const isRight = node >= 1 && node <= right;
-      const [index, count] = isRight ? [node - 1, right] : [(nodes - node) % nodes, nodes - right];
-      const y = count === 1 ? height / 2 : top + ((height - 2 * top) * index) / (count - 1);
-      return { x: (this.size.width + (isRight ? distance : -distance)) / 2, y };
+  /** `box` is in pixels. Every row gets the same layout, so that the nodes stay in place. */
+  constructor(rows: readonly Row[], preferred: Size, box: Size) {
+    const card = sizeOfCards(rows.flatMap(cardsIn));
+    const widthBeside = MIN_SPREAD.width + 2 * (CLEARANCE + card.width);
+    const isNarrow = box.width < widthBeside * MIN_SCALE;
+    const marginBeside = { x: CLEARANCE + card.width, y: Math.max(ARROW_MARGIN, card.height / 2) };
+    const marginStacked = { x: Math.max(2 * ARROW_MARGIN, card.width / 2), y: ARROW_MARGIN + card.height };
+    this.minHeight = (MIN_SPREAD.height + 2 * (isNarrow ? marginStacked : marginBeside).y + LINE_HEIGHT) * MIN_SCALE;
+    this.#isStacked = isNarrow || box.height > box.width;
+
+    const wanted = this.#isStacked ? UPRIGHT_SIZE : { ...preferred, width: Math.max(preferred.width, widthBeside) };
+    const scale = Math.max(MIN_SCALE, Math.min(box.width / wanted.width, box.height / (wanted.height + LINE_HEIGHT)));
+    const width = box.width / scale;
+    const height = Math.max(box.height, this.minHeight) / scale - LINE_HEIGHT;
+    this.size = { width, height };
+
+    const margin = this.#isStacked ? marginStacked : marginBeside;
+    const isShort = height - 2 * NODE_MARGIN < MIN_SPREAD.height;
+    this.#spread = {
+      width: Math.min(MAX_SPREAD, width - 2 * margin.x),
+      height: Math.min(MAX_SPREAD, height - 2 * Math.max(margin.y, isShort ? 0 : NODE_MARGIN)),
+    };
+  }
+
+  /** The nodes go clockwise from the top left, in two columns, or in two rows if the cards are stacked. */
+  centerOf(node: NodeId, { cards: { length } }: Row): Point {
+    const half = Math.ceil(length / 2);
+    const position = this.#isStacked ? node : (node + length - 1) % length;
+    const side = position < half ? 0.5 : -0.5;
+    const along = position < half ? offsetOf(position, half) : -offsetOf(position - half, length - half);
+    const [x, y] = this.#isStacked ? [along, -side] : [side, along];
+    return { x: this.size.width / 2 + x * this.#spread.width, y: this.size.height / 2 + y * this.#spread.height };
+  }
+
+  /** The room that a node's card takes while the row plays, on the side that faces away from the other nodes. */
+  cardOf(node: NodeId, row: Row): Box & { side: 'above' | 'below' | 'left' | 'right' } {
+    const { x, y } = this.centerOf(node, row);
+    const size = sizeOfCards(cardsIn(row).filter((card) => card.node === node));
+    if (this.#isStacked) {
+      const sign = Math.sign(y - this.size.height / 2);
+      return { ...size, x, y: y + sign * (ARROW_MARGIN + size.height / 2), side: sign < 0 ? 'above' : 'below' };
+    }
+    const sign = Math.sign(x - this.size.width / 2);
+    return { ...size, x: x + sign * (CLEARANCE + size.width / 2), y, side: sign < 0 ? 'left' : 'right' };
+  }
+
+  /** From a message's sender to where it arrives or is lost. Messages between the same nodes run side by side. */
+  arrowOf(message: RowEvent, row: Row): Line {
+    const pair = [message.from!, message.node] as const;
+    const [sender, recipient] = [this.centerOf(pair[0], row), this.centerOf(pair[1], row)];
+    const length = Math.hypot(recipient.x - sender.x, recipient.y - sender.y) || 1;
+    const [dx, dy] = [(recipient.x - sender.x) / length, (recipient.y - sender.y) / length];
+    const lanes = row.events.filter(({ from, node }) => pair.includes(from!) && pair.includes(node));
+    const direction = message.from === lanes[0]!.from ? 1 : -1;
+    const shift = direction * (lanes.indexOf(message) - (lanes.length - 1) / 2) * LANE_WIDTH;
+    const at = (distance: number): Point => ({
+      x: sender.x + dx * distance - dy * shift,
+      y: sender.y + dy * distance + dx * shift,
     });
-  }
-
-  isLeft(node: NodeId): boolean {
-    return this.places[node]!.x < this.size.width / 2;
-  }
-
-  /** A point of a message's path, from 0 at its sender to 1 where it arrives or fails. */
-  pointOn({ from, node, lost }: RowEvent, progress: number): Point {
-    const [a, b] = [this.places[from!]!, this.places[node]!];
-    const gap = Math.min(0.4, CLEARANCE / Math.hypot(b.x - a.x, b.y - a.y));
-    const t = gap + (1 - 2 * gap) * progress * (lost ? LOST_REACH : 1);
-    const bend = 2 * t * (1 - t) * BEND;
-    return { x: a.x + (b.x - a.x) * t + (b.y - a.y) * bend, y: a.y + (b.y - a.y) * t - (b.x - a.x) * bend };
-  }
-
-  /** The center of each label. In the given order, each takes the best place that is still free. */
-  placeLabels(labels: ReadonlyMap<RowEvent, string>, row: Row): Map<RowEvent, Point> {
-    const ends = row.events.filter(({ from }) => from !== undefined).map((event) => this.pointOn(event, 1));
-    const taken: Box[] = [
-      ...this.places.map((place) => ({ ...place, width: 2 * RADIUS + 12, height: 2 * RADIUS + 12 })),
-      ...ends.map((end) => ({ ...end, width: 20, height: 20 })),
-      ...row.cards.map(({ node, entries, timer }) => {
-        const width = Math.max(0, ...entries.map(({ text }) => widthOf(text)));
-        const { x, y } = this.places[node]!;
-        const height = (entries.length + (timer === undefined ? 0 : 1)) * LINE_HEIGHT;
-        return { x: x + (this.isLeft(node) ? -1 : 1) * (CLEARANCE + width / 2), y, width, height };
-      }),
-    ];
-    const centers = new Map<RowEvent, Point>();
-    for (const [event, text] of labels) {
-      const width = widthOf(text);
-      const inside = (x: number): number => Math.max(width / 2, Math.min(x, this.size.width - width / 2));
-      const boxes = this.#placesFor(event, width).map(({ x, y }) => ({ x: inside(x), y, width, height: LABEL_HEIGHT }));
-      const costs = boxes.map((box) => taken.reduce((sum, other) => sum + overlapOf(box, other), 0));
-      taken.push(boxes[costs.indexOf(Math.min(...costs))]!);
-      centers.set(event, taken.at(-1)!);
-    }
-    return centers;
-  }
-
-  /** Best first. */
-  #placesFor(event: RowEvent, width: number): Point[] {
-    const { x, y } = this.places[event.node]!;
-    const outward = y > this.size.height / 2 ? 1 : -1;
-    const inward = this.isLeft(event.node) ? 1 : -1;
-    if (event.from === undefined) {
-      const shifts = [0, width / 2 - CLEARANCE, -width / 2];
-      return [1, -1].flatMap((side) =>
-        shifts.map((shift) => ({ x: x + inward * shift, y: y + side * outward * LABEL_OFFSET })),
-      );
-    }
-    const along = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => this.pointOn(event, share));
-    const middle = along[0]!;
-    const sender = this.places[event.from]!;
-    // A label beside its arrow is on the side to which the arrow bends.
-    const side = { x: Math.sign(y - sender.y), y: -Math.sign(x - sender.x) };
-    if (sender.y === y) {
-      const heights = [middle.y + side.y * (LABEL_HEIGHT / 2 + 4), y + side.y * LABEL_OFFSET];
-      return [...heights.map((each) => ({ x: middle.x, y: each })), ...along];
-    }
-    const beside = along.map((point) => ({ ...point, x: point.x + side.x * (width / 2 + 6) }));
-    const isShort = width < MIN_DISTANCE / 1.5;
-    return sender.x === x && isShort ? [...beside, ...along] : [...along, ...beside];
+    return { start: at(CLEARANCE), end: at(CLEARANCE + (length - 2 * CLEARANCE) * (message.lost ? LOST_REACH : 1)) };
   }
 }
 
-function widthOf(text: string): number {
-  return text.length * CHARACTER_WIDTH + LABEL_PADDING;
+export function pointOn({ start, end }: Line, fraction: number): Point {
+  return { x: start.x + (end.x - start.x) * fraction, y: start.y + (end.y - start.y) * fraction };
 }
 
-function overlapOf(a: Box, b: Box): number {
-  const across = (a.width + b.width) / 2 - Math.abs(a.x - b.x);
-  const down = (a.height + b.height) / 2 - Math.abs(a.y - b.y);
-  return Math.max(0, Math.min(across, a.width, b.width)) * Math.max(0, Math.min(down, a.height, b.height));
+/** The lines that a scene adds below a card's entries. */
+export function notesOf({ isDown, timer }: Card): string[] {
+  return [...(isDown === true ? ['down'] : []), ...(timer === undefined ? [] : ['timer running'])];
+}
+
+/** An estimate for DejaVu Sans, the widest of the usual fonts. Hidden slides have no text to measure. */
+export function textWidth(text: string): number {
+  const count = (characters: RegExp): number => text.match(characters)?.length ?? 0;
+  return 8.8 * text.length - 3.7 * count(/[ ,.:()[\]/fijlrt-]/g) + 4 * count(/[mw]/g);
+}
+
+/** Every card that is shown while the row plays. */
+function cardsIn({ cards, events }: Row): Card[] {
+  return [...cards, ...events.flatMap(({ before }) => before ?? [])];
+}
+
+function sizeOfCards(cards: readonly Card[]): Size {
+  const texts = cards.map((card) => [...card.entries.map(({ text }) => text), ...notesOf(card)]);
+  return {
+    width: Math.max(0, ...texts.flat().map((text) => textWidth(` ${text} `))),
+    height: Math.max(0, ...texts.map((lines) => lines.length * LINE_HEIGHT)),
+  };
+}
+
+/** Spaces `count` items evenly from −0.5 to 0.5. */
+function offsetOf(index: number, count: number): number {
+  return count === 1 ? 0 : index / (count - 1) - 0.5;
 }
