@@ -1,7 +1,7 @@
 /** Draws and plays a walkthrough's rows, for the deck and the browser edition. scene.css has the styles. */
 import type { Card } from '../../recording/cards/card.ts';
 import { markerOf, type Role, type Shape } from '../../recording/views/roles.ts';
-import { describeCrowd, describeRow, durationOf, frameAt, timeOf } from '../../recording/walkthrough.ts';
+import { crowdAt, describeCrowd, describeRow, durationOf, frameAt, timeOf } from '../../recording/walkthrough.ts';
 import type { Crowd, Row, RowEvent, Walkthrough } from '../../recording/walkthrough.ts';
 import { renderEntries } from './cards.ts';
 import { el } from './controls.ts';
@@ -13,8 +13,6 @@ import type { Box, Line, Size } from '../walkthrough/layout.ts';
 import { placeLabels, type Label } from '../walkthrough/place-labels.ts';
 
 const FLIGHT_SECONDS = 0.8;
-/** A crowd thins out in this many flights' time. */
-const THINNING_FLIGHTS = 2;
 const REPLIES = ['feedback', 'ack', 'delta'];
 /** With a radius of 10. */
 const SHAPES: Readonly<Record<Shape, string>> = {
@@ -58,19 +56,14 @@ export class Scene {
     this.show(index);
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     const row = this.#rows[index]!;
-    const start = this.#rows[index - 1]?.crowd?.fanout ?? 1;
-    const duration = row.crowd ? THINNING_FLIGHTS : durationOf(row);
     let time = 0;
     const tick = (seconds: number): void => {
       time += seconds / FLIGHT_SECONDS;
-      if (time >= duration) {
+      if (time >= durationOf(row)) {
         this.show(index);
         return;
       }
-      const crowd = row.crowd && {
-        ...row.crowd,
-        fanout: Math.round(start + ((row.crowd.fanout - start) * time) / duration),
-      };
+      const crowd = row.crowd && crowdAt(row.crowd, this.#rows[index - 1], time);
       this.#draw(crowd ? { ...row, crowd } : row, time);
     };
     this.#ticker = new Ticker(tick);
