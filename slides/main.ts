@@ -14,7 +14,7 @@ import { highlightListings } from './stage/highlights.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
-import { mendSpeakersPage } from './stage/speaker-page.ts';
+import { mendSpeakersPage, quietStart } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
@@ -46,7 +46,7 @@ releaseClickedControls();
 if (run === undefined && !isCopy) hideControlsWhileIdle();
 
 const deck = new Reveal({
-  plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), Notes],
+  plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), ...(isCopy ? [quietStart] : []), Notes],
   width: 1280,
   height: 720,
   margin: 0,

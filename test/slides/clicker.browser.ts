@@ -15,6 +15,12 @@ async function open(heading?: string, options: Parameters<Browser['newPage']>[0]
   return page;
 }
 
+/** Returns its preview of the current slide. */
+async function openSpeakerView(page: Page): Promise<Frame> {
+  const [speaker] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('s')]);
+  return (await (await speaker.waitForSelector('#current-slide iframe')).contentFrame())!;
+}
+
 function title(page: Page): Promise<string | null> {
   return page.locator('section.present :is(h1, h2)').textContent();
 }
@@ -184,20 +190,47 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
 
   test('a clicker in the speaker view makes the change in both windows', async () => {
     const page = await open(FANOUT);
-    const [speaker] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('s')]);
-    const preview = (await (await speaker.waitForSelector('#current-slide iframe')).contentFrame())!;
+    const preview = await openSpeakerView(page);
     await preview.waitForSelector('section.present gossip-sim[data-moment]');
     for (const [text, shown, next] of [
       ['Fanout 1', 2, 'play to round 11'],
       ['Fanout 3', 4, 'restart with fanout 3, and play to round 5'],
     ] as const) {
       await expect.poll(() => preview.textContent('.next-press')).toBe(`Next press: ${next}`);
-      await speaker.keyboard.press('PageDown');
+      await preview.page().keyboard.press('PageDown');
       for (const where of [page, preview]) {
         await expect.poll(() => caption(where)).toContain(text);
         await expect.poll(() => where.locator('section.present .beat.visible').count()).toBe(shown);
       }
     }
+  });
+
+  test.each([
+    ['a walkthrough', 'Gossip is eventually consistent', '.row.current-fragment p'],
+    ['a simulation with a listing', 'Addition 2: probe one peer at a time', ':is(.said, .highlighted)'],
+  ])('opening, reloading and reopening the speaker view does not rewind %s', async (_, heading, selector) => {
+    const page = await open(heading);
+    const presses = (where: Page | Frame) => where.locator('section.present .fragment.visible').count();
+    const texts = (where: Page | Frame) => where.locator(`section.present ${selector}`).allTextContents();
+    await page.evaluate(() => postMessage(JSON.stringify({ method: 'navigateFragment', args: [3] }), '*'));
+    await expect.poll(() => presses(page)).toBe(4);
+    await settled(page);
+    const before = await texts(page);
+    expect(before).not.toEqual([]);
+
+    async function expectSamePlace(preview: Frame): Promise<void> {
+      for (const where of [preview, page]) {
+        await expect.poll(() => presses(where)).toBe(4);
+        await expect.poll(() => texts(where)).toEqual(before);
+      }
+    }
+    const preview = await openSpeakerView(page);
+    await expectSamePlace(preview);
+    await Promise.all([preview.waitForNavigation(), preview.evaluate(() => location.reload())]);
+    await expectSamePlace(preview);
+    // Closed from outside, the window could still look open to Reveal at the next key press.
+    await page.evaluate(() => window.open('', 'reveal.js - Notes')!.close());
+    await expectSamePlace(await openSpeakerView(page));
   });
 
   test('on a phone, a swipe plays a run, and turning the phone keeps the diagrams', async () => {
