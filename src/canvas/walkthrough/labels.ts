@@ -4,7 +4,6 @@ import { visibleEvents, type Row, type RowEvent } from '../../recording/walkthro
 import type { Entry } from './record.ts';
 
 const LOCAL_LABELS = {
-  turn: 'new round',
   timer: 'timer fires',
   crashed: 'goes down',
   recovered: 'comes back',
@@ -21,15 +20,24 @@ export function describeEntry(entry: Entry, run: readonly Entry[]): RowEvent {
     return { type: message.type, round, from, node, ...labelsOf(message, cause), lost: type === 'lost' || undefined };
   }
   const { node } = event;
-  const local = (label: string): RowEvent => ({ type, round, node, label, shortLabel: label });
-  if (event.type === 'wrote') return { ...local(`write ${updateText(event.update)}`), shortLabel: 'write' };
-  // A node that doubts a peer as a round starts has just given up on its probe.
-  const isDoubt = ({ event: result, cause: source }: Entry): boolean =>
-    source === entry && result.type === 'believes' && result.belief !== 'alive';
-  if (event.type === 'turn' && run.some(isDoubt)) return local('probe failed');
-  if (event.type !== 'believes') return local(LOCAL_LABELS[event.type]);
-  const isOnCard = cards[node]!.entries.some(({ name }) => name === `member ${event.peer}`);
-  return local(isOnCard ? '' : beliefText(event.peer, event.belief));
+  const labeled = (label: string, shortLabel = label): RowEvent => ({ type, round, node, label, shortLabel });
+  switch (event.type) {
+    case 'wrote':
+      return labeled(`write ${updateText(event.update)}`, 'write');
+    case 'turn':
+      return labeled(endsFailedProbe(entry, run) ? 'probe failed' : 'new round');
+    case 'believes': {
+      const isOnCard = cards[node]!.entries.some(({ name }) => name === `member ${event.peer}`);
+      return labeled(isOnCard ? '' : beliefText(event.peer, event.belief));
+    }
+    default:
+      return labeled(LOCAL_LABELS[event.type]);
+  }
+}
+
+/** A node that suspects a peer or declares it dead at the start of a round has just given up on its probe. */
+function endsFailedProbe(turn: Entry, run: readonly Entry[]): boolean {
+  return run.some(({ event, cause }) => cause === turn && event.type === 'believes' && event.belief !== 'alive');
 }
 
 /** A read is not in the trace. It returns what the node holds after `entry`. */
