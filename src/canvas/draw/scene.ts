@@ -174,10 +174,12 @@ function drawNode(card: Card, timer: number | undefined): [shape: SVGElement[], 
 }
 
 function drawCrowd(crowd: Crowd, { width, height }: Size): Layers {
-  const radius = Math.min(width, height) / 2 - 12;
+  // The count below the crowd may wrap onto a second line.
+  const middle = (height - LINE_HEIGHT) / 2;
+  const radius = Math.min(width / 2, middle) - 6;
   const points = places(crowd.peers.length).map(({ x, y }) => ({
     x: width / 2 + x * radius,
-    y: height / 2 + y * radius,
+    y: middle + y * radius,
   }));
   // Translucent paths add up, so the density shows.
   const paths = crowd.peers.map((peers, node) => {

@@ -92,7 +92,7 @@ function anchorsOf(event: RowEvent, row: Row, layout: SceneLayout): Anchor[] {
   if (event.from === undefined) return [{ ...layout.centerOf(event.node, row), radius: RADIUS + 2, cost: 0 }];
   const arrow = layout.arrowOf(event, row);
   // The label of a lost message belongs near the cross at its end.
-  const ideal = event.lost ? 0.8 : 0.5;
+  const ideal = event.lost ? 0.65 : 0.5;
   return FRACTIONS.map((at) => ({ ...pointOn(arrow, at), radius: 0, cost: COST.offCenter * Math.abs(at - ideal) }));
 }
 
