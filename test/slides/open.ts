@@ -52,10 +52,10 @@ export async function goTo(page: Page, slide: number): Promise<void> {
 /** Waits until the pictures of the present slide are drawn. Words stand at once. */
 export async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
-    await document.querySelector<GossipWalkthrough>('section.present gossip-walkthrough')?.ready;
-    const sims = document.querySelectorAll<GossipSim>('section.present gossip-sim');
-    if (sims.length === 0) return;
-    await Promise.all([...sims].map((sim) => sim.ready));
+    const selector = 'section.present :is(gossip-sim, gossip-walkthrough)';
+    const figures = document.querySelectorAll<GossipSim | GossipWalkthrough>(selector);
+    if (figures.length === 0) return;
+    await Promise.all([...figures].map(({ ready }) => ready));
     await new Promise((frame) => requestAnimationFrame(() => requestAnimationFrame(frame)));
   });
 }

@@ -94,6 +94,8 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     for (const selector of ['.row p', '.row:last-child .scene', '.pair .said']) {
       expect(await page.locator(`${selector}:visible`).count()).toBe(await page.locator(selector).count());
     }
+    const scene = (await page.locator('.row:last-child .scene svg').first().boundingBox())!;
+    expect(scene.x + scene.width).toBeLessThan((await page.locator('.row p').first().boundingBox())!.x);
     const heights = await page
       .locator('.stage gossip-sim[figure=chart] .chart')
       .evaluateAll((all) => all.map((chart) => chart.clientHeight));

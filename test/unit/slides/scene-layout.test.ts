@@ -25,7 +25,7 @@ test.each([
   ['a phone in landscape', 520, 300, GUIDE],
   ['the Guide', 520, 340, GUIDE],
   ['an example', 520, 200, GUIDE],
-  ['a slide', 1152, 425, SLIDE],
+  ['a slide', 1152, 428, SLIDE],
 ])('every scene is readable in %s, at %ix%i', (_, width, height, preferred) => {
   expect(walkthroughs).not.toEqual([]);
   for (const { rows } of walkthroughs) {
