@@ -47,12 +47,14 @@ export function describeRead({ event, cards }: Entry, node: number): RowEvent {
   return { type: 'read', round: event.round, node, label, shortLabel: label, isNamed: true };
 }
 
-/** What a scene may write at an event, best first. Only what the caption is about is spelled out, and only once. */
-export function wordingsOf(event: RowEvent, row: Row): string[] {
+/** What a scene writes at an event. Only what the caption is about is spelled out, and only once. */
+export function labelText(event: RowEvent, row: Row): string {
   const { label, shortLabel, lost, round } = event;
   const isSubject = event === row.events.find((other) => other.isNamed && other.label === label);
-  const suffix = (lost ? ', lost' : '') + (round < row.round ? `, round ${round}` : '');
-  return isSubject ? [label + suffix, shortLabel + suffix] : [shortLabel + suffix];
+  const parts = [isSubject ? label : shortLabel];
+  if (lost) parts.push('lost');
+  if (round < row.round) parts.push(`round ${round}`);
+  return parts.join(', ');
 }
 
 /** If a row shows nothing but equal messages without content, such as step 01's picks, one label is enough. */

@@ -25,8 +25,8 @@ export const LINE_HEIGHT = 19;
 const MIN_SCALE = 12 / 14;
 /** The preferred size in a box that is taller than it is wide. */
 const UPRIGHT_SIZE = { width: 390, height: 440 };
-/** Between the centers of the outermost nodes. */
-const MIN_SPREAD = { width: 190, height: 125 };
+/** Between the centers of the outermost nodes. In a narrow box, labels wrap and need more height. */
+const MIN_SPREAD = { width: 190, height: 125, stackedHeight: 160 };
 const MAX_SPREAD = 320;
 /** The room for a label above a horizontal arrow, and above a node. */
 const ARROW_MARGIN = 41;
@@ -52,7 +52,9 @@ export class SceneLayout {
     const isNarrow = box.width < widthBeside * MIN_SCALE;
     const marginBeside = { x: CLEARANCE + card.width, y: Math.max(ARROW_MARGIN, card.height / 2) };
     const marginStacked = { x: Math.max(2 * ARROW_MARGIN, card.width / 2), y: ARROW_MARGIN + card.height };
-    this.minHeight = (MIN_SPREAD.height + 2 * (isNarrow ? marginStacked : marginBeside).y + LINE_HEIGHT) * MIN_SCALE;
+    const heightBeside = MIN_SPREAD.height + 2 * marginBeside.y;
+    const heightStacked = MIN_SPREAD.stackedHeight + 2 * marginStacked.y;
+    this.minHeight = ((isNarrow ? heightStacked : heightBeside) + LINE_HEIGHT) * MIN_SCALE;
     this.#isStacked = isNarrow || box.height > box.width;
 
     const wanted = this.#isStacked ? UPRIGHT_SIZE : { ...preferred, width: Math.max(preferred.width, widthBeside) };

@@ -1,7 +1,7 @@
 /** Puts each label next to its arrow or node, where it covers nothing else. */
 import type { Row, RowEvent } from '../../recording/walkthrough.ts';
 import type { Point } from '../model/place.ts';
-import { labeledEvents, wordingsOf } from './labels.ts';
+import { labeledEvents, labelText } from './labels.ts';
 import { LINE_HEIGHT, pointOn, RADIUS, textWidth, type Box, type Line, type SceneLayout } from './layout.ts';
 
 export interface Label extends Box {
@@ -23,8 +23,10 @@ const FRACTIONS = [0.5, 0.35, 0.65, 0.2, 0.8, 0.05];
 const GAPS = [8, 18, 32, 50];
 /** The eight compass directions. */
 const DIRECTIONS = [0, -1, 1].flatMap((x) => [0, -1, 1].map((y) => ({ x, y }))).slice(1);
+/** A label wraps before a brace or parenthesis, or after a comma, "returns" or "on", but not within parentheses. */
+const LINE_BREAK = / (?=[{(])|(?<=,|returns| on) (?![^(]*\))/;
 /** How bad each flaw is, compared with one unit of distance between a label and its arrow. */
-const COST = { covering: 1000, crossing: 300, shortened: 150, crowded: 25, extraLine: 22, offCenter: 30, diagonal: 4 };
+const COST = { covering: 1000, crossing: 300, crowded: 25, extraLine: 22, offCenter: 30, diagonal: 4 };
 
 export function placeLabels(row: Row, layout: SceneLayout): Map<RowEvent, Label> {
   const events = labeledEvents(row);
@@ -74,12 +76,10 @@ function candidatesFor(event: RowEvent, row: Row, layout: SceneLayout): Candidat
     return isNearArrow || cards.some((card) => overlaps(label, card, CLEAR.line)) ? COST.crowded : 0;
   };
   const anchors = anchorsOf(event, row, layout);
-  const candidates = wordingsOf(event, row).flatMap((text, rank) =>
-    wrappingsOf(text)
-      .flatMap((lines) => anchors.flatMap((anchor) => placesAround(anchor, lines, layout)))
-      .map((label) => ({ ...label, cost: label.cost + rank * COST.shortened + conflictsOf(label) })),
-  );
-  return candidates.sort(byCost);
+  return wrappingsOf(labelText(event, row))
+    .flatMap((lines) => anchors.flatMap((anchor) => placesAround(anchor, lines, layout)))
+    .map((label) => ({ ...label, cost: label.cost + conflictsOf(label) }))
+    .sort(byCost);
 }
 
 /** What a label can attach to: a point of its arrow, or its node. */
@@ -114,9 +114,9 @@ function placesAround(anchor: Anchor, lines: readonly string[], { size }: SceneL
   );
 }
 
-/** The text on one line, and on more and more lines. It breaks only between a message's type and fields. */
+/** The text on every possible number of lines. Joining the shortest neighbors keeps the lines even. */
 function wrappingsOf(text: string): string[][] {
-  let lines = text.split(/ (?=[{(])|(?<=,|returns| on) (?![^(]*\))/);
+  let lines = text.split(LINE_BREAK);
   const wrappings = [lines];
   while (lines.length > 1) {
     const joined = lines.slice(1).map((line, index) => `${lines[index]} ${line}`);
