@@ -226,7 +226,11 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     }
     const preview = await openSpeakerView(page);
     await expectSamePlace(preview);
-    await Promise.all([preview.waitForNavigation(), preview.evaluate(() => location.reload())]);
+    await preview.evaluate(() => {
+      document.querySelector('.reveal')!.classList.remove('ready');
+      location.reload();
+    });
+    await preview.waitForSelector('.reveal.ready');
     await expectSamePlace(preview);
     // Closed from outside, the window could still look open to Reveal at the next key press.
     await page.evaluate(() => window.open('', 'reveal.js - Notes')!.close());
