@@ -207,7 +207,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
 
   test.each([
     ['a walkthrough', 'Gossip is eventually consistent', '.row.current-fragment p'],
-    ['a simulation with a listing', 'Addition 2: probe one peer at a time', ':is(.said, .highlighted)'],
+    ['a simulation with a listing', 'Addition 2: a live suspect refutes', ':is(.said, .highlighted)'],
   ])('opening, reloading and reopening the speaker view does not rewind %s', async (_, heading, selector) => {
     const page = await open(heading);
     const presses = (where: Page | Frame) => where.locator('section.present .fragment.visible').count();
