@@ -11,7 +11,7 @@ const WAIT_MS = 60_000;
 
 const STEP = 4;
 /** The row in which two nodes push to a third. */
-const PRESSES = 6;
+const PRESSES = 7;
 
 /** Students get this image too, so the editor shows a starter. */
 async function openScene(page: Page, url: string): Promise<void> {

@@ -49,12 +49,12 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
   const texts = new Map<string, string>();
   await page.tap('text=Watch without coding');
   for (;;) {
-    await page.waitForFunction(() => document.querySelector('#guide .primary') && history.state?.url === location.href);
+    await page.waitForFunction(() => history.state?.url === location.href);
     await page
       .locator('#guide :is(.loading, .run:not(.held) + .conclusion:empty)')
       .first()
       .waitFor({ state: 'detached' });
-    expect.soft(await page.evaluate(screenFaults, PRIMARY), page.url()).toEqual([]);
+    expect(await page.evaluate(screenFaults, PRIMARY), page.url()).toEqual([]);
     texts.set(new URL(page.url()).hash, await page.innerText('#guide'));
     if ((await page.innerText(PRIMARY)) === 'Write step 1') break;
     await page.tap(PRIMARY);

@@ -130,7 +130,8 @@ function drawFrame(row: Row, time: number, layout: SceneLayout, labels: Labels):
 function attributesOf(event: RowEvent, progress: number, row: Row): { class: string; style?: string } {
   const hasSubject = row.events.some(({ isNamed, label }) => isNamed && label !== '');
   const aside = hasSubject && !event.isNamed ? ' aside' : '';
-  if (event.from === undefined) return { class: `local${aside}` };
+  // A local event has no arrow to move, so its label fades in.
+  if (event.from === undefined) return { class: `local${aside}`, style: `opacity: ${progress}` };
   if (event.lost && progress === 1) return { class: `lost${aside}` };
   if (REPLIES.includes(event.type)) return { class: `reply${aside}` };
   if (event.role === undefined) return { class: `request${aside}` };
