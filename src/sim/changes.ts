@@ -9,6 +9,8 @@ import { DEFAULTS, isNodeFailure, type Fault, type Scenario } from './scenario.t
 
 /** So many rounds at least are played after a change, to see what comes of it. */
 const ROUNDS_AFTER = 10;
+/** A repair takes longer than the damage, and a run that stops halfway through looks as if it had failed. */
+const ROUNDS_AFTER_REPAIR = 25;
 const MOST_ROUNDS = 100_000;
 const EARLY_CRASH = 3;
 const LETTERS = 26;
@@ -39,7 +41,8 @@ export function toggleNode(scenario: Scenario, node: NodeId, round: number): Cha
   const wanted = !isDownIn(scenario, node, round);
   const said = `node ${node} ${wanted ? 'goes down' : 'recovers'} in round ${round}`;
   if (isDownIn({ ...scenario, faults: others }, node, round) === wanted) return { scenario: withFaults(scenario, others, round), said };
-  return { scenario: withFaults(scenario, [...others, { type: wanted ? 'crash' : 'recover', node, at: round }], round), said };
+  const faults: Fault[] = [...others, { type: wanted ? 'crash' : 'recover', node, at: round }];
+  return { scenario: withFaults(scenario, faults, round, wanted ? ROUNDS_AFTER : ROUNDS_AFTER_REPAIR), said };
 }
 
 /** Is there a link in `round` that carries nothing? */
@@ -79,7 +82,8 @@ export function cutBetween(scenario: Scenario, [from, to]: readonly [readonly No
 /** Whatever is cut in `round` is whole from then on. */
 export function mend(scenario: Scenario, round: number): Change {
   const faults = scenario.faults.flatMap((fault) => (isCut(fault, round) ? endedBefore(fault as LinkFault, round) : [fault]));
-  return { scenario: withFaults(scenario, faults, round), said: `${outageIn(scenario, round) === 'link' ? 'the link is restored' : 'the partition heals'} in round ${round}` };
+  const event = outageIn(scenario, round) === 'link' ? 'the link is restored' : 'the partition heals';
+  return { scenario: withFaults(scenario, faults, round, ROUNDS_AFTER_REPAIR), said: `${event} in round ${round}` };
 }
 
 /**
@@ -93,7 +97,7 @@ export function roundAfterEnd(scenario: Scenario, change: (round: number) => Cha
   }
   const outage = outageAddedIn(next);
   if (outage === undefined) return next;
-  // A partition must come before the rumor crosses it. A crash waits, so that it cannot wipe out the only copy.
+  // A partition must come before the rumor crosses it. A crash waits, so that the writer has pushed by then.
   let round = outage.type === 'crash' ? Math.min(next, EARLY_CRASH) : 1;
   // Where the scenario already has this outage, the same action would end it.
   while (outageAddedIn(round) === undefined) round++;
@@ -131,12 +135,12 @@ export function stepLoss(scenario: Scenario, more: boolean, round: number): Chan
   return { scenario: withFaults(scenario, [...others, link, ...cuts], round), said: `loss is ${percent(loss, 1)} starting in round ${round}` };
 }
 
-function withFaults(scenario: Scenario, faults: readonly Fault[], round: number): Scenario {
-  return longEnough({ ...scenario, faults }, round);
+function withFaults(scenario: Scenario, faults: readonly Fault[], round: number, after?: number): Scenario {
+  return longEnough({ ...scenario, faults }, round, after);
 }
 
-function longEnough(scenario: Scenario, round: number): Scenario {
-  return { ...scenario, rounds: Math.min(MOST_ROUNDS, Math.max(scenario.rounds, round + ROUNDS_AFTER)) };
+function longEnough(scenario: Scenario, round: number, after = ROUNDS_AFTER): Scenario {
+  return { ...scenario, rounds: Math.min(MOST_ROUNDS, Math.max(scenario.rounds, round + after)) };
 }
 
 function lasts(fault: LinkFault, round: number): boolean {

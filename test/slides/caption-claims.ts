@@ -14,7 +14,7 @@ export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'f
 /** A check for each claim. Every caption with a number, or about all nodes or none, needs an entry. */
 const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boolean])[] = [
   ['miss three live nodes', ({ knowing, hot }) => knowing === 94 && hot === 0],
-  ['all 97 get the update', ({ knowing }) => knowing === 97],
+  ['All 97 get the update', ({ knowing }) => knowing === 97],
   ['1,560 messages in one round.', ({ sent }) => sent === 1560],
   ['5 nodes were missed', ({ calls }) => calls.filter((count) => count === 0).length === 5],
   ['node 1 is picked 415 times, node 9 only 216', ({ calls }) => calls[1] === 415 && calls[9] === 216],

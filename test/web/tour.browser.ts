@@ -93,6 +93,16 @@ test('a partition of a finished run keeps the rumor on one side, until it heals'
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/hot\s+40/);
 });
 
+test("step 07's run goes on until a late heal is repaired, and Back returns to the scene's end", async () => {
+  const page = await openPhone('#7?watch=run');
+  await expectText(page, '#guide .round', 'Round 45 of 45');
+  await page.tap('#guide button:text("Partition")');
+  await page.tap('#guide button:text("Heal")');
+  await expect.poll(() => page.innerText('#guide .legend')).toMatch(/seen alive\s+40/);
+  await page.tap('#guide button:text("Back")');
+  await expectText(page, PRIMARY, 'See it run');
+});
+
 test('a link to a later step shows no failure, and leads to the tour and to the gap', async () => {
   const page = await openPhone('#4');
   await expectText(page, '#status.dim', 'Waiting for step 1');

@@ -50,6 +50,7 @@ export function linkTo({ args, file, view }: LinkedRun): string {
 
 /** The state of the current history entry. WebKit carries it over to an address that replaces the entry. */
 export function historyState(): object | null {
+  if (pending?.from === location.href) return pending.state;
   const state = history.state as { url?: string } | null;
   return state?.url === location.href ? state : null;
 }

@@ -7,7 +7,7 @@ import { fade, paintChain } from './causal-chain.ts';
 import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessageLabel, paintMessages, type MovingFlight } from './messages.ts';
-import { GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
+import { GROUND, GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
 import { paintNumber, paintShape } from './shapes.ts';
 import { choiceRadius, LEAST_NUMBERED, NUMBERED, toScreen, viewOf, type Viewport } from './viewport.ts';
 
@@ -136,7 +136,12 @@ function paintSlow(ctx: CanvasRenderingContext2D, view: Viewport, place: Point):
   ctx.font = `bold ${Math.max(12, view.radius * 1.3)}px system-ui, sans-serif`;
   ctx.textAlign = isLeft ? 'left' : 'right';
   ctx.textBaseline = place.y < 0 ? 'top' : 'bottom';
-  ctx.fillText('slow', x + (isLeft ? radius : -radius), y + (place.y < 0 ? radius : -radius) / 2);
+  const label = ['slow', x + (isLeft ? radius : -radius), y + (place.y < 0 ? radius : -radius) / 2] as const;
+  // In a large cluster, the label lies over other nodes.
+  Object.assign(ctx, { strokeStyle: GROUND, lineWidth: 7, lineJoin: 'round' });
+  ctx.setLineDash([]);
+  ctx.strokeText(...label);
+  ctx.fillText(...label);
   ctx.restore();
 }
 

@@ -21,6 +21,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
 import { incidentPages } from '../../course/content/incidents.ts';
 import { FINALE } from '../../course/content/finale.ts';
+import { experimentsOf } from '../../course/content/experiments.ts';
 
 /** Its imports include the simulator and the recorder. */
 const THIS_FILE = 'src/classroom/publish/record-demos.ts';
@@ -30,13 +31,15 @@ const PLAY: Grammar = {
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard and featured run, the finale, and every `play` command that a page quotes. */
+/** Records each withheld step's standard and featured run, its experiments, the finale, and the runs that pages quote. */
 export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
-  const runs = [...standardRuns, ...[FINALE.run, FINALE.baseline, ...pages.flatMap(commandsIn)].map(runOf)];
+  const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step)).map(({ run }) => run.join(' '));
+  const commands = [FINALE.run, FINALE.baseline, ...experiments, ...pages.flatMap(commandsIn)];
+  const runs = [...standardRuns, ...commands.map(runOf)];
   const read = readerOf(ROOT);
   const demos = new Map<string, Buffer>();
   for (const { step, scenario } of runs) {

@@ -11,8 +11,8 @@ const FAULTS = '--loss 0.05 --kill 17@2 --kill 40@2 --kill 60@3 --slow 9@1:600';
 export const FINALE = {
   title: 'Does the update reach every node?',
   setting:
-    'One node has an update. Three nodes crash, one is slow, and the network drops 5% of the messages. ' +
-    'This cluster has 100 nodes, because a thousand take too long to simulate here.',
+    'One node has an update that all the others need. Three crash, one is slow, and the network drops 5% of the ' +
+    'messages. A real cluster may have a thousand nodes; this one has 100, so that it plays at once.',
   /** The arguments of `play`, for the whole protocol and for rumor mongering alone. */
   run: `${STORE_STEP.number} ${CLUSTER} ${FAULTS}`,
   baseline: `${RUMOR_STEP.number} ${CLUSTER} ${FAULTS}`,
@@ -22,11 +22,17 @@ export function concludeFinale(run: Recording, baseline: Recording): string {
   const result = `With anti-entropy (step ${labelOf(STORE_STEP.number)}), the update reached ${reach(run)} live nodes.`;
   if (baseline.fault !== undefined) return result;
   const rumors = `rumors alone (step ${labelOf(RUMOR_STEP.number)})`;
-  return `${result} Under the same faults, ${rumors} reached ${reach(baseline)}.`;
+  const comparison = `${result} Under the same faults, ${rumors} reached ${reach(baseline)}.`;
+  return reachesAll(baseline) ? `${comparison} That was luck: they usually miss a few.` : comparison;
+}
+
+function reachesAll(recording: Recording): boolean {
+  const last = recording.frames.at(-1)!;
+  return last.knowing === liveNodes(recording, last);
 }
 
 function reach(recording: Recording): string {
   const last = recording.frames.at(-1)!;
   const live = liveNodes(recording, last);
-  return last.knowing === live ? `all ${live}` : `${last.knowing} of ${live}`;
+  return reachesAll(recording) ? `all ${live}` : `${last.knowing} of ${live}`;
 }

@@ -30,7 +30,11 @@ export function tourLink({ number }: Lesson, name?: string): string | undefined 
 export function renderStop(stop: Stop, lesson: Lesson): HTMLElement {
   const position: Position = historyState() ?? {};
   const previous = TOUR[TOUR.indexOf(stop) - 1];
-  const onBack = (): void => location.assign(previous === undefined ? '#home' : linkToStop(previous));
+  function onBack(): void {
+    location.assign(previous === undefined ? '#home' : linkToStop(previous));
+    // One tap too many must not cost the whole scene.
+    if (previous?.kind === 'scene') updateHistory({ row: lesson.walkthrough!.rows.length - 1 });
+  }
   const onward = actionAfter(stop);
   const title = el('div', { class: 'row' }, el('h2', {}, headingOf(stop, lesson)));
   if (stop.kind === 'scene') {

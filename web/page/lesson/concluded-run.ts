@@ -34,7 +34,7 @@ export class ConcludedRun {
       isHeld: true,
       allowsChanges: true,
       // After an edit, the figure records the run again, and reaches its end at once.
-      onEnd: () => void this.#conclude(),
+      onEnd: () => void this.#conclude().then(() => options.offer?.(undefined)),
       onMove: () => this.#followFigure(),
     });
   }
@@ -50,7 +50,7 @@ export class ConcludedRun {
 
   #skip(): void {
     // A run that cannot be recorded never ends, which must not stop the tour.
-    this.#options.offer?.(undefined);
+    if (this.figure.stage.run === undefined) this.#options.offer?.(undefined);
     this.figure.skipToEnd();
   }
 
@@ -66,12 +66,11 @@ export class ConcludedRun {
     const hadFocus = conclusion.contains(document.activeElement);
     conclusion.replaceChildren();
     if (hadFocus) conclusion.focus({ preventScroll: true });
-    this.#options.offer?.(undefined);
     // The picture already says where the code failed.
     if (recording.fault !== undefined) return;
     try {
       const sentences = await this.#options.conclude(recording);
-      if (figure.stage.recording !== recording) return;
+      if (figure.stage.recording !== recording || figure.isChanged) return;
       figure.showResult(this.#options.round ?? Infinity);
       this.#followFigure();
       // The question is about the run as it is, so changes wait for its answer.
