@@ -51,8 +51,10 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     const seen = await page.evaluateHandle(() => {
       const texts = { captions: [] as string[], answers: [] as string[] };
       function look(): void {
-        const said = document.querySelector('section.present gossip-sim')?.shadowRoot?.querySelector('.said');
-        if (said?.checkVisibility({ visibilityProperty: true })) texts.captions.push(said.textContent);
+        for (const sim of document.querySelectorAll('section.present gossip-sim')) {
+          const said = sim.shadowRoot?.querySelector('.said');
+          if (said?.checkVisibility({ visibilityProperty: true })) texts.captions.push(said.textContent);
+        }
         const answer = document.querySelector('section.present.guess:has([data-moment=told]) .right');
         if (answer !== null) texts.answers.push(answer.textContent);
       }

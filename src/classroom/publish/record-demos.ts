@@ -31,7 +31,7 @@ const PLAY: Grammar = {
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard and featured run, its experiments, the finale, and the runs that pages quote. */
+/** Records each withheld step's standard and featured run, its experiments, the finale, and every quoted run. */
 export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>

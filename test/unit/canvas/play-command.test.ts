@@ -15,7 +15,7 @@ test('a flag replaces its earlier value', () => {
 test("a new fault keeps the step's own faults and the other flags", () => {
   const { scenario } = restartNode(standard, 17, 15);
   const { args } = withScenario({ args: '5 --code solutions' }, step, standard, scenario);
-  expect(args).toBe('5 --code solutions --rounds 25 --kill 17@5 --restart 17@15');
+  expect(args).toBe('5 --code solutions --rounds 40 --kill 17@5 --restart 17@15');
 });
 
 test('writes in one round are concurrent, as they are with --write', () => {
