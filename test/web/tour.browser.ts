@@ -64,7 +64,7 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     expect(texts.get(`#${step}?watch=run`)).toContain('The reference solution');
     if (step > 1) expect(texts.get(`#${step}?watch=experiment-1`)).toContain('The answer is');
   }
-  expect(texts.get('#7?watch=finale')).toMatch(/100 nodes[^]*all 97 live nodes.*94 of 97/);
+  expect(texts.get('#7?watch=finale')).toMatch(/has 100,[^]*all 97 live nodes.*94 of 97/);
   expect(texts.get('#7?watch=takeaways')).toContain('Those need consensus');
   expect(await stored()).toEqual(before);
 });
