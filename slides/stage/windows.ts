@@ -4,7 +4,8 @@ import type { RunState } from '../../src/canvas/model/run-state.ts';
 
 /** What the windows of one deck tell each other. */
 type Word =
-  | { readonly rumor: 'hello' }
+  /** A preview that was reloaded is still the same window, so it has to say that it is new. */
+  | { readonly rumor: 'hello'; readonly isNew?: true }
   /** What has been done where you are? */
   | { readonly rumor: 'ask' }
   | ({ readonly rumor: 'done' } & Done)
@@ -59,9 +60,8 @@ export class Windows {
     });
     if (this.#wall === undefined) return;
     for (const sim of pictures()) sim.led = true;
-    const hello = (): void => this.#tell({ rumor: 'hello' });
-    hello();
-    setInterval(hello, HELLO_AGAIN);
+    this.#tell({ rumor: 'hello', isNew: true });
+    setInterval(() => this.#tell({ rumor: 'hello' }), HELLO_AGAIN);
   }
 
   /** A clock was started or stopped by hand. */
@@ -72,6 +72,7 @@ export class Windows {
   #hear(word: Word, from: Window): void {
     switch (word.rumor) {
       case 'hello':
+        if (word.isNew) this.#listeners.delete(from);
         return this.#welcome(from);
       case 'ask':
         return this.#tell({ rumor: 'done', ...this.#done() });

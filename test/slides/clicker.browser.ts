@@ -230,6 +230,8 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await expectSamePlace(preview);
     await preview.evaluate(() => {
       document.querySelector('.reveal')!.classList.remove('ready');
+      // Reveal writes the fragment into the address after a delay, so a reload may come without it.
+      history.replaceState(null, '', location.hash.split('/').slice(0, 2).join('/'));
       location.reload();
     });
     await preview.waitForSelector('.reveal.ready');
