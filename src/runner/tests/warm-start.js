@@ -24,9 +24,9 @@ const COMMON = [
 
 // Vitest comes before the TypeScript hooks, which slow down every import.
 await Promise.all([import('vitest/runtime'), import('vitest')]);
-// From here on, it can start a run.
-await import(pathToFileURL(process.argv[1] ?? '').href);
 await import('../../platform/loader/register.js');
+// Its worker comes after them, because it accepts a run as soon as it has loaded.
+await import(pathToFileURL(process.argv[1] ?? '').href);
 
 let isNeeded = false;
 process.once('message', () => {
