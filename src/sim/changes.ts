@@ -12,7 +12,7 @@ const ROUNDS_AFTER = 10;
 /** A repair takes longer than the damage, and a run that stops halfway through looks as if it had failed. */
 const ROUNDS_AFTER_REPAIR = 25;
 const MOST_ROUNDS = 100_000;
-const EARLY_CRASH = 3;
+const EARLY_CRASH_ROUND = 3;
 const LETTERS = 26;
 
 type LinkFault = Extract<Fault, { type: 'link' }>;
@@ -98,7 +98,7 @@ export function roundAfterEnd(scenario: Scenario, change: (round: number) => Cha
   const outage = outageAddedIn(next);
   if (outage === undefined) return next;
   // A partition must come before the rumor crosses it. A crash waits, so that the writer has pushed by then.
-  let round = outage.type === 'crash' ? Math.min(next, EARLY_CRASH) : 1;
+  let round = outage.type === 'crash' ? Math.min(next, EARLY_CRASH_ROUND) : 1;
   // Where the scenario already has this outage, the same action would end it.
   while (outageAddedIn(round) === undefined) round++;
   return round;

@@ -137,8 +137,10 @@ function paintSlow(ctx: CanvasRenderingContext2D, view: Viewport, place: Point):
   ctx.textAlign = isLeft ? 'left' : 'right';
   ctx.textBaseline = place.y < 0 ? 'top' : 'bottom';
   const label = ['slow', x + (isLeft ? radius : -radius), y + (place.y < 0 ? radius : -radius) / 2] as const;
-  // In a large cluster, the label lies over other nodes.
-  Object.assign(ctx, { strokeStyle: GROUND, lineWidth: 7, lineJoin: 'round' });
+  // In a large cluster, the label overlaps other nodes, so it gets an outline.
+  ctx.strokeStyle = GROUND;
+  ctx.lineWidth = 7;
+  ctx.lineJoin = 'round';
   ctx.setLineDash([]);
   ctx.strokeText(...label);
   ctx.fillText(...label);
