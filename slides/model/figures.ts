@@ -11,7 +11,7 @@ export interface Figure {
 const TOTALS = new Map<string, (frame: Frame) => Figure>([
   ['messages', ({ total }) => figure(total.sent + total.others, 'messages')],
   ['lost', ({ total }) => figure(total.lost, 'lost messages')],
-  ['pairs', ({ falsePositives }) => figure(falsePositives, 'false positives (each direction counts)')],
+  ['pairs', ({ falsePositives }) => figure(falsePositives, 'cases of a node seeing a live peer as dead')],
 ]);
 
 /** The total that `name` stands for, or undefined if it names the chart or a state of the nodes. */
@@ -38,7 +38,7 @@ export function figuresOf(recording: Recording, frame: Frame): Figure[] {
         lost > 0 ? figure(lost, others > 0 ? 'pushes lost' : 'lost') : figure(duplicates, 'redundant'),
       ];
     case 'beliefs':
-      return [figure(frame.falsePositives, 'false positives (both directions)')];
+      return [figure(frame.falsePositives, 'cases of a live peer seen as dead')];
     default:
       return VIEWS[recording.view].counts(recording, frame).slice(0, 2).map(splitNumber);
   }

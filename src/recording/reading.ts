@@ -141,6 +141,12 @@ export function opinionOf({ subjects }: Recording, frame: Frame, node: NodeId): 
   return frame.opinions[subjects.indexOf(node)] ?? { suspect: 0, dead: 0 };
 }
 
+/** How many live peers the average live node considers dead. A nonzero average is never rounded to 0. */
+export function falsePositivesPerNode({ falsePositives, cells, crashed }: Frame): number {
+  const mean = falsePositives / Math.max(1, cells.length - crashed);
+  return mean < 1 ? Number(mean.toPrecision(1)) : Math.round(mean);
+}
+
 /** With this many false positives, they are the story of a run, whatever fault it began with. */
 export function hasManyFalseDeaths({ scenario }: Recording, { falselyDead }: Frame): boolean {
   return falselyDead > Math.max(1, scenario.nodes / 4);

@@ -19,6 +19,7 @@ export interface RecorderOptions {
   readonly features?: readonly Feature[];
   readonly title?: string;
   readonly hidesCauses?: boolean | undefined;
+  readonly isPreview?: boolean | undefined;
   /** The key to watch, instead of the first one written. */
   readonly key?: string;
   /** Also record each frame's `motion`. */
@@ -127,13 +128,14 @@ export class Recorder {
 
   /** The rounds that have ended. A growing cluster passes the number of nodes that have started. */
   soFar(nodes?: number): Recording {
-    const { scenario, view, features = [], title = '', hidesCauses } = this.#options;
+    const { scenario, view, features = [], title = '', hidesCauses, isPreview } = this.#options;
     return {
       scenario: nodes === undefined ? scenario : { ...scenario, nodes },
       view,
       features,
       title,
       hidesCauses,
+      isPreview,
       key: this.key,
       values: this.#values.labels,
       subjects: [...this.#beliefs.subjects.keys()],

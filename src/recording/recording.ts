@@ -184,11 +184,10 @@ export type Metric = 'picks' | 'reach' | 'values' | 'messages' | 'awareness' | '
 /** Marks a step's standard run, which ends on what the step has improved. */
 export interface Gain {
   readonly metric: Metric;
-  readonly step: number;
-  /** The code is the learner's. */
-  readonly isOwn: boolean;
-  /** The earlier step whose code ran the same scenario, and its figure. Absent if the metric needs no comparison. */
-  readonly baseline?: { readonly step: number; readonly figure: number };
+  /** What the step adds, such as `suspicion`. */
+  readonly mechanism: string;
+  /** The figure of the previous step's code in the same scenario. Absent if the metric needs no comparison. */
+  readonly baseline?: number;
 }
 
 export interface Recording {
@@ -222,6 +221,8 @@ export interface Recording {
   readonly cluster?: ClusterState | undefined;
   /** The reference solution ran in the gaps that the learner has not written. */
   readonly usesReference?: boolean;
+  /** The learner has not begun the step, so all of the code is the reference solution's. */
+  readonly isPreview?: boolean | undefined;
   /** More rounds are still being recorded. */
   readonly isGrowing?: boolean;
   /** The learner is to diagnose this run, so its story tells only the symptoms. */

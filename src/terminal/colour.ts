@@ -56,6 +56,9 @@ export function wantsMotion(env: Env): boolean {
 
 /** Does the reader want text that is only ever appended to? */
 export function wantsPlain(env: Env): boolean {
-  const { ACCESSIBLE: accessible, TERM: term } = env;
-  return (accessible !== undefined && accessible !== '' && accessible !== '0') || term === 'dumb';
+  return wantsAccessible(env) || env['TERM'] === 'dumb';
+}
+
+export function wantsAccessible({ ACCESSIBLE: accessible }: Env): boolean {
+  return accessible !== undefined && accessible !== '' && accessible !== '0';
 }

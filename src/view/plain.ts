@@ -6,6 +6,7 @@ import type { Recording, Frame } from '../recording/recording.ts';
 import { decays, isDown, messagesOf } from '../recording/reading.ts';
 import { contextOf } from '../recording/views/scene.ts';
 import { glyphsOf } from './panels/glyphs.ts';
+import { titleOf } from './panels/header.ts';
 import { messageWord } from './panels/messages.ts';
 import { firstHeard, orderFor } from './panels/order.ts';
 import { plainPickBars } from './panels/pick-bars.ts';
@@ -53,7 +54,7 @@ function spreadSentence(film: Recording, about: number | undefined): string {
 
 /**
  * A film as text that is only ever appended to: a title, one line a round, a summary, the raster. It says all
- * that the screen shows, for pipes, logs and screen readers. Lines are as long as they need to be.
+ * that the screen shows, for scripts and screen readers. Lines are as long as they need to be.
  */
 export function plainLines(film: Recording): string[] {
   return [...plainStory(film), ...(film.view === 'calls' ? plainPickBars(film) : plainRaster(film))];
@@ -73,7 +74,7 @@ function plainTitle(film: Recording): string {
   const { nodes, fanout, k, loss, duplicate, seed } = film.scenario;
   const key = topicOf(film).key?.(film);
   const twice = duplicate === 0 ? '' : `, duplicate ${percent(duplicate, 1)}`;
-  return `${inline(film.title)}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
+  return `${inline(titleOf(film))}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
 }
 
 function plainRound(film: Recording, frame: Frame): string {

@@ -83,9 +83,12 @@ class SuspicionNode implements StoringNode<SuspicionMessage> {
   }
 
   /**
-   * An update about `member` was stored. If it accuses this node, all must see it alive again, in its next incarnation.
-   * For a peer, keep `this.beliefs` (suspect and dead only) right: `bury` does not. The detector must contact it unless
-   * it is dead. A suspect has `this.setup.suspicionTimeout` until a `timerId` timer calls `condemn`.
+   * A new update about `member` has been stored. Act on it:
+   * - If it says that this node is suspect or dead, refute it: every node must come to see this node as alive, in its
+   *   next incarnation. The other duties apply only to peers.
+   * - Record a suspect or dead peer in `this.beliefs`, and remove a live one.
+   * - The detector must stop contacting a dead peer, and must contact any other.
+   * - Give a suspect peer `this.setup.suspicionTimeout` to refute. A timer named with `timerId` calls `condemn`.
    *
    * You can use `statement`, `this.detector.bury`, `this.detector.welcome`, `this.incarnationOf`, `this.stateOf`,
    * `this.versionOf` and `this.write`.

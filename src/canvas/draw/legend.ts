@@ -26,13 +26,14 @@ export class Legend {
   #numbers: HTMLElement[] = [];
   readonly #featured: string | undefined;
 
-  /** States whose label starts with `featured` get the class `featured`, and are listed even if no node is in them. */
+  /** States whose label starts with `featured`, or whose role it names, get the class `featured`, and are listed even if no node is in them. */
   constructor(featured?: string) {
     this.#featured = featured;
   }
 
   show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0, sent: readonly SceneMessage[] = []): void {
-    const isFeatured = ({ word }: Look): boolean => this.#featured !== undefined && word.startsWith(this.#featured);
+    const isFeatured = ({ word, role }: Look): boolean =>
+      this.#featured !== undefined && (word.startsWith(this.#featured) || role === this.#featured);
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look) || isFeatured(look));
     const messages = messageLooks(sent);
     const shown = [...listed, ...messages];

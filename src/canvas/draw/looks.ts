@@ -8,6 +8,7 @@ export type Shape = NodeShape | 'dot';
 /** One way a node can look: a shape, a color that repeats it, and the word for it. */
 export interface Look {
   readonly word: string;
+  readonly role?: Category['role'];
   readonly shape: Shape;
   readonly color: string;
 }
@@ -28,5 +29,5 @@ export function isDying({ context: { recording, frame } }: RoundScene): boolean 
 /** On a canvas, bright empty nodes would outshine the news. They are bright only as the residue of a dying rumor. */
 export function lookOf({ label, role }: Category, isResidue = false): Look {
   const { shape, hue } = markerOf(role);
-  return { word: label, shape, color: COLORS[role === 'empty' && !isResidue ? 'gray' : hue] };
+  return { word: label, role, shape, color: COLORS[role === 'empty' && !isResidue ? 'gray' : hue] };
 }

@@ -1,4 +1,6 @@
-import { relative, resolve } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import { isKnownToPass } from '../../learner/progress/listed-results.ts';
 import { orCurrentStep } from '../../learner/progress/store.ts';
@@ -11,15 +13,21 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, featuredScenario, labelOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 import { hasSolutions } from '../../course/content/material.ts';
+import { onlyStep } from '../../course/content/pick-step.ts';
+import { isBegun, readPartialStep } from '../../course/source/partial-step.ts';
+import { demoFile } from '../../course/source/recorded-nodes.ts';
+import { wantsAccessible } from '../../terminal/colour.ts';
+
+const FIRST_RUMOR = ALL_STEPS.find(({ topic }) => topic === 'rumor')!;
 
 export const play: Command = {
   name: 'play',
-  summary: "Simulate a step's code and visualize the run.",
+  summary: "Simulate your code for a step, or the reference until you begin it.",
   usage: '[step] [flags]',
   flags: {
     ...RUN_FLAGS,
@@ -43,9 +51,8 @@ export const play: Command = {
   async run(args) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
-    const code = args.text('code') ?? 'steps';
-    const { request, spot } = wantedRun({ ...args, positionals: orCurrentStep(ROOT, args.positionals) }, code, { allowRecorded: true });
-    const isUnfinished = trace || !isKnownToPass(ROOT, code, request.step);
+    const { request, spot } = chooseRun(args);
+    const isUnfinished = trace || (request.isPreview !== true && !isKnownToPass(ROOT, args.text('code') ?? 'steps', request.step));
     const about = args.wholeNumber('about', 0, request.scenario.nodes - 1);
     if (about !== undefined && spot.node === undefined) throw new UsageError('--about needs --node N');
     const files = filesOf(args);
@@ -59,16 +66,49 @@ export const play: Command = {
       const onClose = (shown: Recording): void => void (scenario = shown.scenario);
       const { fault } = await recordAndShow({ ...request, isUnfinished }, { plain, keys: true, ...spot, about, check, onClose });
       if (fault?.failure?.kind === 'todo') offerFinished(request);
-      else if (process.stdout.isTTY) tellLink({ ...request, scenario });
+      else if (process.stdout.isTTY && request.isPreview !== true) tellLink({ ...request, scenario });
+      if (request.isPreview === true && (process.stdout.isTTY || plain || wantsAccessible(process.env))) tellPreview(request);
       return fault === undefined ? 0 : 1;
     }
     const recording = await record({ ...request, trace, isUnfinished }, tellBusy);
     check(recording);
     if (trace) tellAbout(recording, false);
     else takeHome(files, recording, spot);
+    if (request.isPreview === true) tellPreview(request);
     return recording.fault === undefined ? 0 : 1;
   },
 };
+
+/** The run that the arguments ask for. Unless they name the code, a step that is not begun plays the reference. */
+function chooseRun(args: Arguments): { request: RunRequest; spot: Spot } {
+  const runOf = (positionals: readonly string[], code: string) => wantedRun({ ...args, positionals }, code, { allowRecorded: true });
+  const positionals = orCurrentStep(ROOT, args.positionals);
+  const code = args.text('code');
+  const current = onlyStep(positionals, ALL_STEPS);
+  if (code !== undefined || args.on('json') || args.text('design') === 'obvious' || !isUntouched(current)) {
+    return runOf(positionals, code ?? 'steps');
+  }
+  // A visitor came to see a rumor spread, and the first step has none.
+  const isVisitor = args.positionals.length === 0 && current.number < FIRST_RUMOR.number && isUntouched(FIRST_RUMOR);
+  const step = isVisitor ? FIRST_RUMOR : current;
+  const { request, spot } = runOf([String(step.number)], 'steps');
+  const isStandard = isDeepStrictEqual(request.scenario, standardScenario(step)) && args.text('seed') === undefined;
+  const scenario = isVisitor && isStandard ? featuredScenario(step) : request.scenario;
+  if (!hasSolutions(ROOT, step.number) && !existsSync(join(ROOT, demoFile(step, scenario)))) return runOf(positionals, 'steps');
+  return { request: { ...request, scenario, code: join(ROOT, 'solutions'), isPreview: true }, spot };
+}
+
+/** Whether every gap still has only its TODO, also in the earlier step that a simulation of this one runs. */
+function isUntouched(step: Step): boolean {
+  const partial = readPartialStep(ROOT, 'steps', step);
+  // Work that was saved under another name needs its diagnosis.
+  if (partial === undefined || isBegun(partial) || strayCopyProblem(ROOT, 'steps', step) !== undefined) return false;
+  return step.simulates === undefined || isUntouched(ALL_STEPS[step.simulates - 1]!);
+}
+
+function tellPreview({ step }: RunRequest): void {
+  process.stdout.write(`This was the reference solution, because you have not begun step ${labelOf(step)}.\nTo write your own, run: npm start\n`);
+}
 
 function offerFinished({ step }: RunRequest): void {
   // A student edition has recordings of the required steps only.

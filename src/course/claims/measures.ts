@@ -41,6 +41,8 @@ export const MEASURES = {
   falseDeaths: (run) => run.falseDeaths.size,
   /** Pairs of live nodes in which one now considers the other dead. */
   falsePositives: (run) => run.wrongPairs.now,
+  /** The live peers that the average node now considers dead, rounded. */
+  falsePositivesPerNode: (run) => Math.round(run.wrongPairs.now / Math.max(1, run.live.length)),
   peakFalsePositives: (run) => run.peakFalsePositives,
   /** The last round in which one healthy node declared another dead, or 0. */
   lastFlap: (run) => run.lastFlap,

@@ -1,7 +1,7 @@
 /** The run that answers the course's opening question: how does one update reach every node, despite faults? */
 import { liveNodes } from '../../recording/reading.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { ALL_STEPS, hasFeature, labelOf, STORE_STEP } from './steps.ts';
+import { ALL_STEPS, hasFeature, STORE_STEP } from './steps.ts';
 
 const RUMOR_STEP = ALL_STEPS.find(({ number }) => hasFeature(number, 'decay'))!;
 /** The two steps have different defaults for fanout and k, which would make the comparison unfair. */
@@ -19,10 +19,9 @@ export const FINALE = {
 } as const;
 
 export function concludeFinale(run: Recording, baseline: Recording): string {
-  const result = `With anti-entropy (step ${labelOf(STORE_STEP.number)}), the update reached ${reach(run)} live nodes.`;
+  const result = `With anti-entropy, the update reached ${reach(run)} live nodes.`;
   if (baseline.fault !== undefined) return result;
-  const rumors = `rumors alone (step ${labelOf(RUMOR_STEP.number)})`;
-  const comparison = `${result} Under the same faults, ${rumors} reached ${reach(baseline)}.`;
+  const comparison = `${result} Under the same faults, rumors alone reached ${reach(baseline)} live nodes.`;
   return reachesAll(baseline) ? `${comparison} That was luck: they usually miss a few.` : comparison;
 }
 

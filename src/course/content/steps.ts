@@ -44,6 +44,8 @@ export interface Step {
   readonly membership?: boolean;
   /** The figure that its standard run ends on, beside that of the previous step's code in the same scenario. */
   readonly improves?: Metric;
+  /** Completes "Without …" in that comparison. The default is the title in lowercase. */
+  readonly mechanism?: string;
   /** The simulator replaces this step's code, so a simulation runs only the node of the step with this number. */
   readonly simulates?: number;
   /** A half-day workshop ends after this step, so it closes with advice for work. */
@@ -100,6 +102,7 @@ export const ALL_STEPS: readonly Step[] = [
     entry: 'node',
     settings: PUSH,
     improves: 'reach',
+    mechanism: 'push gossip',
   },
   {
     number: 3,
@@ -114,6 +117,7 @@ export const ALL_STEPS: readonly Step[] = [
     entry: 'node',
     settings: PUSH,
     improves: 'values',
+    mechanism: 'a merge rule',
   },
   {
     number: 4,
@@ -129,6 +133,7 @@ export const ALL_STEPS: readonly Step[] = [
     entry: 'node',
     settings: DECAY,
     improves: 'messages',
+    mechanism: 'decay',
     reward: 'paper',
   },
   {

@@ -30,6 +30,8 @@ export interface RunRequest {
   readonly hidesCauses?: boolean;
   /** The step's tests do not pass yet, so the run is not compared with the previous step's. */
   readonly isUnfinished?: boolean;
+  /** The reference solution runs because the learner has not begun the step. Every frame says so. */
+  readonly isPreview?: boolean;
   /** Also record the events of one node. */
   readonly inspect?: Inspection | undefined;
   /** Print the trace as JSON Lines on standard output, instead of making a film. */

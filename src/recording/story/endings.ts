@@ -13,7 +13,7 @@ import {
 } from '../reading.ts';
 import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
-import { counted, findChange } from './moment.ts';
+import { counted, findChange, outOf } from './moment.ts';
 import { splitIn } from '../camps.ts';
 import { leastKnownCrash } from '../views/beliefs.ts';
 import { valueText } from '../../host/node/notation.ts';
@@ -28,7 +28,7 @@ export function describeFlood({ frames, kinds, scenario: { nodes, fanout, proxie
     if (kind === 'feedback') continue;
     const limit = nodes * (kind === 'push' ? 2 * fanout : 6 * (fanout + proxies + 1));
     const peak = frames.reduce((most, frame) => Math.max(most, frame.kinds[index] ?? 0), 0);
-    if (peak > limit) return `The code floods the network: ${peak} ${kind} messages in one round.`;
+    if (peak > limit) return `The code floods the network: it sends ${counted(peak, `${kind} message`)} in one round.`;
   }
   return undefined;
 }
@@ -49,14 +49,14 @@ export function rumorEnding(recording: Recording, last: Frame): string {
   const live = liveNodes(recording, last);
   const round = knownByAll(recording);
   if (round !== undefined) {
-    const hot = spreading === 0 ? '' : `, and ${spreading} still spread it`;
-    return `All ${live} live nodes know the rumor after ${counted(round, 'round')}${hot}.`;
+    const hot = spreading === 0 ? '' : ` ${counted(spreading, 'node is', 'nodes are')} still spreading it.`;
+    return `All ${counted(live, 'live node')} know the rumor after ${counted(round, 'round')}.${hot}`;
   }
-  const share = `${knowing} of ${live} nodes`;
+  const share = outOf(knowing, live, 'node');
   const lost = countLostValues(recording, last);
-  if (lost > 0) return `The run ends with the rumor on ${share}: ${lost} had it, but lost it.`;
+  if (lost > 0) return `The run ends with the rumor on ${share}. Another ${counted(lost, 'node')} had it, but lost it.`;
   if (knowing > 1 && spreading === 0 && features.includes('decay')) {
-    return `The rumor has cooled everywhere. It reached ${share}, and missed ${susceptible}.`;
+    return `The rumor reached ${share} before they all stopped spreading it. It missed ${counted(susceptible, 'node')}.`;
   }
   // Correct code can miss the last node or two for many rounds.
   const isStuck = susceptible > 2 && frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
@@ -80,15 +80,17 @@ export function valuesEnding(recording: Recording, last: Frame): string {
   if (held.every(({ value }) => value === '')) return 'In the end, no live node holds a value for the key.';
   if (held.length === 1 && last.susceptible === 0) {
     const agreement = `every live node holds ${valueText(held[0]!.value, values)}`;
-    if (divergedKeys.includes(key)) return `No convergence: ${agreement}, but from different writes.`;
+    if (divergedKeys.includes(key)) return `The nodes still disagree: ${agreement}, but from different writes.`;
     return divergedKeys.length > 0
       ? `Other keys still differ, but ${agreement}.`
-      : `The replicas converge: ${agreement}.`;
+      : `The nodes end up agreeing: ${agreement}.`;
   }
-  if (held.length > 2) return `No convergence: the nodes hold ${held.length} different values.`;
-  const camps = held.map(({ value, count }) => `${counted(count, 'holds', 'hold')} ${valueText(value, values)}`);
-  if (last.susceptible > 0) camps.push(`${counted(last.susceptible, 'holds', 'hold')} nothing`);
-  return `No convergence: ${camps.join(', ')}.`;
+  if (held.length > 2) return `The nodes still disagree: they hold ${held.length} different values.`;
+  const groups = held.map(
+    ({ value, count }) => `${counted(count, 'node holds', 'nodes hold')} ${valueText(value, values)}`,
+  );
+  if (last.susceptible > 0) groups.push(`${counted(last.susceptible, 'node holds', 'nodes hold')} nothing`);
+  return `The nodes still disagree: ${groups.join(', and ')}.`;
 }
 
 export function membershipEnding(recording: Recording, last: Frame): string {
@@ -97,24 +99,28 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   const split = splitIn(recording, last);
   const state = partitionSide(recording, last.round) === undefined ? 'stays split' : 'is partitioned';
   if (split !== undefined)
-    return `The cluster ${state}: each camp considers ${split.isComplete ? '' : 'most of '}the other dead.`;
+    return `The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`;
   const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
   const refutations = recording.refutations.filter(({ node }) => node === subject).length;
   // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
   const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
+  const remaining = `At the end, ${counted(falselyDead, 'live node is', 'live nodes are')} wrongly considered dead by at least one peer.`;
   if (hasFew && crashed === 0 && refutations > 0) {
     const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
-    return `Despite refutations, ${declared} declared dead, and ${counted(falselyDead, 'still is', 'still are')}.`;
+    return `Despite refutations, ${declared} declared dead. ${remaining}`;
   }
-  if (falselyDead > 0) return `The run ends with ${counted(falselyDead, 'live node')} wrongly considered dead.`;
+  if (falselyDead > 0) return remaining;
   if (crashed > 0) return detectionEnding(recording, last);
   if (subject !== undefined && recording.frames.some((frame) => isDown(frame, subject))) {
-    return `Node ${subject} is back, and no live node considers it dead.`;
+    return `Node ${subject} is back after its crash, and no live node considers it dead.`;
   }
   const death = findChange(recording, ({ about, value }) => about === subject && value === BELIEF_CODES.dead);
   if (refutations > 0 && death === undefined) {
-    const others = everFalselyDead === 0 ? '' : `; ${counted(everFalselyDead, 'other node was', 'other nodes were')}`;
-    return `Node ${subject} refuted ${counted(refutations, 'suspicion')} and was never declared dead${others}.`;
+    const others =
+      everFalselyDead === 0
+        ? ''
+        : ` However, ${counted(everFalselyDead, 'other live node was', 'other live nodes were')} declared dead.`;
+    return `Node ${subject} refuted ${counted(refutations, 'suspicion')} and was never declared dead.${others}`;
   }
   if (everFalselyDead === 0) return 'No live node was declared dead.';
   const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
@@ -132,16 +138,22 @@ function detectionEnding(recording: Recording, last: Frame): string {
 }
 
 export function replicasEnding(recording: Recording, last: Frame): string {
-  const others = recording.divergedKeys?.some((key) => key !== recording.key) ? ', and other keys differ' : '';
-  return `The winning update ends up on ${latestHolders(last)} of ${liveNodes(recording, last)} live nodes${others}.`;
+  const others = recording.divergedKeys?.some((key) => key !== recording.key)
+    ? ', but the nodes disagree on other keys'
+    : '';
+  return `The newest value reached ${outOf(latestHolders(last), liveNodes(recording, last), 'live node')}${others}.`;
 }
 
 export function clientsEnding(recording: Recording, last: Frame): string {
-  const { isConverged = false, tally } = last.clients ?? {};
+  if (last.clients === undefined) return 'The run ends before any request is served.';
+  const { isConverged, tally, truth } = last.clients;
+  const agreement = isConverged ? 'All live nodes now store the same data.' : 'The nodes still store different data.';
+  if (tally !== undefined) {
+    const stale = `${outOf(tally.stale, tally.requests, 'request')} showed a user an older page than they had already seen`;
+    return `${stale}, and ${counted(tally.refused, 'request was', 'requests were')} refused. ${agreement}`;
+  }
   const right = [...last.cells.keys()].filter((node) => !isDown(last, node) && pageVerdict(last, node) === 'right');
-  const result =
-    tally === undefined
-      ? `The page is right on ${right.length} of ${liveNodes(recording, last)}`
-      : `Users saw ${counted(tally.stale, 'stale read')} and ${counted(tally.refused, 'refusal')}`;
-  return `The replicas have ${isConverged ? '' : 'not '}converged. ${result}.`;
+  const rule = recording.view === 'cart' ? ' A remove should undo only the adds that its node had seen.' : '';
+  const answer = recording.view === 'counter' ? `total of ${counted(Number(truth), 'like')}` : `cart, ${truth}`;
+  return `${outOf(right.length, liveNodes(recording, last), 'live node')} show the correct ${answer}. ${agreement}${rule}`;
 }

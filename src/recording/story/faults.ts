@@ -1,8 +1,10 @@
 /** The moments at which the scenario's faults begin and end. */
 import type { NodeId } from '../../gossip/types.ts';
+import { ROUND } from '../../host/node/round.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { isPartition, outageIn } from '../../sim/changes.ts';
 import { isNodeFailure, type LinkFault, type NodeFailure } from '../../sim/scenario.ts';
+import { splitIn } from '../camps.ts';
 import { isDown, opinionOf } from '../reading.ts';
 import type { Recording } from '../recording.ts';
 import { capitalized, counted, moment, nameNodes, type Moment } from './moment.ts';
@@ -40,7 +42,7 @@ function describeFailure(recording: Recording, type: NodeFailure['type'], round:
   if (type === 'recover') return `${subject} ${isOne ? 'comes back with its' : 'come back with their'} old state.`;
   const opinions = nodes.map((node) => opinionOf(recording, recording.frames[round - 1]!, node));
   const isUnnoticed = recording.view === 'beliefs' && opinions.every(({ suspect, dead }) => suspect + dead === 0);
-  return `${subject} ${isOne ? 'crashes' : 'crash'}.${isUnnoticed ? ' Nobody knows yet.' : ''}`;
+  return `${subject} ${isOne ? 'crashes' : 'crash'}.${isUnnoticed ? ' No other node knows that yet.' : ''}`;
 }
 
 function linkMoments(recording: Recording, fault: LinkFault): Moment[] {
@@ -56,22 +58,25 @@ function describeLinkFault(fault: LinkFault, nodes: number): string {
   if (isPartition(fault, nodes)) {
     const side = [from, to].find((group) => group !== 'all')!;
     if (side.length === 1) return `A partition cuts node ${side[0]} off from the others.`;
-    return `A partition splits the network: ${side.length} nodes cannot reach the other ${nodes - side.length}.`;
+    return `A partition splits the network: ${side.length} nodes cannot reach the other ${counted(nodes - side.length, 'node')}.`;
   }
   if (latency === undefined || loss === 1)
     return `The network now drops ${percent(loss ?? 0)} of messages${pathOf(fault)}.`;
   if (from !== 'all' && from.length === 1 && to === 'all' && oneWay !== true) {
-    return `Node ${from[0]} becomes slow: its messages now take ${latency} ms each way.`;
+    return `Node ${from[0]} becomes slow: its messages now take ${latency} ms each way. A round lasts ${ROUND.toLocaleString('en')} ms.`;
   }
   return `Messages${pathOf(fault)} now take ${latency} ms.`;
 }
 
-function describeRepair({ scenario, frames, view }: Recording, fault: LinkFault, round: number): string {
+function describeRepair(recording: Recording, fault: LinkFault, round: number): string {
+  const { scenario, frames, view } = recording;
   if (!isPartition(fault, scenario.nodes)) return `The network fault${pathOf(fault)} ends.`;
   if (outageIn(scenario, round) === 'partition') return 'One partition ends, but the network is still split.';
   const { falselyDead } = frames[round - 1]!;
-  if (view !== 'beliefs' || falselyDead === 0) return 'The partition heals.';
-  return `The partition heals, but peers still consider ${counted(falselyDead, 'live node')} dead.`;
+  if (view !== 'beliefs' || falselyDead === 0) return 'The partition heals, so messages can cross again.';
+  const split = splitIn(recording, frames[round - 1]!);
+  if (split === undefined) return 'The partition heals, but some nodes still consider live peers dead.';
+  return `The partition heals, but each side still considers ${split.isComplete ? '' : 'most of '}the other dead.`;
 }
 
 function pathOf({ from, to, oneWay }: LinkFault): string {

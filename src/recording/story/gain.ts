@@ -1,9 +1,9 @@
 /** What a step has improved: the sentence that its standard run ends on, and what is left to explain. */
 import { valueText } from '../../host/node/notation.ts';
 import { roundsToAll } from '../../sim/theory.ts';
-import { holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
+import { falsePositivesPerNode, holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
 import { BELIEF_CODES, type Frame, type Metric, type Recording } from '../recording.ts';
-import { capitalized, counted, findChange } from './moment.ts';
+import { counted, findChange, outOf } from './moment.ts';
 
 /** A run that is this many rounds slower than the theory is unlucky. About one in seven is. */
 const UNLUCKY_ROUNDS = 3;
@@ -23,9 +23,7 @@ export interface Conclusion {
 interface Comparison {
   readonly recording: Recording;
   readonly last: Frame;
-  /** `your step 05`. */
-  readonly earlier: string;
-  readonly current: string;
+  readonly mechanism: string;
   readonly before: number;
   readonly now: number;
 }
@@ -57,7 +55,7 @@ const MEASURES: Readonly<Record<Metric, Measure>> = {
     of: ({ everFalselyDead }) => everFalselyDead,
     conclude: fewerDeaths,
   },
-  falsePositives: { unit: 'false positives left', of: ({ falsePositives }) => falsePositives, conclude: healed },
+  falsePositives: { unit: 'live peers a node sees as dead', of: falsePositivesPerNode, conclude: healed },
 };
 
 export function needsBaseline(metric: Metric): boolean {
@@ -71,14 +69,12 @@ export function figureOf(metric: Metric, { frames }: Recording): number {
 export function concludeGain(recording: Recording): Conclusion | undefined {
   const { gain, frames } = recording;
   if (gain === undefined) return undefined;
-  const { metric, step, isOwn, baseline = { step, figure: 0 } } = gain;
-  const owner = isOwn ? 'your ' : '';
+  const { metric, mechanism, baseline = 0 } = gain;
   return MEASURES[metric].conclude({
     recording,
     last: frames.at(-1)!,
-    earlier: owner + nameOf(baseline.step),
-    current: owner + nameOf(step),
-    before: baseline.figure,
+    mechanism,
+    before: baseline,
     now: figureOf(metric, recording),
   });
 }
@@ -94,31 +90,29 @@ export function comparedFigures(recording: Recording): ComparedFigures | undefin
   const { gain } = recording;
   if (gain?.baseline === undefined || concludeGain(recording) === undefined) return undefined;
   const figures = [
-    { label: nameOf(gain.baseline.step), count: gain.baseline.figure },
-    { label: nameOf(gain.step), count: figureOf(gain.metric, recording) },
+    { label: `without ${gain.mechanism}`, count: gain.baseline },
+    { label: `with ${gain.mechanism}`, count: figureOf(gain.metric, recording) },
   ];
   return { unit: MEASURES[gain.metric].unit!, figures };
 }
 
-function nameOf(step: number): string {
-  return `step ${String(step).padStart(2, '0')}`;
+function contrast(mechanism: string, before: string, now: string): string {
+  return `Without ${mechanism}, ${before}. With it, ${now}.`;
 }
 
-function sentences(...parts: string[]): string {
-  return parts.map((part) => `${capitalized(part)}.`).join(' ');
-}
-
-function fewerPicks({ recording, last, current, now }: Comparison): Conclusion | undefined {
+function fewerPicks({ recording, last, now }: Comparison): Conclusion | undefined {
   const { nodes, fanout } = recording.scenario;
   const { least, most, neglected, favoured } = sharesOf(last);
   if (now !== nodes * fanout || neglected + favoured > 0) return undefined;
   return {
-    sentence: sentences(`all-to-all takes ${nodes * (nodes - 1)} messages a round`, `${current}: ${now}`),
-    detail: `Each node was picked ${last.called[least]} to ${last.called[most]} times, which is fair for random picks.`,
+    sentence:
+      `If every node contacted all the others, a round would take ${counted(nodes * (nodes - 1), 'message')}. ` +
+      `With ${counted(fanout, 'random peer')} per node, it takes ${counted(now, 'message')}.`,
+    detail: `Each node was picked ${last.called[least]} to ${last.called[most]} times, which is normal for random picks.`,
   };
 }
 
-function fullReach({ recording, last, current }: Comparison): Conclusion | undefined {
+function fullReach({ recording, last, mechanism }: Comparison): Conclusion | undefined {
   const { frames, scenario } = recording;
   const round = knownByAll(recording);
   if (round === undefined) return undefined;
@@ -126,83 +120,86 @@ function fullReach({ recording, last, current }: Comparison): Conclusion | undef
   // Code that skips pushes is slow for another reason.
   const isDiligent = frames.slice(2, round + 1).every((frame) => frame.now.sent === frames[frame.round - 1]!.knowing);
   const isUnlucky = isDiligent && round >= usual + UNLUCKY_ROUNDS;
+  const luck = isUnlucky ? `That was unlucky: it usually takes about ${usual} rounds. ` : '';
   return {
-    sentence: sentences(`${current} carried one write to all ${last.knowing} nodes in ${counted(round, 'round')}`),
-    detail: isUnlucky ? `That was unlucky: with random picks, it usually takes about ${usual}.` : undefined,
+    sentence: `With ${mechanism}, the rumor spread from one node to all ${last.knowing} nodes in ${counted(round, 'round')}.`,
+    detail: `${luck}Nothing tells the nodes to stop, so they would go on pushing forever.`,
     isUnusual: isUnlucky,
   };
 }
 
-function oneValue({ recording, last, earlier, current, before, now }: Comparison): Conclusion | undefined {
+function oneValue({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   const { values, divergedKeys = [] } = recording;
   if (now !== 1 || before <= 1 || divergedKeys.length > 0) return undefined;
   const names = values.map((value) => valueText(value, values));
   const [winner] = names.splice(last.holders.indexOf(last.knowing), 1);
   return {
-    sentence: sentences(
-      `${earlier} stayed split on ${before} values`,
-      `${current}: all ${last.knowing} hold ${winner}`,
+    sentence: contrast(
+      mechanism,
+      `the nodes ended up with ${before} different values`,
+      `all ${last.knowing} nodes agreed on ${winner}`,
     ),
-    detail: `The price: the write of ${names.join(' and ')} is silently lost.`,
+    detail: `The price is that the write of ${names.join(' and ')} was silently lost.`,
   };
 }
 
-function fewerMessages({ recording, last, earlier, current, before, now }: Comparison): Conclusion | undefined {
+function fewerMessages({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   const { nodes, rounds } = recording.scenario;
   const { spreading, susceptible, knowing } = last;
   if (spreading > 0 || now >= before || knowing <= nodes / 2) return undefined;
   const isUnusual = susceptible > UNLUCKY_RESIDUE * nodes;
-  const luck = isUnusual ? ' That is unusually many.' : '';
-  return {
-    isUnusual,
-    sentence: sentences(`${earlier} sent ${before} messages in ${rounds} rounds`, `${current} stops after ${now}`),
-    detail:
-      susceptible === 0
-        ? 'This rumor reached every node before it cooled. Not every rumor does.'
-        : `The price: the rumor cooled before it reached ${susceptible} of ${nodes} nodes.${luck}`,
-  };
+  const missed = susceptible === 0 ? '' : `, but ${outOf(susceptible, nodes, 'node')} never heard the rumor`;
+  const sentence = contrast(
+    mechanism,
+    `nodes had sent ${counted(before, 'message')} after ${rounds} rounds`,
+    `they stopped after ${counted(now, 'message')}${missed}`,
+  );
+  if (susceptible === 0) return { sentence, detail: 'This rumor reached every node, but not every rumor does.' };
+  return { sentence, isUnusual, detail: isUnusual ? 'A rumor usually misses fewer nodes.' : undefined };
 }
 
-function crashNoticed({ recording, last, earlier, current, before, now }: Comparison): Conclusion | undefined {
+function crashNoticed({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   const live = liveNodes(recording, last);
   if (now <= live / 2 || before > 0 || last.everFalselyDead > 0) return undefined;
   const round = holdsSince(recording, (frame) => MEASURES.awareness.of(frame) === now);
-  const result = now === live ? `all ${live} did` : `${now} of ${live} did`;
+  const aware = now === live ? `all ${live} live nodes` : outOf(now, live, 'live node');
   return {
-    sentence: sentences(`with ${earlier}, no node noticed the crash`, `with ${current}, ${result}`),
-    detail:
-      now === live
-        ? `They all knew by round ${round}.`
-        : 'The news is a rumor, and it can miss a node, which then finds out by probing.',
+    sentence: contrast(mechanism, 'no node noticed the crash', `${aware} knew about the crash by round ${round}`),
+    detail: now === live ? undefined : 'The news is a rumor, and it can miss a node, which then finds out by probing.',
     isUnusual: now < live,
   };
 }
 
-function fewerDeaths({ recording, last, earlier, current, before, now }: Comparison): Conclusion | undefined {
+function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   if (now >= before) return undefined;
   const [slow] = recording.followed;
   const accusation = findChange(
     recording,
     ({ node, from, value }) => node === slow && from === undefined && value === BELIEF_CODES.suspect,
   );
-  const cause = accusation === undefined ? 'nodes are suspected' : `slow node ${slow} suspects healthy peers`;
-  const verdict = now > 0 && now <= NORMAL_FALSE_DEATHS ? ', which is normal' : '';
+  const cause = accusation === undefined ? 'live nodes are suspected' : `slow node ${slow} suspects healthy peers`;
+  const isUnusual = now > NORMAL_FALSE_DEATHS;
+  const verdict = isUnusual ? 'That is unusually many' : 'A few such mistakes are normal';
   return {
-    sentence: sentences(
-      `${earlier} declared ${counted(before, 'live node')} dead`,
-      `${current}: ${now || 'none'}${verdict}`,
+    sentence: contrast(
+      mechanism,
+      `${counted(before, 'live node was', 'live nodes were')} wrongly declared dead in ${last.round} rounds`,
+      now === 0 ? 'no live node was' : `only ${counted(now, 'node was', 'nodes were')}`,
     ),
-    detail: now === 0 ? undefined : `Over ${last.round} rounds, ${cause}, and some refute too late.`,
-    isUnusual: now > NORMAL_FALSE_DEATHS,
+    detail: now === 0 ? undefined : `${verdict}: ${cause}, and some of their refutations arrive too late.`,
+    isUnusual,
   };
 }
 
-function healed({ recording, earlier, current, before, now }: Comparison): Conclusion | undefined {
+function healed({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   if (now >= before / 2) return undefined;
   const round = holdsSince(recording, ({ falsePositives }) => falsePositives === 0);
-  const result = round === undefined ? `has ${now} left` : `healed by round ${round}`;
+  const result =
+    round === undefined
+      ? `${counted(last.falselyDead, 'live node was', 'live nodes were')} still considered dead by a peer`
+      : `all of those mistakes were corrected by round ${round}`;
   return {
-    sentence: sentences(`${earlier} kept ${before} false positives`, `${current} ${result}`),
+    sentence: contrast(mechanism, `the average node went on considering ${counted(before, 'live peer')} dead`, result),
     detail: 'A sync tells a node that it was declared dead, so that it can refute that.',
     isUnusual: round === undefined,
   };

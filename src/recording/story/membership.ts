@@ -72,7 +72,7 @@ function slowAccuser(recording: Recording): Moment | undefined {
   );
   if (change === undefined) return undefined;
   const { node, about } = change;
-  return moment(change, `Node ${node} gets late acks too, and suspects healthy node ${about}.`, [node, about]);
+  return moment(change, `Acks also reach node ${node} too late, so it suspects healthy node ${about}.`, [node, about]);
 }
 
 /** Why a healed partition first causes more false positives: each side believes the other's verdicts. */
@@ -91,7 +91,7 @@ function setback(recording: Recording, side: readonly NodeId[]): Moment | undefi
   );
   if (change === undefined) return undefined;
   const { node, from, about } = change;
-  const sentence = `It gets worse: the other side tells node ${node} that its neighbor ${about} is dead.`;
+  const sentence = `The other side tells node ${node} that its neighbor, node ${about}, is dead. Node ${node} believes it, so things get worse at first.`;
   return moment(change, sentence, [node, from!, about], [newsLeg('aware', causeOf(recording, change), about, 'dead')]);
 }
 
@@ -104,7 +104,7 @@ export function membershipSymptoms({ frames }: Recording): (Moment | undefined)[
   const suspected = frames.find(({ opinions }) => opinions.some(({ suspect }) => suspect > 0));
   const declared = frames.find(({ everFalselyDead }) => everFalselyDead > 0);
   return [
-    suspected && moment({ round: suspected.round, at: END_OF_ROUND }, 'The first suspicion appears.'),
+    suspected && moment({ round: suspected.round, at: END_OF_ROUND }, 'For the first time, a node suspects a peer.'),
     declared && moment({ round: declared.round, at: END_OF_ROUND }, 'A live node has been declared dead.'),
   ];
 }
@@ -122,7 +122,7 @@ function routineProbe(recording: Recording): Moment | undefined {
   const ack = arrived.find(({ message, probe, to }) => message.type === 'ack' && probe?.origin === to);
   const ping = arrived.find(({ message, from, to }) => message.type === 'ping' && from === ack?.to && to === ack.from);
   if (ping === undefined || ack === undefined) return undefined;
-  const sentence = `A routine probe: node ${ping.from} pings node ${ping.to}, and gets an ack.`;
+  const sentence = `Node ${ping.from} pings node ${ping.to}, and gets an ack (a reply) that shows it is alive. This check is called a probe.`;
   return moment(
     { round: 1, at: ack.arrive, about: ping.to },
     sentence,
@@ -177,7 +177,7 @@ function failedProbe(recording: Recording, { index, round: next, node, about }: 
     direct,
     moment(
       { round, at, about },
-      `In case its own link is bad, node ${node} asks ${nameNodes(proxies)} to try.`,
+      `Node ${node} asks ${nameNodes(proxies)} to ping node ${about} for it. Its own link to node ${about} might be the problem.`,
       [node, about, ...proxies],
       legs,
     ),
@@ -189,21 +189,22 @@ function verdict(recording: Recording, change: Change): Moment {
   const probe = recording.probes.get(index) ?? [];
   const before = changeBefore(recording, change);
   const wrongly = isUp(recording, change) ? 'wrongly ' : '';
-  const action = value === DEAD ? `${wrongly}declares node ${about} dead` : `only suspects node ${about}`;
+  const action = value === DEAD ? `${wrongly}declares node ${about} dead` : `suspects node ${about}`;
   let subject = `Node ${node}`;
   if (before?.value === SUSPECT) {
     const rounds = counted(roundsBetween(before, change), 'round');
     subject = missedRefutation(recording, before, change)
-      ? `No refutation reaches node ${node} in ${rounds}: it`
+      ? `After ${rounds} with no refutation, node ${node}`
       : `After ${rounds} of suspicion, node ${node}`;
   } else if (acksTo(node, probe).some(({ fate }) => fate === 'arrives')) {
     subject = `Despite an ack, node ${node}`;
   } else if (value === SUSPECT && wasTooSlow(recording, change)) {
-    subject = `The ack is too slow, but node ${node}`;
+    subject = `The ack to its ping is late, so node ${node}`;
   } else if (probe.length > 0) {
-    subject = `Still no ack: node ${node}`;
+    subject = `No ack has arrived, so node ${node}`;
   }
-  return moment(change, `${subject} ${action}.`, [node, about]);
+  const term = value === SUSPECT ? ' A suspect can refute that before a timeout, by saying that it is alive.' : '';
+  return moment(change, `${subject} ${action}.${term}`, [node, about]);
 }
 
 function missedRefutation(recording: Recording, suspicion: Change, { round, node, about }: Change): boolean {
@@ -270,15 +271,17 @@ function syncBefore(recording: Recording, round: number, delta: Flight): Moment 
   );
   if (digest === undefined || !isSync(delta)) return undefined;
   const { from, to, arrive } = digest;
-  const ending =
-    beliefsAbout(recording, to, round - 1)[from] === DEAD ? ', which it considers dead' : ' to compare their state';
-  return moment({ round, at: arrive, about: to }, `Anti-entropy: node ${from} syncs with node ${to}${ending}.`, pair, [
-    leg('sync', [digest]),
-  ]);
+  const ending = beliefsAbout(recording, to, round - 1)[from] === DEAD ? ', which it considers dead' : '';
+  return moment(
+    { round, at: arrive, about: to },
+    `Node ${from} syncs with node ${to}${ending}. In such an anti-entropy sync, two nodes compare all that they know.`,
+    pair,
+    [leg('sync', [digest])],
+  );
 }
 
 function refuting(recording: Recording, { round, node, incarnation }: Refutation, trigger: Flight | undefined): Moment {
-  const answer = `refutes it with incarnation ${incarnation}`;
+  const answer = `refutes it. It raises its own counter, the incarnation number, to ${incarnation} to override that news`;
   if (trigger === undefined)
     return moment({ round, at: 0, about: node }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
   const { rounds, times, nodes, about, values } = recording.changes;

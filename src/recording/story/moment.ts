@@ -13,7 +13,7 @@ export interface Moment {
   readonly round: number;
   /** When its outcome takes effect, in milliseconds since the start of the round. */
   readonly at: number;
-  /** States only what was recorded, so that it is also true of wrong code. */
+  /** States only what was recorded, so that it is also true of wrong code. A second sentence may explain a term. */
   readonly sentence: string;
   /** The nodes to label. */
   readonly nodes: readonly NodeId[];
@@ -122,7 +122,12 @@ export function nameNodes(ids: readonly NodeId[]): string {
 }
 
 export function counted(count: number, singular: string, plural = `${singular}s`): string {
-  return `${count} ${count === 1 ? singular : plural}`;
+  return `${count.toLocaleString('en')} ${count === 1 ? singular : plural}`;
+}
+
+/** For example, `38 of 1,000 nodes`. */
+export function outOf(part: number, whole: number, noun: string): string {
+  return `${part.toLocaleString('en')} of ${counted(whole, noun)}`;
 }
 
 export function capitalized(text: string): string {

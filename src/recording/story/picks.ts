@@ -23,7 +23,7 @@ function choice(recording: Recording, round: number): Moment | undefined {
   const again = peers.every((peer) => earlier.includes(peer)) ? ' again' : '';
   const sentence =
     round === 1
-      ? `Node ${PICKER} picks ${nameNodes(peers)} to gossip to.`
+      ? `Node ${PICKER} picks ${nameNodes(peers)} to send a message to. How many peers a node picks in each round is called the fanout.`
       : `In the next round, node ${PICKER} picks ${nameNodes(peers)}${again}.`;
   return moment({ round, at: 0 }, sentence, [PICKER, ...peers], [leg('picked', picks, 'pick')]);
 }
@@ -31,7 +31,7 @@ function choice(recording: Recording, round: number): Moment | undefined {
 function firstRound({ frames: [, frame] }: Recording): Moment | undefined {
   if (frame === undefined || frame.callers === 0) return undefined;
   const pickers = counted(frame.callers, 'node picks', 'nodes pick');
-  const sentence = `${pickers} peers in this round. They miss ${counted(sharesOf(frame).never, 'node')}.`;
+  const sentence = `${pickers} peers in this round, and ${counted(sharesOf(frame).never, 'node is', 'nodes are')} not picked at all.`;
   return moment({ round: 1, at: END_OF_ROUND }, sentence);
 }
 
@@ -41,6 +41,6 @@ function lastPicked(recording: Recording): Moment | undefined {
   if (round < 2) return undefined;
   const nodes = [...frames[round]!.called.keys()].filter((node) => frames[round - 1]!.called[node] === 0);
   const picks = flightsIn(recording, round).filter(({ to }) => nodes.includes(to));
-  const sentence = `The last to be picked, in round ${round}: ${nameNodes(nodes)}.`;
+  const sentence = `Every node has now been picked at least once. It took longest for ${nameNodes(nodes)}.`;
   return moment({ round, at: picks.at(-1)?.arrive ?? END_OF_ROUND }, sentence, nodes, [leg('picked', picks, 'pick')]);
 }

@@ -12,6 +12,7 @@ import {
   hasAllFlights,
   leg,
   moment,
+  outOf,
   type Moment,
 } from './moment.ts';
 import { firstLoss, writeMoments } from './values.ts';
@@ -35,7 +36,8 @@ function firstRelay(recording: Recording): Moment | undefined {
   const change = findChange(recording, ({ from }) => from !== undefined && !writers.has(from));
   if (change === undefined) return undefined;
   const { from, node } = change;
-  const sentence = `Node ${from} now spreads the rumor too, and tells node ${node}.`;
+  const term = recording.features.includes('decay') ? ' A rumor is called hot for as long as a node spreads it.' : '';
+  const sentence = `Node ${from} now spreads the rumor too, and tells node ${node}.${term}`;
   return moment(change, sentence, [from!, node], [leg('hot', causeOf(recording, change))]);
 }
 
@@ -57,8 +59,8 @@ function firstRedundant(recording: Recording): Moment | undefined {
   if (found === undefined) return undefined;
   const { flight, round } = found;
   const feedback = feedbackOn(recording, round, flight);
-  const ending = feedback.length > 0 ? ', and sends feedback' : ': a redundant push';
-  const sentence = `Node ${flight.from} pushes to node ${flight.to}, which already knows${ending}.`;
+  const ending = feedback.length > 0 ? ` Node ${flight.to} sends a reply, which is called feedback.` : '';
+  const sentence = `Node ${flight.from} pushes to node ${flight.to}, which already knows, so the push is redundant.${ending}`;
   return moment(found, sentence, [flight.from, flight.to], [leg('hot', [flight]), leg('cooled', feedback)]);
 }
 
@@ -67,7 +69,7 @@ function halfway(recording: Recording): Moment | undefined {
   if (frame === undefined || frame.susceptible === 0) return undefined;
   const { round, knowing } = frame;
   const live = liveNodes(recording, frame);
-  const sentence = `After ${counted(round, 'round')}, the rumor has reached ${knowing} of ${live} nodes.`;
+  const sentence = `After ${counted(round, 'round')}, the rumor has reached ${outOf(knowing, live, 'node')}.`;
   return moment({ round, at: END_OF_ROUND }, sentence);
 }
 
@@ -80,7 +82,11 @@ function firstCooled(recording: Recording): Moment | undefined {
   const rounds = Array.from({ length: round }, (_, index) => index + 1);
   // A blind variant counts every push, so the redundant ones would not explain it.
   if (recording.scenario.decay.startsWith('blind') || !rounds.every((each) => hasAllFlights(recording, each))) {
-    return moment({ round, at }, `The rumor cools on node ${node}.`, [node]);
+    return moment(
+      { round, at },
+      `The rumor cools on node ${node}. A node stops spreading a rumor once it has cooled.`,
+      [node],
+    );
   }
   const pushesIn = (each: number): Flight[] =>
     flightsIn(recording, each).filter(({ from, value }) => from === node && value !== -1);
@@ -88,7 +94,7 @@ function firstCooled(recording: Recording): Moment | undefined {
   const count = rounds.slice(0, -1).flatMap(pushesIn).filter(isRedundant).length + latest.length;
   const stops = hasAllFlights(recording, round + 1) && pushesIn(round + 1).length === 0;
   const pushes = counted(count, 'redundant push', 'redundant pushes');
-  const sentence = `After ${pushes}, the rumor cools on node ${node}${stops ? ', which stops pushing' : ''}.`;
+  const sentence = `After ${pushes}, the rumor cools on node ${node}${stops ? ', which stops pushing it' : ''}.`;
   const feedback = latest.flatMap((push) => feedbackOn(recording, round, push));
   return moment({ round, at }, sentence, [node], [leg('hot', latest), leg('cooled', feedback)]);
 }
@@ -96,7 +102,7 @@ function firstCooled(recording: Recording): Moment | undefined {
 function mostlyCooled({ frames }: Recording): Moment | undefined {
   const frame = frames.find(({ removed, spreading }) => removed > spreading);
   if (frame === undefined || frame.spreading === 0 || frame.susceptible === 0) return undefined;
-  const missed = counted(frame.susceptible, 'has', 'have');
+  const missed = counted(frame.susceptible, 'node has', 'nodes have');
   const sentence = `The rumor is still hot on ${counted(frame.spreading, 'node')}, and ${missed} not heard it.`;
   return moment({ round: frame.round, at: END_OF_ROUND }, sentence);
 }

@@ -1,5 +1,5 @@
 /** The story of a run: its few key moments, and how it ended. */
-import { latestPartitionSide } from '../reading.ts';
+import { falsePositivesPerNode, latestPartitionSide } from '../reading.ts';
 import type { Frame, Recording, ViewName } from '../recording.ts';
 import {
   clientsEnding,
@@ -13,8 +13,9 @@ import {
 import { faultMoments } from './faults.ts';
 import { concludeGain, type Conclusion } from './gain.ts';
 import { membershipMoments, membershipSymptoms } from './membership.ts';
-import type { Moment } from './moment.ts';
+import { counted, type Moment } from './moment.ts';
 import { pickMoments } from './picks.ts';
+import { cartChanges, firstWrite, likes, pageVisits } from './requests.ts';
 import { rumorMoments } from './spread.ts';
 import { majorities, valueMoments } from './values.ts';
 
@@ -37,6 +38,8 @@ type FindMoments = (recording: Recording) => readonly (Moment | undefined)[];
 interface Narrator {
   /** Absent for a protocol whose messages we cannot read. */
   readonly moments?: FindMoments;
+  /** What its clients ask for, in place of `moments`. */
+  readonly requests?: FindMoments;
   /** The moments of a run that hides its causes. */
   readonly symptoms?: FindMoments;
   readonly ending: (recording: Recording, last: Frame) => string;
@@ -47,10 +50,10 @@ const NARRATORS: Readonly<Record<ViewName, Narrator>> = {
   rumor: { moments: rumorMoments, ending: rumorEnding },
   values: { moments: valueMoments, symptoms: majorities, ending: valuesEnding },
   beliefs: { moments: membershipMoments, symptoms: membershipSymptoms, ending: membershipEnding },
-  replicas: { ending: replicasEnding },
-  counter: { ending: clientsEnding },
-  cart: { ending: clientsEnding },
-  profile: { ending: clientsEnding },
+  replicas: { requests: firstWrite, ending: replicasEnding },
+  counter: { requests: likes, ending: clientsEnding },
+  cart: { requests: cartChanges, ending: clientsEnding },
+  profile: { requests: pageVisits, ending: clientsEnding },
 };
 
 const STORIES = new WeakMap<Recording, Story>();
@@ -69,14 +72,17 @@ export function runningTotal(recording: Recording, round: number): string {
   const { view, frames, hidesCauses } = recording;
   const { falsePositives, everFalselyDead } = frames[round]!;
   if (view !== 'beliefs' || hidesCauses === true || everFalselyDead === 0) return '';
-  if (latestPartitionSide(recording, round) === undefined)
-    return `Live nodes declared dead so far: ${everFalselyDead}.`;
-  const trend = [', falling', '', ', rising'][Math.sign(falsePositives - frames[round - 1]!.falsePositives) + 1];
-  return `False positives (A sees live B as dead; each direction counts): ${falsePositives}${trend}.`;
+  const perNode = falsePositivesPerNode(frames[round]!);
+  if (latestPartitionSide(recording, round) === undefined) {
+    return `So far, ${counted(everFalselyDead, 'live node has', 'live nodes have')} been wrongly declared dead. Such a mistake is called a false positive.`;
+  }
+  if (falsePositives === 0) return 'No node considers a live peer dead anymore.';
+  const mistakes = `On average, a node wrongly considers ${counted(perNode, 'live peer')} dead.`;
+  return `${mistakes} Over all nodes, that adds up to ${counted(falsePositives, 'false positive')}.`;
 }
 
 function momentsOf(recording: Recording): Moment[] {
-  const { moments, symptoms } = NARRATORS[recording.view];
+  const { requests, moments = requests, symptoms } = NARRATORS[recording.view];
   const found =
     recording.hidesCauses === true
       ? (symptoms?.(recording) ?? [])

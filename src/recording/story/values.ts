@@ -15,6 +15,7 @@ import {
   leg,
   moment,
   nameNodes,
+  outOf,
   type Change,
   type Leg,
   type Moment,
@@ -69,7 +70,7 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
   const legs = writes.map((write) => valueLeg(recording, pushesOf(write)));
   if (writes.length === 2) {
     const [first, second] = writes.map(({ node, value }) => `${valueText(value, recording.values)} on node ${node}`);
-    return moment(when, `Two clients write the same key at once: ${first}, ${second}.`, writers, legs);
+    return moment(when, `Two clients set the same key at once: ${first}, and ${second}.`, writers, legs);
   }
   const { node, value } = writes[0]!;
   const peers = pushes.map(({ to }) => to);
@@ -78,7 +79,8 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
       ? 'starts a rumor'
       : `writes ${value === '' ? 'a tombstone' : valueText(value, recording.values)}`;
   const push = peers.length === 0 ? '' : `, which pushes it to ${nameNodes(peers)}`;
-  return moment(when, `A client ${action} on node ${node}${push}.`, [node, ...peers], legs);
+  const term = value === '' ? ' A tombstone is an update that marks its key as deleted.' : '';
+  return moment(when, `A client ${action} on node ${node}${push}.${term}`, [node, ...peers], legs);
 }
 
 function valueLeg(recording: Recording, flights: readonly Flight[]): Leg {
@@ -120,7 +122,7 @@ function firstCrossing(recording: Recording): Moment | undefined {
   return delivery(
     recording,
     change,
-    `${carrier} carries ${value} across, from node ${change.from} to node ${change.node}.`,
+    `${carrier} carries ${value} to the other side, from node ${change.from} to node ${change.node}.`,
   );
 }
 
@@ -143,7 +145,7 @@ function firstReplaced(recording: Recording): Moment | undefined {
   const winner = recording.values[change.value - 1]!;
   const loser = recording.values[heldBefore(recording, change.round, change.node)]!;
   const action = `replaces ${valueText(loser, recording.values)} with ${valueText(winner, recording.values)}`;
-  return delivery(recording, change, `Node ${change.node} ${action}${compareWrites(recording, winner, loser)}.`);
+  return delivery(recording, change, `Node ${change.node} ${action}.${compareWrites(recording, winner, loser)}`);
 }
 
 function firstKept(recording: Recording): Moment | undefined {
@@ -161,20 +163,22 @@ function firstKept(recording: Recording): Moment | undefined {
   const winner = values[heldBefore(recording, round, flight.to)]!;
   const loser = values[flight.value]!;
   const action = `gets ${valueText(loser, recording.values)}, but keeps ${valueText(winner, recording.values)}`;
-  const sentence = `Node ${flight.to} ${action}${compareWrites(recording, winner, loser)}.`;
+  const sentence = `Node ${flight.to} ${action}.${compareWrites(recording, winner, loser)}`;
   return moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]);
 }
 
 /** How the winner differs from the loser, if each was written only once. */
-function compareWrites({ scenario, key, features }: Recording, winner: string, loser: string): string {
+function compareWrites({ scenario, key, features, values }: Recording, winner: string, loser: string): string {
   const [won, lost] = [winner, loser].map((value) => {
     const writes = scenario.writes.filter((write) => write.key === key && write.value === value);
     return writes.length === 1 ? writes[0] : undefined;
   });
   if (won === undefined || lost === undefined || !features.includes('merge')) return '';
-  if (won.version !== lost.version) return `: ${won.version > lost.version ? 'higher' : 'lower'} version`;
-  if (won.node === lost.node) return ': same version, same writer';
-  return `: same version, ${won.node > lost.node ? 'higher' : 'lower'} writer ID`;
+  const name = valueText(winner, values);
+  if (won.version !== lost.version)
+    return ` Of the two, ${name} has the ${won.version > lost.version ? 'higher' : 'lower'} version number.`;
+  if (won.node === lost.node) return ' Both have the same version number and the same writer.';
+  return ` Their version numbers tie, and ${name} was written on the node with the ${won.node > lost.node ? 'higher' : 'lower'} ID.`;
 }
 
 /** The rounds in which another value gains the majority. They name no node, so they also suit an incident. */
@@ -187,7 +191,7 @@ export function majorities(recording: Recording): Moment[] {
     if (value === -1 || value === previous) continue;
     previous = value;
     const name = valueText(recording.values[value]!, recording.values);
-    const sentence = `Most live nodes now hold ${name}: ${frame.holders[value]} of ${live}.`;
+    const sentence = `Now ${outOf(frame.holders[value]!, live, 'live node')} hold ${name}.`;
     moments.push(moment({ round: frame.round, at: END_OF_ROUND }, sentence));
   }
   return moments.slice(0, MAX_PER_KIND);

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isPartition } from '../../sim/changes.ts';
 import {
+  falsePositivesPerNode,
   faultyNodeOf,
   hasManyFalseDeaths,
   holdsSince,
@@ -15,15 +16,23 @@ import type { Frame, Recording } from '../recording.ts';
 import { describeMembership } from './membership-messages.ts';
 import { membershipOutcome } from './outcomes.ts';
 import { describeHolders } from './values.ts';
-import { allTraffic, type Category, type Chart, type Series, type View } from './view.ts';
+import { allTraffic, type Category, type Chart, type Context, type KeyCount, type Series, type View } from './view.ts';
 import { splitIn } from '../camps.ts';
 
 /** A summary describes this many of the followed nodes. */
 const MAX_DESCRIBED = 3;
-const FALSELY_DEAD: Category = { label: 'falsely dead', role: 'dead', isRare: true };
+const FALSELY_DEAD: Category = {
+  label: 'falsely dead',
+  role: 'dead',
+  meaning: 'a peer considers it dead, although it is running',
+  isRare: true,
+};
 /** By belief code. */
 const BELIEF_ROLES = ['empty', 'suspect', 'aware'] as const;
-const CAMPS = ['firstCamp', 'secondCamp'] as const;
+const SIDES: readonly Category[] = [
+  { label: 'one side', role: 'firstCamp' },
+  { label: 'the other side', role: 'secondCamp' },
+];
 
 /**
  * Are failures detected, and are live nodes left alone? A picture answers one of the two. With a subject, each node
@@ -33,15 +42,24 @@ export const BELIEFS_VIEW: View = {
   messages: 'all',
   detail: 'causes',
   legend({ recording, subject, split }) {
-    if (split !== undefined) return split.camps.map(([node], i) => ({ label: `node ${node}'s camp`, role: CAMPS[i]! }));
+    if (split !== undefined) return SIDES;
     const isRare = !recording.features.includes('suspicion');
     if (subject === undefined) {
-      return [{ label: 'seen alive', role: 'empty' }, { label: 'suspected', role: 'suspect', isRare }, FALSELY_DEAD];
+      return [
+        { label: 'seen alive', role: 'empty', meaning: 'all of its peers consider it alive' },
+        { label: 'suspected', role: 'suspect', meaning: 'a peer suspects it', isRare },
+        FALSELY_DEAD,
+      ];
     }
     return [
-      { label: `sees ${subject} alive`, role: 'empty' },
-      { label: `sees ${subject} as suspect`, role: 'suspect', isRare },
-      { label: `sees ${subject} dead`, role: 'aware' },
+      { label: `sees ${subject} alive`, role: 'empty', meaning: `considers node ${subject} alive` },
+      {
+        label: `sees ${subject} as suspect`,
+        role: 'suspect',
+        meaning: `suspects that node ${subject} has crashed`,
+        isRare,
+      },
+      { label: `sees ${subject} dead`, role: 'aware', meaning: `considers node ${subject} dead` },
     ];
   },
   subject(recording, frame) {
@@ -60,12 +78,13 @@ export const BELIEFS_VIEW: View = {
     return isLasting || isFinal(recording, frame) ? splitIn(recording, frame) : undefined;
   },
   classify({ subject, split }) {
-    if (split !== undefined) return (_, node) => CAMPS[split.camps[0].includes(node) ? 0 : 1];
+    if (split !== undefined) return (_, node) => SIDES[split.camps[0].includes(node) ? 0 : 1]!.role;
     if (subject !== undefined) return (_state, _node, belief) => BELIEF_ROLES[belief]!;
     return ({ seenAs }) => (seenAs === 'alive' ? 'empty' : seenAs);
   },
   describeMessages: describeMembership,
   outcome: membershipOutcome,
+  keyCount,
   chart,
   counts: (recording, frame) => [`false positives: ${describeFalsePositives(recording, frame)}`],
   summary(recording, last) {
@@ -114,6 +133,20 @@ function latestCrash({ followed, frames }: Recording, frame: Frame): NodeId | un
   return down[0];
 }
 
+function keyCount({ recording, frame, subject }: Context): KeyCount {
+  if (subject !== undefined && recording.frames.some((each) => isDown(each, subject))) {
+    const { dead } = opinionOf(recording, frame, subject);
+    return { label: `live nodes that consider node ${subject} dead`, count: dead, outOf: liveNodes(recording, frame) };
+  }
+  if (latestPartitionSide(recording, Infinity) !== undefined) {
+    return { label: 'live peers that the average node wrongly considers dead', count: falsePositivesPerNode(frame) };
+  }
+  return {
+    label: 'live nodes, anywhere in the cluster, that have been wrongly declared dead so far',
+    count: frame.everFalselyDead,
+  };
+}
+
 /** A run with only crashes or packet loss counts nodes. Any other run counts pairs of nodes. */
 function chart(recording: Recording): Chart {
   const { scenario, frames, features, followed, cluster } = recording;
@@ -138,10 +171,12 @@ function chart(recording: Recording): Chart {
 
 function describeFalsePositives({ faulty, followed }: Recording, frame: Frame): string {
   const { falsePositives: all, falsePositivesAtFaulty: atFaulty } = frame;
+  if (all === 0) return '0';
+  const pairs = `${all} ${all === 1 ? 'case' : 'cases'} of a node seeing a live peer as dead`;
   // A faulty node that the run does not name is for the learner to find, so the count must not hint at it.
-  if (all === 0 || !faulty.some((node) => followed.includes(node))) return String(all);
+  if (!faulty.some((node) => followed.includes(node))) return pairs;
   const others = faulty.length === 1 ? 'the faulty one' : 'faulty ones';
-  return `${all} (${all - atFaulty} held by healthy nodes, ${atFaulty} by ${others})`;
+  return `${pairs} (${all - atFaulty} held by healthy nodes, ${atFaulty} by ${others})`;
 }
 
 /** A node's real state, whatever its peers believe. */

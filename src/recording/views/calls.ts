@@ -9,10 +9,10 @@ export const CALLS_VIEW: View = {
   messages: 'all',
   detail: 'picks',
   legend: () => [
-    { label: 'picked', role: 'picked' },
-    { label: 'never picked', role: 'empty' },
-    { label: 'too rarely', role: 'neglected', isRare: true },
-    { label: 'too often', role: 'favored', isRare: true },
+    { label: 'picked', role: 'picked', meaning: 'has been picked by a peer' },
+    { label: 'never picked', role: 'empty', meaning: 'has not been picked yet' },
+    { label: 'too rarely', role: 'neglected', meaning: 'is picked too rarely', isRare: true },
+    { label: 'too often', role: 'favored', meaning: 'is picked too often', isRare: true },
   ],
   classify({ frame }) {
     const shares = sharesOf(frame);
@@ -33,6 +33,11 @@ export const CALLS_VIEW: View = {
       return { ...look, isFaint: !isShown, thread: from };
     };
   },
+  keyCount: ({ frame }) => ({
+    label: 'nodes that have been picked at least once',
+    count: frame.called.length - sharesOf(frame).never,
+    outOf: frame.called.length,
+  }),
   chart: () => ({ series: [] }),
   counts: (_, { total }) => [`${total.sent} sent`],
   summary(_, last) {

@@ -1,8 +1,9 @@
 import type { ClientReport } from '../../sim/clients/clients.ts';
+import { liveNodes } from '../reading.ts';
 import type { Frame, Recording } from '../recording.ts';
 import { describeOpaque } from './messages.ts';
 import type { Role } from './roles.ts';
-import type { Category, Series, View } from './view.ts';
+import type { Category, Context, KeyCount, Series, View } from './view.ts';
 
 /** A count names this many different pages. */
 const MAX_PAGES = 3;
@@ -20,12 +21,22 @@ export const COUNTER_VIEW = clientView(
     const range = [...new Set([shown[0], shown.at(-1)])].join(' to ');
     return [`${report.truth} likes given`, `${range || 'none'} counted`];
   },
+  ({ frame: { clients } }) => ({
+    label: 'likes shown by the node that lags most, out of the likes given so far',
+    count: (clients && likesShown(clients)[0]) ?? 0,
+    outOf: Number(clients?.truth ?? 0),
+  }),
 );
 
 /** Does the cart hold what its owner put there? */
 export const CART_VIEW = clientView(
   [['replicas with the right cart', 'right', ({ shown, truth }) => shown.filter((cart) => cart === truth).length]],
   (report) => [`the cart should be ${report.truth}`, ...describePages(report)],
+  ({ recording, frame }) => ({
+    label: 'nodes that show the correct shopping cart',
+    count: frame.clients?.shown.filter((cart) => cart === frame.clients?.truth).length ?? 0,
+    outOf: liveNodes(recording, frame),
+  }),
 );
 
 /** Does a page ever go back in time, and what does preventing that cost? */
@@ -39,12 +50,16 @@ export const PROFILE_VIEW = clientView(
     const outcomes = `${stale} stale and ${refused} refused of ${requests} requests`;
     return [outcomes, `the latest text is ${report.truth}`, ...describePages(report)];
   },
+  ({ frame: { clients } }) => ({
+    label: 'requests so far that showed a user an older page than they had already seen',
+    count: clients?.tally?.stale ?? 0,
+  }),
 );
 
 const PAGE_CATEGORIES = {
-  right: { label: 'shows the truth', role: 'right' },
-  behind: { label: 'waits for writes', role: 'empty' },
-  wrong: { label: 'synced, but wrong', role: 'wrong' },
+  right: { label: 'shows the truth', role: 'right', meaning: 'shows the correct answer' },
+  behind: { label: 'waits for writes', role: 'empty', meaning: 'is still waiting for the latest writes' },
+  wrong: { label: 'synced, but wrong', role: 'wrong', meaning: 'has every write, but shows a wrong answer' },
 } as const satisfies Record<string, Category>;
 
 type PageVerdict = keyof typeof PAGE_CATEGORIES;
@@ -55,7 +70,11 @@ export function pageVerdict({ clients }: Frame, node: number): PageVerdict {
   return clients.behind?.includes(node) ? 'behind' : 'wrong';
 }
 
-function clientView(measures: readonly Measure[], describe: (report: ClientReport) => string[]): View {
+function clientView(
+  measures: readonly Measure[],
+  describe: (report: ClientReport) => string[],
+  keyCount: (context: Context) => KeyCount,
+): View {
   const counts = (_: Recording, { clients }: Frame): string[] => (clients ? describe(clients) : ['no requests served']);
   return {
     messages: 'all',
@@ -69,6 +88,7 @@ function clientView(measures: readonly Measure[], describe: (report: ClientRepor
         return { label, role, counts: frames.map(({ clients }) => (clients ? count(clients) : 0)) };
       }),
     }),
+    keyCount,
     counts,
     summary(recording, last) {
       const outcome = counts(recording, last).join('; ');

@@ -21,7 +21,7 @@ const MEMBERSHIP_NEWS: readonly Category[] = [
   { label: 'suspicion', role: 'suspect' },
   { label: 'news of death', role: 'aware' },
 ];
-const OTHER_NEWS: Category = { label: 'membership news', role: 'message' };
+const OTHER_NEWS: Category = { label: 'news of a peer', role: 'message' };
 const WRITE: Category = { label: 'write', role: 'hot' };
 /** With more failed probes in a round, their proxies would hide everything else. */
 const MAX_INDIRECT_PROBES = 3;

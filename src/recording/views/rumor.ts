@@ -9,11 +9,16 @@ import { watchedTraffic, type Series, type View } from './view.ts';
 /** How far and how fast does the latest rumor spread? */
 export const RUMOR_VIEW: View = {
   messages: 'watched',
-  legend: ({ recording }) => [
-    { label: 'not reached', role: 'empty' },
-    { label: 'hot', role: 'hot' },
-    { label: 'cooled', role: 'cooled', isRare: !recording.features.includes('decay') },
-  ],
+  legend({ recording }) {
+    const decays = recording.features.includes('decay');
+    return [
+      { label: 'not reached', role: 'empty', meaning: 'has not heard the rumor' },
+      decays
+        ? { label: 'hot', role: 'hot', meaning: 'is spreading it (hot)' }
+        : { label: 'has the rumor', role: 'hot', meaning: 'has heard it, and pushes (sends) it to peers' },
+      { label: 'cooled', role: 'cooled', meaning: 'has stopped spreading it (cooled)', isRare: !decays },
+    ];
+  },
   classify({ frame: { latest } }) {
     return ({ cell }) => {
       if (valueIn(cell) === -1 || (latest !== -1 && valueIn(cell) !== latest)) return 'empty';
@@ -22,6 +27,11 @@ export const RUMOR_VIEW: View = {
   },
   describeMessages: (flights, context) => describeSpread(flights, context, () => ({ label: 'push', role: 'hot' })),
   outcome: (context) => valueTree(context, () => 'hot'),
+  keyCount: ({ recording, frame }) => ({
+    label: 'nodes that have heard the rumor',
+    count: latestHolders(frame),
+    outOf: liveNodes(recording, frame),
+  }),
   chart({ frames, features, scenario }) {
     const decays = features.includes('decay');
     const counts = frames.map(latestHolders);
@@ -45,7 +55,8 @@ function coverage(recording: Recording, last: Frame): string {
   const { nodes, fanout } = recording.scenario;
   const round = knownByAll(recording);
   const live = liveNodes(recording, last);
-  if (round === undefined) return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''}`;
+  if (round === undefined)
+    return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''} (never heard the rumor)`;
   const theory = fanout === 1 ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
   return `all ${live < nodes ? `${live} live ` : ''}nodes reached in round ${round}${theory}`;
 }

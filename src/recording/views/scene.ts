@@ -7,7 +7,7 @@ import type { Role } from './roles.ts';
 import type { Category, Context, Outcome, SceneMessage } from './view.ts';
 import { VIEWS } from './views.ts';
 
-const CRASHED_NODE: Category = { label: 'crashed', role: 'down', isRare: true };
+const CRASHED_NODE: Category = { label: 'crashed', role: 'down', meaning: 'has crashed', isRare: true };
 const PAUSED_NODE: Category = { label: 'paused', role: 'paused', isRare: true };
 
 /** What the viewer has pointed out. */

@@ -9,7 +9,7 @@ import { valueText } from '../../host/node/notation.ts';
 const VALUE_SYMBOLS = 7;
 /** With more values than this, a legend leaves out those that no node holds. */
 const FEW_VALUES = 4;
-const NO_VALUE: Category = { label: 'no value', role: 'empty' };
+const NO_VALUE: Category = { label: 'no value', role: 'empty', meaning: 'has no value' };
 
 /** Do the replicas converge, and on which value? */
 export const VALUES_VIEW: View = {
@@ -29,6 +29,11 @@ export const VALUES_VIEW: View = {
     });
   },
   outcome: (context) => valueTree(context, (value) => groupOf(context.recording, value)!),
+  keyCount: ({ recording, frame }) => ({
+    label: 'nodes that hold the most common value',
+    count: frame.holders.reduce((most, count) => Math.max(most, count), 0),
+    outOf: liveNodes(recording, frame),
+  }),
   chart: (recording) => ({ series: valueGroups(recording), outOf: recording.scenario.nodes }),
   counts: watchedTraffic,
   summary: (recording, last) => [convergence(recording, last), watchedTraffic(recording, last).join(', ')],
@@ -40,7 +45,10 @@ export const REPLICAS_VIEW: View = {
   detail: 'versions',
   legend({ recording, frame: { latest } }) {
     const outdated = valueGroups(recording).filter(({ value }) => value !== latest);
-    const winner: Category[] = latest === -1 ? [] : [{ label: `${recording.values[latest]}, wins`, role: 'right' }];
+    const winner: Category[] =
+      latest === -1
+        ? []
+        : [{ label: `${recording.values[latest]}, wins`, role: 'right', meaning: 'holds the newest value' }];
     return [...outdated, ...winner, NO_VALUE];
   },
   classify({ recording, frame: { latest } }) {
@@ -48,6 +56,11 @@ export const REPLICAS_VIEW: View = {
       latest !== -1 && valueIn(cell) === latest ? 'right' : (groupOf(recording, valueIn(cell)) ?? 'empty');
   },
   describeMessages: describeOpaque('right'),
+  keyCount: ({ recording, frame }) => ({
+    label: 'nodes that hold the newest value',
+    count: latestHolders(frame),
+    outOf: liveNodes(recording, frame),
+  }),
   chart: ({ frames, scenario }) => ({
     series: [{ label: 'hold the winning update', role: 'right', counts: frames.map(latestHolders) }],
     outOf: scenario.nodes,

@@ -8,6 +8,16 @@ export interface Category {
   readonly role: Role;
   /** A legend lists it only while a node is in it. */
   readonly isRare?: boolean;
+  /** Replaces the label where a legend has room to explain it. */
+  readonly meaning?: string;
+}
+
+/** The one count that matters in a round. */
+export interface KeyCount {
+  /** What it counts, such as `nodes that have heard the rumor`. It is the same in every round with the same subject. */
+  readonly label: string;
+  readonly count: number;
+  readonly outOf?: number;
 }
 
 export interface Series extends Category {
@@ -80,6 +90,7 @@ export interface View {
     context: Context,
   ) => (flight: Flight) => MessageLook | undefined;
   readonly outcome?: (context: Context) => Outcome | undefined;
+  readonly keyCount: (context: Context) => KeyCount;
   readonly chart: (recording: Recording) => Chart;
   /** The running totals, as short phrases with the most important first. */
   readonly counts: (recording: Recording, frame: Frame) => string[];

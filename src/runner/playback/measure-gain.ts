@@ -1,5 +1,4 @@
 /** Plays a step's standard scenario on the previous step's code, so that its run can end on the difference. */
-import { basename } from 'node:path';
 import { ALL_STEPS, dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Gain } from '../../recording/recording.ts';
@@ -23,11 +22,11 @@ export function baselineOf(step: Step): number | undefined {
 /** Undefined if the previous step's code fails. */
 export async function measureGain(request: RunRequest, onRound: RecordOptions['onRound']): Promise<Gain | undefined> {
   const step = ALL_STEPS[request.step - 1]!;
-  const gain = { metric: step.improves!, step: step.number, isOwn: basename(request.code) === 'steps' };
+  const gain = { metric: step.improves!, mechanism: step.mechanism ?? step.title.toLowerCase() };
   if (!needsBaseline(gain.metric)) return gain;
   const earlier = baselineOf(step);
   if (earlier === undefined) return undefined;
   const run = await recordRun({ ...request, step: earlier, whole: true }, { onRound, isSilent: true });
   if (run.fault !== undefined) return undefined;
-  return { ...gain, baseline: { step: earlier, figure: figureOf(gain.metric, run) } };
+  return { ...gain, baseline: figureOf(gain.metric, run) };
 }

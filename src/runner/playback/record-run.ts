@@ -44,6 +44,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     features: step.features,
     title: step.title,
     hidesCauses: request.hidesCauses,
+    isPreview: request.isPreview,
     motion: options.motion,
     card: step.card,
     isSilent: options.isSilent,

@@ -103,7 +103,7 @@ function nextGapLines(outcome: StepOutcome, { width = Infinity }: Telling): Line
       : `${verdict}. Next: ${next.name} on line ${next.line}.`;
   return [
     ...wrap(`  ${told}`, width).map((text) => line(text, written.length === 0 ? 'bold' : 'good')),
-    ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n)/g, ' ')).split('\n').flatMap((text) => wrap(`    ${text.trimStart()}`, width)).map((text) => line(text)),
+    ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n|- ) */g, ' ').replaceAll('\n ', '\n')).split('\n').flatMap((text) => wrap(`    ${text}`, width, text.startsWith('- ') ? 2 : 0)).map((text) => line(text)),
     ...(written.length === 0 ? [BLANK] : wrap(`  ${rest}`, width).map((text) => line(text, 'dim'))),
   ];
 }

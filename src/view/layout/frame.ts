@@ -14,8 +14,12 @@ import { networkBodies } from './network.ts';
 import { restsOnOutcome } from '../panels/network/panel.ts';
 import { narrow } from '../panels/glyphs.ts';
 
-/** The story's sentences fit in this many columns. */
+/** Most sentences of a story fit in this many columns. */
 const CAPTION_COLUMNS = 80;
+/** A lower frame cannot spare a second row for every caption. */
+const ROWS_FOR_LONG_CAPTIONS = 12;
+/** A period inside a quoted value does not end a sentence. */
+const SENTENCE = /(?:"(?:\\.|[^"\\])*"|.)+?(?:\.(?= )|$)/g;
 
 /** What a player shows now. */
 export function drawPlayer(player: Player, size: Size, options: FrameOptions): Line[] {
@@ -65,10 +69,9 @@ function arrange(context: FrameContext, body: Body): Line[] | undefined {
   const keys = take(keyRows(options, columns), least);
   const { urgent, optional } = factRows(context);
   const facts = take(urgent, least);
-  const [full, short] = [true, false].map((hasDetail) => captionRows(options, columns, hasDetail)) as [Line[], Line[]];
-  const sentence = full.length <= rows - body.minRows ? full : short;
   // What a step has gained matters more than the picture. Half a sentence would mislead.
   const reserved = film.gain !== undefined && restsOnOutcome(context) ? 0 : least;
+  const sentence = captionRows(context, rows - body.minRows, rows - (isNetwork ? body.minRows : reserved));
   const caption = take(isNetwork || sentence.length <= rows - reserved ? sentence : [], reserved);
   if (isNetwork && rows < body.minRows) return undefined;
   if (options.isInset === true && !isNetwork) top.push(...take(heading, least));
@@ -94,16 +97,25 @@ function factRows(context: FrameContext): { urgent: Line[]; optional: Line[] } {
   return { urgent, optional: filled([...node.slice(0, 1), ...figures], height - urgent.length) };
 }
 
-/** A caption keeps its rows while it is short or empty. */
-function captionRows({ caption, unicode }: FrameOptions, columns: number, hasDetail: boolean): Line[] {
+/**
+ * As many whole sentences as fit, and always the first. A caption keeps its rows while it is short or empty, so that
+ * the picture stays in place. A conclusion may take up to `most` rows, and its detail only the `spare` ones.
+ */
+function captionRows({ options: { caption, unicode }, size }: FrameContext, spare: number, most: number): Line[] {
   if (caption === undefined) return [];
-  const lines = paragraph(
-    unicode ? caption.text : narrow(inline(caption.text)),
-    caption.isCurrent ? 'bold' : 'dim',
-    columns,
+  const { columns } = size;
+  const usual = (columns < CAPTION_COLUMNS ? 2 : 1) + (size.rows < ROWS_FOR_LONG_CAPTIONS ? 0 : 1);
+  const rowsOf = (text: string, style: Style): Line[] =>
+    paragraph(unicode ? text : narrow(inline(text)), style, columns);
+  const sentences = inline(caption.text).match(SENTENCE) ?? [''];
+  const choices = sentences.map((_, last) =>
+    rowsOf(sentences.slice(0, last + 1).join(''), caption.isCurrent ? 'bold' : 'dim'),
   );
-  if (hasDetail) lines.push(...paragraph(caption.detail, 'plain', columns));
-  return filled(lines, Math.max(lines.length, columns < CAPTION_COLUMNS ? 2 : 1));
+  const room = caption.isConclusion === true ? most : usual;
+  const lines = choices.findLast(({ length }) => length <= room) ?? choices[0]!;
+  const detail = caption.detail === undefined ? [] : rowsOf(caption.detail, 'plain');
+  if (lines === choices.at(-1) && lines.length + detail.length <= spare) lines.push(...detail);
+  return filled(lines, Math.max(lines.length, usual));
 }
 
 function keyRows({ keys = [], notice }: FrameOptions, columns: number): Line[] {

@@ -23,6 +23,8 @@ const MIN_SIDE_COLUMNS = LEGEND_COLUMNS + 2;
 const MAX_SIDE_COLUMNS = 76;
 /** The symbol before a legend's entry, and the count after it. */
 const COUNT_COLUMNS = 6;
+/** A compared figure and its shortest bar. */
+const MIN_GAIN_COLUMNS = 13;
 const MESSAGE_ROWS = 4;
 /** A card with three entries. */
 const CLOSE_UP_ROWS = 5;
@@ -110,11 +112,14 @@ function gainBars(context: FrameContext, columns: number): Line[] {
   const isWide = columns > MAX_SIDE_COLUMNS;
   const entries = figures.map(({ label, count }, index): Entry => ({
     text: '',
-    meaning: isWide ? `${label}, ${unit}` : label,
+    meaning: isWide ? `${unit} ${label}` : label,
     count,
     style: index === 0 ? 'plain' : 'good',
   }));
-  return [...(isWide ? [] : [line(` ${unit}:`, 'dim')]), ...legendBars(entries, columns, context.options.unicode)];
+  const heading = isWide ? [] : wrap(` ${unit}:`, columns).map((text) => line(text, 'dim'));
+  // A label would be cut in a narrow column, and the conclusion has the same figures.
+  if (entries.some(({ meaning }) => meaning.length + MIN_GAIN_COLUMNS > columns)) return [];
+  return [...heading, ...legendBars(entries, columns, context.options.unicode)];
 }
 
 /** With no messages to draw, the rows above the nodes show how many of them ended in each state. */

@@ -12,7 +12,7 @@ export function header(
   { status = '', speed = '', facts }: FrameOptions,
   columns: number,
 ): Line {
-  const title = ascii(film.title);
+  const title = ascii(titleOf(film));
   const words = facts ?? numbersOf(film, frame);
   const outage = outageIn(film.scenario, Math.max(1, frame.round));
   const cuts = outage === undefined ? [] : [outage === 'partition' ? 'PARTITION' : 'LINK DOWN'];
@@ -35,11 +35,16 @@ export function header(
     const gap = columns - 2 - title.length - rest.length - right.length;
     if (gap >= 2) return join(line(` ${title}`, 'bold'), line(rest, 'dim'), line(' '.repeat(gap)), line(right));
   }
+  if (film.isPreview === true) return cut(join(line(' reference ', 'bold'), line(rights[3]!)), columns);
   for (const right of [rights[2]!, rights[3]!]) {
     const gap = columns - 2 - right.length;
     if (gap >= 0) return join(line(' '), line(' '.repeat(gap)), line(right));
   }
   return cut(line(rights[3]!), columns);
+}
+
+export function titleOf({ title, isPreview }: Recording): string {
+  return isPreview === true ? `${title} (reference solution)` : title;
 }
 
 export function roundLabel(recording: Recording, { round }: Frame): string {

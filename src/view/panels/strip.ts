@@ -36,6 +36,6 @@ function outcomeSoFar(context: Context): string {
         return `${frame.falselyDead} falsely dead`;
       return `crash seen by ${opinionOf(recording, frame, subject).dead}`;
     default:
-      return `right on ${rolesAfter(context).filter((role) => role === 'right').length} of ${live}`;
+      return `${rolesAfter(context).filter((role) => role === 'right').length} of ${live} nodes are correct`;
   }
 }

@@ -23,8 +23,8 @@ export const MIN_VISIBLE_MS = 200;
 
 const STEADY_MS = 1000;
 const QUICK = { round: 220, run: 5000 };
-/** About 240 words per minute for a typical sentence. */
-const READING = { start: 600, word: 170 };
+/** About 260 words per minute for a typical sentence. */
+const READING = { start: 300, word: 205 };
 /** The time to see what a message did. */
 const ARRIVAL_MS = 700;
 /** After each moment, the rounds that repeat it get faster and faster. */

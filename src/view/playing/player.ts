@@ -32,6 +32,8 @@ export interface Caption {
   readonly detail?: string | undefined;
   /** False for a running total between the key moments. */
   readonly isCurrent: boolean;
+  /** The run has ended, so the text may take rows from the picture. */
+  readonly isConclusion?: boolean;
 }
 
 /** What to draw now. */
@@ -172,7 +174,7 @@ function captionBetweenMoments(player: Player): Caption {
   const { recording, round, elapsed, pace, isPlaying } = player;
   if (pace === 'quick' && isPlaying) return { text: 'Fast-forwarding to the result ...', isCurrent: false };
   const { moments, ending, detail } = storyOf(recording);
-  if (isAtEnd(player)) return { text: ending!, detail, isCurrent: true };
+  if (isAtEnd(player)) return { text: ending!, detail, isCurrent: true, isConclusion: true };
   // A sentence is true of its own round. Later, the picture may contradict it.
   const reached = elapsed === ROUND_OVER ? END_OF_ROUND : 0;
   const latest = moments.findLast((each) => each.round === round && each.at <= reached);

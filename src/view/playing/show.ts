@@ -5,6 +5,7 @@ import {
   colourLevel,
   knowsUnicode,
   printsUtf8,
+  wantsAccessible,
   wantsMotion,
   wantsPlain,
   type ColourLevel,
@@ -19,6 +20,7 @@ import { ascii, textOf, type Line, type Size } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { paint, painter } from '../../terminal/paint.ts';
 import { plainLines, plainSpot } from '../plain.ts';
+import { printedPicture } from '../printed-picture.ts';
 import { topicOf } from '../topics/topics.ts';
 import { drawWhy, subjectsOf, whyLines } from '../panels/explain-belief.ts';
 import { drawEvents, plainEvents } from '../events/draw.ts';
@@ -47,7 +49,7 @@ export type Rerun = (scenario: Scenario) => Promise<Recording | undefined>;
 export type Inspect = (scenario: Scenario, inspection: Inspection) => Promise<Inspected>;
 
 export interface PlayOptions {
-  /** One line a round, never repainted. A pipe, `ACCESSIBLE=1` and TERM=dumb mean the same. */
+  /** One line a round, never repainted. `ACCESSIBLE=1` and a dumb terminal mean the same. A pipe gets a picture. */
   readonly plain?: boolean;
   /** Stay until the reader quits. Otherwise the film plays once, and its last frame stays. */
   readonly keys?: boolean;
@@ -84,9 +86,10 @@ export async function playFilm(film: Recording, io: Io, options: PlayOptions = {
   if (isPlain(io, options)) {
     const spot = plainSpot(film, options.round, options.mark);
     const isUtf8 = printsUtf8(env, io.platform);
-    const lines = [...plainLines(film), ...spot, ...(await plainNode(film, options, isUtf8))].map((text) =>
-      isUtf8 ? text : ascii(text),
-    );
+    const details = [...spot, ...(await plainNode(film, options, isUtf8))];
+    const isPicture = stdout.isTTY !== true && options.plain !== true && !wantsAccessible(env);
+    const printed = isPicture ? printedPicture(film, details) : [...plainLines(film), ...details];
+    const lines = printed.map((text) => (isUtf8 ? text : ascii(text)));
     stdout.write(`${lines.flatMap((text) => withinTerminal(text, io)).join('\n')}\n`);
     return { film, round: film.frames.at(-1)!.round, interrupted: false };
   }

@@ -39,13 +39,10 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
   const { subjects } = film;
   const written = writtenWords(film, frame).map((words): Figure => ({ words: [words], repeatsLegend: film.cluster !== undefined }));
   if (about === undefined) return [{ words: ['no nodes down or declared dead'] }, ...written];
-  const peak = peakOf(film, position);
   const wrong =
     frame.falsePositives > 0
-      ? BELIEFS_VIEW.counts(film, frame).join(', ')
-      : peak > 0
-        ? `false positives: none now, ${peak} at the peak`
-        : 'no false positives';
+      ? `${plural(frame.falselyDead, 'live node')} seen as dead by a peer`
+      : 'no live node seen as dead now';
   // Who will be accused later has no row yet, but the room for it is kept.
   const shown = concernedIn(film, frame, about).slice(0, MOST_SUBJECT_ROWS);
   const kept = Array.from<Figure>({ length: Math.min(subjects.length, MOST_SUBJECT_ROWS) - shown.length }).fill({ words: [], isDetail: true });
@@ -57,10 +54,10 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
     words: [
       ...(hasTotal ? [`${plural(frame.everFalselyDead, 'node')} ever declared dead while up`] : []),
       wrong,
-      ...(hasSuspects(film) ? [`refuted ${denialsOf(film, frame).length}`] : []),
-      `sent ${frame.total.sent}`,
+      ...(hasSuspects(film) ? [plural(denialsOf(film, frame).length, 'refutation')] : []),
+      `${plural(frame.total.sent, 'message')} sent`,
       // A real cluster cannot tell which datagrams were lost.
-      ...(film.cluster === undefined ? [`lost ${frame.total.lost}`] : []),
+      ...(film.cluster === undefined ? [`${frame.total.lost} lost`] : []),
     ],
     ...(frame.falsePositives === 0 ? {} : { style: 'dead' }),
   };
@@ -70,11 +67,6 @@ function figures(film: Recording, position: number, about: NodeId | undefined): 
     return [{ words: [BELIEFS_VIEW.summary(film, frame)[0]!] }, clusterRow, ...nodeRows.slice(0, -1), ...written, ...kept];
   }
   return [...(isClusterFirst ? [clusterRow, ...nodeRows] : [...nodeRows, clusterRow]), ...written, ...kept];
-}
-
-/** The most false positives at the end of any round so far, counted in pairs like the chart. */
-function peakOf({ frames }: Recording, position: number): number {
-  return frames.slice(0, position + 1).reduce((peak, { falsePositives }) => Math.max(peak, falsePositives), 0);
 }
 
 /** The first few nodes to report on: `about`, the followed nodes, and those that a peer doubts now. */

@@ -30,7 +30,7 @@ function figures(film: Recording, position: number): Figure[] {
   const { called } = frame;
   const reached = never === 0 ? 'every node was picked' : `${plural(never, 'node')} never picked`;
   return [
-    { words: [reached, `mean ${mean.toFixed(1)}`, `min ${called[least]} (node ${least})`, `max ${called[most]} (node ${most})`] },
+    { words: [reached, `mean ${mean.toFixed(1)} picks`, `min ${called[least]} (node ${least})`, `max ${called[most]} (node ${most})`] },
     {
       words: [
         `${frame.total.sent} picks`,

@@ -10,10 +10,10 @@ import { RUMOR_VIEW, theoryOf } from '../../recording/views/rumor.ts';
 
 /** One rumor: who knows it, who still tells it. */
 export const RUMOR: Topic = {
-  note: '"theory" is the mean-field curve: the expected number of nodes reached if the rumor never cools (no decay).',
+  note: '"theory" is the mean-field curve: the expected number of nodes reached if nodes never stop spreading the rumor.',
   signs: SPREAD_SIGNS,
   order: 'heard',
-  ramp: '. none reached   1-9 tenths   # all   o all, none hot',
+  ramp: '. none reached   1-9 tenths   # all   o all, none spreading',
   curves,
   figures,
   news: (_, frame) => spreadNews(frame),
@@ -25,7 +25,7 @@ function figures(film: Recording, position: number): Figure[] {
   const frame = film.frames[position]!;
   const nodes = liveNodes(film, frame);
   const all = knownByAll(film);
-  const known = all !== undefined && frame.round >= all ? `all reached in round ${all}` : `${frame.knowing} of ${nodes} reached`;
+  const known = all !== undefined && frame.round >= all ? `all reached in round ${all}` : `${frame.knowing} of ${nodes} nodes reached`;
   const over = position === film.frames.length - 1 && (film.ending === 'silent' || film.ending === 'quiet');
   const left = over && frame.susceptible > 0 ? [`${frame.susceptible} missed (residue)`] : [];
   return [{ words: [known, percent(frame.knowing / Math.max(1, nodes)), ...left], repeatsLegend: true }, { words: RUMOR_VIEW.counts(film, frame) }];
@@ -64,8 +64,10 @@ function curves(film: Recording, position: number, unicode: boolean): Curves {
 function story(film: Recording, frame: Frame): string[] {
   const nodes = liveNodes(film, frame);
   const expected = theoryOf({ ...film.scenario, rounds: frame.round })[frame.round] ?? 0;
+  const hasDecay = film.features.includes('decay') || decays(film);
+  const states = hasDecay ? `${frame.infective} hot, ${frame.removed} cooled` : `${frame.infective} spreading`;
   return [
-    `${frame.knowing} of ${nodes} reached (${percent(frame.knowing / Math.max(1, nodes))}, theory without decay ${percent(expected)}), ${frame.fresh} new, ${frame.infective} hot, ${frame.removed} cooled`,
+    `${frame.knowing} of ${nodes} reached (${percent(frame.knowing / Math.max(1, nodes))}, theory${hasDecay ? ' without decay' : ''} ${percent(expected)}), ${frame.fresh} new, ${states}`,
     newcomers(frame),
     trafficSentence(film, frame),
   ];

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../terminal/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, type Recording, type Frame } from '../../recording/recording.ts';
-import { isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
+import { decays, isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
 import { wayTo, wayWords } from '../panels/order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
@@ -42,12 +42,15 @@ export function valueWithVersion({ scenario, key, values }: Recording, value: st
   return inline(updateText({ key, value, version: write.version, writer: write.node }));
 }
 
-const STATE_WORDS: Record<number, string> = { [FRESH]: 'new this round', [INFECTIVE]: 'hot', [REMOVED]: 'cooled' };
+/** Learners meet the word "hot" together with decay. */
+function stateWords(recording: Recording): Record<number, string> {
+  return { [FRESH]: 'new this round', [INFECTIVE]: recording.features.includes('decay') || decays(recording) ? 'hot' : 'spreading', [REMOVED]: 'cooled' };
+}
 
 /** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
 export function knowerWords(film: Recording, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
-  const states = [...(isDown(frame, node) ? ['crashed'] : []), role ?? STATE_WORDS[cell & STATE_BITS]].filter((word) => word !== undefined);
+  const states = [...(isDown(frame, node) ? ['crashed'] : []), role ?? stateWords(film)[cell & STATE_BITS]].filter((word) => word !== undefined);
   if (film.cluster?.paused.includes(node)) states.unshift('paused');
   const way = wayTo(film, node, frame.round);
   const value = valueIn(cell);

@@ -39,7 +39,7 @@ function figures(film: Recording, position: number): Figure[] {
   if (film.cluster !== undefined) return [];
   const most = frame.holders.reduce((top, count) => Math.max(top, count), 0);
   const common = valueText(film.values[frame.holders.indexOf(most)] ?? '', film.values);
-  const progress = most === 0 ? 'no values' : `${most} of ${liveNodes(film, frame)} hold ${common}`;
+  const progress = most === 0 ? 'no values' : `${most} of ${liveNodes(film, frame)} nodes hold ${common}`;
   const isFinal = position === film.frames.length - 1;
   return [{ words: [inline(isFinal ? VALUES_VIEW.summary(film, frame)[0]! : progress)], repeatsLegend: true }, { words: VALUES_VIEW.counts(film, frame) }];
 }

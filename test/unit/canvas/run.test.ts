@@ -144,7 +144,7 @@ describe('a curve', () => {
 
   test('is explained in the words of the code', () => {
     const run = picture('tell');
-    expect(looksOf(run).map(({ word }) => word)).toEqual(['not reached', 'hot', 'cooled', 'crashed']);
+    expect(looksOf(run).map(({ word }) => word)).toEqual(['not reached', 'has the rumor', 'cooled', 'crashed']);
   });
 });
 

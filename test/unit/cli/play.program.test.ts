@@ -10,9 +10,9 @@ describe('play prints', () => {
     const play = ['play', '2', '--code', 'solutions', '--seed', '7'];
     const first = await rumor(play);
     expect(first.code).toBe(0);
-    expect(first.stdout).toMatch(/^round +1: 2 of 40 reached/m);
+    expect(first.stdout).toMatch(/^ +1 +2 of 40 {2}##\.{38}$/m);
     expect(first.stdout).toMatch(/^end: all nodes reached in round \d+/m);
-    expect(first.stdout).toMatch(/^finished after round \d+: all live nodes have converged\.$/m);
+    expect(first.stdout).toMatch(/--plain.*\n$/);
     expect(first.stdout).not.toContain('\x1b');
     expect(await rumorHere(play)).toEqual(first);
   });
@@ -63,7 +63,7 @@ describe('code that goes wrong gets a sentence that names step, node, round and 
 
   test('many calls that are slow together are no loop without end', async () => {
     const slow = inARound('for (let i = 0; i < 100_000; i++) JSON.stringify([i]);');
-    const { stdout } = await rumorHere(['play', '2', '--nodes', '1000', '--code', slow]);
+    const { stdout } = await rumorHere(['play', '2', '--nodes', '1000', '--code', slow, '--plain']);
     expect(stdout).toMatch(/round \d+ did not return .* too slow for this many nodes/);
   });
 
@@ -92,7 +92,7 @@ test('a variant that is not written is said, beside the picture and in its title
 });
 
 test('a run that is over before all know the same says why', async () => {
-  const plain = async (...args: string[]): Promise<string> => (await rumorHere(['play', ...args, '--code', 'solutions'])).stdout;
+  const plain = async (...args: string[]): Promise<string> => (await rumorHere(['play', ...args, '--code', 'solutions', '--plain'])).stdout;
   expect(await plain('2', '--rounds', '3')).toMatch(/^finished after round 3: round limit reached; raise it with --rounds\.$/m);
   expect(await plain('4', '--kill', '0@2')).toMatch(/^finished after round \d+: all nodes are idle\.$/m);
 });

@@ -137,7 +137,7 @@ describe('a film', () => {
       'was suspected by 0',
     ]);
     expect(topicOf(film).story(film, film.frames[2]!)).toContain('refuted by 2');
-    expect(topicOf(film).figures(film, 2, 2).at(0)!.words).toContain('refuted 1');
+    expect(topicOf(film).figures(film, 2, 2).at(0)!.words).toContain('1 refutation');
     expect(topicOf(film).figures(film, 1, 2).at(0)!.words).toContain('refuted 0');
   });
 

@@ -81,7 +81,7 @@ describe('a frame', () => {
 
   it('says who is wrong about somebody who lives', () => {
     const film = replay('detection', { ...filmOf('detection').scenario, nodes: 20, rounds: 14, faults: [cutAt(4)] });
-    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ 20 nodes ever declared dead while up   false positives: \d+/m);
+    expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toMatch(/^ 20 nodes ever declared dead while up   \d+ live nodes seen as dead/m);
     expect(drawFrame(film, 14, { columns: 80, rows: 24 }, OPTIONS).map(textOf).join('\n')).toContain('⠤⠤ false positives');
     expect(text('detection', 5, 80, 24)).toContain('node 17 is DOWN   10 consider it dead');
   });
@@ -93,7 +93,7 @@ describe('a frame', () => {
       for (const peer of [3, 4]) maker.listen({ type: 'believes', round, at: 1000 * round, node: 2, peer, belief });
     }
     const screen = drawFrame(finish(maker), 2, { columns: 81, rows: 10 }, OPTIONS).map(textOf).join('\n');
-    expect(screen).toContain('2 nodes ever declared dead while up   false positives: none now, 2 at the peak');
+    expect(screen).toContain('2 nodes ever declared dead while up   no live node seen as dead now');
   });
 
   it('says nothing of nodes that are accused later, and keeps their rows free', () => {

@@ -47,8 +47,8 @@ test("the cluster view shows a node's real state apart from what it believes", (
 });
 
 test('only a simulation counts lost messages', () => {
-  expect(screen({ ...liveCluster(8), cluster: undefined }, 0)).toMatch(/sent \d+ +lost \d+/);
-  expect(screen(liveCluster(8), 0)).toMatch(/sent \d+ *$/m);
+  expect(screen({ ...liveCluster(8), cluster: undefined }, 0)).toMatch(/\d+ messages sent +\d+ lost/);
+  expect(screen(liveCluster(8), 0)).toMatch(/\d+ messages sent *$/m);
 });
 
 test('the cluster view scrolls to the selected node', () => {

@@ -69,7 +69,7 @@ describe('plain text', () => {
   });
 
   it('points to a round and a node', () => {
-    expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['see round 3: node 17: hot, heard it in round 2, via 0 > 27 > 17; informed 5 21.']);
+    expect(plainSpot(filmOf('push'), 3, 17)).toEqual(['see round 3: node 17: spreading, heard it in round 2, via 0 > 27 > 17; informed 5 21.']);
     expect(plainSpot(filmOf('detection'), 8, 9)).toEqual(['see round 8: node 9: up, considers node 17 dead (detected locally, round 4); informed 5, 2.']);
     expect(plainSpot(filmOf('detection'), 8, 8)).toEqual(['see round 8: node 8: up, considers all peers alive; has not informed any peers.']);
     expect(plainSpot(filmOf('push'), 99, undefined)).toEqual(['see round 10 above.']);

@@ -47,7 +47,7 @@ describe('without keys', () => {
   });
 
   it.each([
-    ['a pipe', { tty: false, env: {}, plain: false }],
+    ['ACCESSIBLE=1 in a pipe', { tty: false, env: { ACCESSIBLE: '1' }, plain: false }],
     ['ACCESSIBLE=1', { tty: true, env: { ACCESSIBLE: '1' }, plain: false }],
     ['--plain', { tty: true, env: {}, plain: true }],
   ])('%s gets lines without a single escape code, even if keys were wanted', async (_, { tty, env, plain }) => {
@@ -92,7 +92,7 @@ describe('with keys', () => {
     const rows = await drive(world);
     expect(rows[0]).toContain('round  3/10  PAUSED');
     expect(rows.join('\n')).toContain('[17#]');
-    expect(rows.join('\n')).toContain('node 17: hot, heard it in round 2, via 0 > 27 > 17');
+    expect(rows.join('\n')).toContain('node 17: spreading, heard it in round 2, via 0 > 27 > 17');
     await drive(world, 'q');
   });
 

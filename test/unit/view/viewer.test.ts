@@ -131,7 +131,7 @@ describe('the help', () => {
     const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'down', 'up', '0-9', 'esc', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'q'];
     for (const key of named) expect(page).toMatch(new RegExp(` ${key.replace(/[?+]/, '\\$&')} `));
     expect(page).toContain('"theory" is the mean-field curve');
-    expect(page).toContain('rumor never cools (no decay).');
+    expect(page).toContain('never stop spreading the rumor.');
     expect(page).toContain('press ? to close help');
     expect(text(80, 24, 0, false)).not.toContain('kill');
   });

@@ -11,7 +11,7 @@ import { concludeGain } from '../../../recording/story/gain.ts';
 
 export const MIN_NETWORK_ROWS = 6;
 /** The ring, and its caption. */
-const WANTED_ROWS = MIN_RING_ROWS + 1;
+const WANTED_ROWS = MIN_RING_ROWS + 2;
 
 export const timelineShortcut: Shortcut = {
   keys: ['tab'],

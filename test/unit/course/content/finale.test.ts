@@ -13,6 +13,6 @@ function rumorsAlone(seed: number) {
 
 test('the finale calls it luck only if rumors alone reached every node', () => {
   const complete = rumorsAlone(3);
-  expect(concludeFinale(complete, rumorsAlone(11))).toMatch(/reached 94 of 97\.$/);
+  expect(concludeFinale(complete, rumorsAlone(11))).toMatch(/reached 94 of 97 live nodes\.$/);
   expect(concludeFinale(complete, complete)).toContain('reached all 97. That was luck');
 });

@@ -29,7 +29,7 @@ test.each(['x', 'c', 'space', 'down'])('%s skips the welcome, and does nothing e
   showWelcome(watch.session);
   expect(watch.screen()).toContain('This is gossip');
   watch.draw().layout.animate!(15_000);
-  expect(watch.screen()).toMatch(/hot: 40[^]*You will build/);
+  expect(watch.screen()).toMatch(/has the rumor: 40[^]*You will build/);
   expect(watch.after(key).screen()).toMatch(/The problem +1\/5[^]*q quit/);
 });
 

@@ -104,7 +104,7 @@ describe('an experiment', () => {
     expect(watch.words()).toContain(watch.experiments[0]!.question.text);
     expect(watch.screen()).toContain('enter skip');
     watch.after('return');
-    expect(watch.words()).toContain('reached 40 of 40 nodes in 17 rounds. Without loss, it took 9.');
+    expect(watch.words()).toContain('reached 40 of 40 nodes in 17 rounds. Without loss, it took 9 rounds.');
   });
 
   test.each(['q', 'save'])('does not come back after %s', async (action) => {

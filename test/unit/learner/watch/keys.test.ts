@@ -54,7 +54,7 @@ test('the first pass tells the story, later saves fast-forward, and Space asks f
     watch.session.play('standard', milliseconds);
     return watch.screen();
   };
-  expect(afterPlaying(100)).toContain('A routine probe');
+  expect(afterPlaying(100)).toContain('and gets an ack');
   watch.save().after(tested(GREEN), recorded);
   expect(afterPlaying(4000)).toContain('Node 17 crashes');
   watch.save().after(tested(GREEN), recorded);
@@ -81,5 +81,5 @@ test('a failure in a later round is reported while the first rounds still play',
     .after(tested(GREEN), { type: 'recorded', run: 'standard', recording: { ...recording, isGrowing: true } });
   watch.session.play('standard', 100);
   watch.after(found({ simulation: { recording: { ...recording, fault }, fault } }));
-  expect(watch.screen()).toMatch(/A routine probe[^]*did not return/);
+  expect(watch.screen()).toMatch(/and gets an ack[^]*did not return/);
 });

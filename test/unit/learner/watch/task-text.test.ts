@@ -32,11 +32,16 @@ test.each(TASKS)('the task of $name in step $step.number names the helpers it ne
   expect(helpers.filter((helper) => !named.includes(helper))).toEqual([]);
 });
 
-test.each(TASKS)('the task of $name in step $step.number is whole at 81x10', ({ step, starter, written, task }) => {
-  const source = fillGaps(starter, (_, i) => (written.includes(i) ? ['return [];'] : undefined));
-  const lesson = { walkthrough: readWalkthrough(ROOT, step) };
-  const watch = openSession({ step: step.number, source, files: ALL_STEPS.map(() => 'own'), lesson });
-  watch.resize(81, 10).after(tested({ ...GREEN, step: step.number, gaps: gapsOf(source) }));
-  const bare = (text: string): string => text.replaceAll(/[`\s]/g, '');
-  expect(bare(watch.screen())).toContain(bare(task));
-});
+test.each(TASKS)(
+  'the task of $name in step $step.number is whole at 81x10, or at 81x16 if it is a list',
+  ({ step, starter, written, task }) => {
+    const source = fillGaps(starter, (_, i) => (written.includes(i) ? ['return [];'] : undefined));
+    const lesson = { walkthrough: readWalkthrough(ROOT, step) };
+    const watch = openSession({ step: step.number, source, files: ALL_STEPS.map(() => 'own'), lesson });
+    const duties = task.match(/^- /gm) ?? [];
+    watch.resize(81, duties.length > 0 ? 16 : 10).after(tested({ ...GREEN, step: step.number, gaps: gapsOf(source) }));
+    const bare = (text: string): string => text.replaceAll(/[`\s]/g, '');
+    expect(bare(watch.screen())).toContain(bare(task));
+    expect(watch.screen().match(/^ {4}- /gm) ?? []).toHaveLength(duties.length);
+  },
+);

@@ -5,7 +5,7 @@ type Event = Record<string, any>;
 type Rule = readonly [pattern: string, isTrue: (...groups: any[]) => unknown];
 
 const PLACEHOLDERS: Record<string, string> = {
-  '#': String.raw`([\d.]*\d)`,
+  '#': String.raw`(\d+(?:[.,]\d+)*)`,
   '@': String.raw`((?:[Nn]odes? [\d, and]*\d)|\d+ nodes)`,
   '%': '("[^"]*"|(?:the|a) tombstone)',
 };
@@ -86,7 +86,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
   const compares = (winner: string, loser: string, reason?: string) => {
     const [won, lost] = [winner, loser].map((value) => ever('wrote', { value })[0]!.update);
     if (reason === undefined) return true;
-    const difference = reason.startsWith('same')
+    const difference = reason.includes('tie')
       ? won.version === lost.version && won.writer - lost.writer
       : won.version - lost.version;
     return reason.includes('higher') ? Number(difference) > 0 : Number(difference) < 0;
@@ -102,18 +102,15 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (a, b) => hasFault({ at: round, loss: 1 }) && a + b === scenario.nodes,
     ],
     ['The partition heals', () => hasFault({ until: round }) && !has('lost', { reason: 'cut' })],
-    ['peers still consider # live', (count) => before.falselyDead === count],
+    ['some nodes still consider live peers dead', () => before.falselyDead > 0],
     ['becomes slow: its messages now take # ms', (latency) => hasFault({ at: round, latency })],
 
     ['ode # picks @', (from, peers) => names(peers, receivers({ from }))],
     [
-      '# nodes? picks? peers in this round. They miss #',
+      '# nodes? picks? peers in this round, and #',
       (count, missed) => new Set(all('sent').map(({ from }) => from)).size === count && unpicked(now).length === missed,
     ],
-    [
-      'The last to be picked, in round #: @',
-      (when, nodes) => when === round && names(nodes, unpicked(before)) && unpicked(now).length === 0,
-    ],
+    ['It took longest for @', (nodes) => names(nodes, unpicked(before)) && unpicked(now).length === 0],
     [
       'each node was picked #(?: to #)? times',
       (least, most = least) => least === Math.min(...picks) && most === Math.max(...picks),
@@ -127,12 +124,12 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (from, peers) => names(peers, receivers({ from, kind: 'push', at: all('round')[0]!.at })),
     ],
     [
-      'at once: % on node #, % on node #',
+      'at once: % on node #, and % on node #',
       (a, first, b, second) => has('wrote', { node: first, value: a }) && has('wrote', { node: second, value: b }),
     ],
     ['^Node # (?:now spreads the rumor too, and )?tells node #', (from, node) => has('learned', { from, node })],
     [
-      '# had it, but lost it',
+      '# nodes? had it, but lost it',
       (count) =>
         now.all.filter(({ id, isUp, value }) => isUp && !value && ever('learned', { node: id }).length > 0).length ===
         count,
@@ -143,7 +140,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       'Node # pushes to node #, which already knows',
       (from, to) => has('delivered', { from, to, news: 0 }) && before.all[to]!.value !== undefined,
     ],
-    ['Node # pushes to node #.*sends feedback', (to, from) => has('sent', { from, to, kind: 'feedback' })],
+    ['Node # pushes to node #.*sends a reply', (to, from) => has('sent', { from, to, kind: 'feedback' })],
     ['(?:reached|reaches only|rumor on) # of # nodes', (reached, live) => now.reached === reached && now.live === live],
     ['cools on node #', (node) => has('cooled', { node })],
     [
@@ -161,21 +158,21 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
             matches(event, { round: round + 1, type: 'sent', from, kind: 'push' }) && event.message.updates.length > 0,
         ),
     ],
-    ['# still spread it', (count) => now.hot === count],
+    ['# nodes? (?:is|are) still spreading it', (count) => now.hot === count],
     ['still hot on #', (count) => now.hot === count],
-    ['has cooled everywhere', () => now.hot === 0],
+    ['they all stopped spreading it', () => now.hot === 0],
     [
-      'All # live nodes know the rumor after #',
+      'All # live nodes? know the rumor after #',
       (live, when) => now.reached === live && now.live === live && after(when).holding(undefined) === 0,
     ],
 
     [
-      'Node # replaces % with %(?:: (.*))?',
+      'Node # replaces % with %.(?: (.+))?',
       (node, loser, value, reason) =>
         before.all[node]!.value === loser && has('learned', { node, value }) && compares(value, loser, reason),
     ],
     [
-      'Node # gets %, but keeps %(?:: (.*))?',
+      'Node # gets %, but keeps %.(?: (.+))?',
       (to, loser, value, reason) =>
         all('delivered', { to }).some(({ message }) =>
           message.updates?.some((update: Event) => update.value === loser),
@@ -183,10 +180,13 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         now.all[to]!.value === value &&
         compares(value, loser, reason),
     ],
-    ['carries % across, from node # to node #', (value, from, node) => has('learned', { from, node, value })],
-    ['Most live nodes now hold %: # of #', (value, count, live) => now.holding(value) === count && now.live === live],
+    [
+      'carries % to the other side, from node # to node #',
+      (value, from, node) => has('learned', { from, node, value }),
+    ],
+    ['Now # of # live nodes hold %', (count, live, value) => now.holding(value) === count && now.live === live],
     ['every live node holds %', (value) => now.holding(value) === now.live],
-    ['No convergence: # holds? %', (count, value) => now.holding(value) === count && count < now.live],
+    ['still disagree: # nodes? holds? %', (count, value) => now.holding(value) === count && count < now.live],
     ['no live node holds a value', () => now.reached === now.holding('')],
 
     [
@@ -194,27 +194,27 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (node, peer, outcome) =>
         acksOf(node, peer, round).some(({ from }) => from === peer) === outcome.includes('gets an ack'),
     ],
-    ['node # asks @ to try', (from, proxies) => names(proxies, receivers({ from, kind: 'ping-req' }))],
+    ['Node # asks @ to ping', (from, proxies) => names(proxies, receivers({ from, kind: 'ping-req' }))],
     [
-      '(Still no|Despite an) ack. node # \\D+ #',
-      (claim, node, peer) => (acksOf(node, peer, round - 1).length === 0) === (claim === 'Still no'),
+      '(No|Despite an) ack(?: has arrived, so|,) node # \\D+ #',
+      (claim, node, peer) => (acksOf(node, peer, round - 1).length === 0) === (claim === 'No'),
     ],
     [
       'ode # (wrongly )?declares node # dead',
       (node, wrongly, peer) =>
         has('believes', { node, peer, belief: 'dead' }) && now.all[peer]!.isUp === (wrongly !== undefined),
     ],
-    ['ode # only suspects node #', (node, peer) => has('believes', { node, peer, belief: 'suspect' })],
+    ['ode # suspects node #', (node, peer) => has('believes', { node, peer, belief: 'suspect' })],
     [
-      '(?:too slow, but node|^Node) # (?:only|gets late acks too, and) suspects (?:healthy )?node #',
+      '(?:is late, so|also reach) node # (?:too late, so it )?suspects (?:healthy )?node #',
       (node, peer) =>
         has('believes', { node, peer, belief: 'suspect' }) &&
         acksOf(node, peer, round - 1).length === 0 &&
         all('sent', { round: round - 1, from: peer, kind: 'ack' }).some(({ message }) => message.origin === node),
     ],
     [
-      'No refutation reaches node # in # rounds?: it (wrongly )?declares node # dead',
-      (node, rounds, wrongly, peer) => {
+      'After # rounds? with no refutation, node # (wrongly )?declares node # dead',
+      (rounds, node, wrongly, peer) => {
         const { at } = all('believes', { node, peer, belief: 'dead' })[0]!;
         const refutations = ever('learned', { node, key: `member/${peer}`, value: 'alive' });
         const isLate = (event: Event) => event.at <= at && event.at > at - 1000 * rounds + 50;
@@ -222,7 +222,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       },
     ],
     [
-      'the other side tells node # that its neighbor # is dead',
+      'The other side tells node # that its neighbor, node #, is dead',
       (node, peer) => {
         const side = scenario.faults.find((fault) => fault.type === 'link')!.from as number[];
         const isAcross = ({ from }: Event) => side.includes(from) !== side.includes(node);
@@ -246,7 +246,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (from, node) => has('delivered', { from, to: node }) && has('believes', { node, belief: 'dead' }),
     ],
     [
-      'node # syncs with node #(, which)?',
+      'Node # syncs with node #(, which)?',
       (from, to, isDead) =>
         has('delivered', { from, to, kind: 'digest' }) && (!isDead || before.all[from]!.beliefs.get(to) === 'dead'),
     ],
@@ -259,7 +259,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
-    ['ends with # live nodes? wrongly', (count) => now.falselyDead === count],
+    ['At the end, # live node', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',
       (when, live, peer) =>
@@ -269,13 +269,13 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       'Only # of # live nodes found out that node #',
       (count, live, peer) => now.aware(peer) === count && now.live === live,
     ],
-    ['Node # is (down|back), ', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
-    ['Despite refutations, # .* and # still', (ever, still) => now.wronged === ever && now.falselyDead === still],
+    ['Node # is (down|back)\\b', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
+    ['Despite refutations, #', (count) => now.wronged === count],
     [
-      'The cluster stays split: each camp considers (most of the|the) other',
-      (share) => {
+      'each side (still )?considers (most of the|the) other',
+      (isHealing, share) => {
         const side = scenario.faults.find((fault) => fault.type === 'link')!.from as number[];
-        const beliefs = now.all.flatMap((node) =>
+        const beliefs = (isHealing ? before : now).all.flatMap((node) =>
           now.all
             .filter(({ id }) => side.includes(id) !== side.includes(node.id))
             .map(({ id }) => node.beliefs.get(id)),
@@ -285,7 +285,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       },
     ],
     [
-      'Node # refuted .* never declared dead(?:; #)?',
+      'Node # refuted .* never declared dead.(?: However, #)?',
       (peer, others = 0) => ever('believes', { peer, belief: 'dead' }).length === 0 && now.wronged === others,
     ],
     [
@@ -293,7 +293,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (count) => now.wronged === (count === 'No' ? 0 : count) && now.falselyDead === 0,
     ],
     [
-      'floods the network: # (\\S+) messages',
+      'floods the network: it sends # (\\S+) messages',
       (count, kind) => ever('round').some((event) => all('sent', { round: event.round, kind }).length === count),
     ],
   ];
@@ -302,6 +302,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
 function parse(group: string | undefined) {
   if (group === undefined) return group;
   if (group.endsWith(' tombstone')) return '';
+  if (/^[\d,]+$/.test(group)) return Number(group.replaceAll(',', ''));
   return /^[\d."]/.test(group) && !group.endsWith(' nodes') ? JSON.parse(group) : group;
 }
 

@@ -26,30 +26,36 @@ function requestFor(args: string) {
 
 async function compared(step: number, seed = 1) {
   const { film } = await record(requestFor(`${step} --seed ${seed}`));
-  return { ...film!, gain: { ...film!.gain!, isOwn: true } };
+  return { ...film!, gain: film!.gain! };
 }
 
 const suspicion = await compared(6);
 
 test.each([
-  [1, /^All-to-all takes 1560 messages a round\. Your step 01: 80\.$/],
-  [2, /^Your step 02 carried one write to all 40 nodes in \d+ rounds\.$/],
-  [3, /^Your step 02 stayed split on 2 values\. Your step 03: all 40 hold "b"\.$/],
-  [4, /^Your step 03 sent 3\d{3} messages in 100 rounds\. Your step 04 stops after \d{3}\.$/],
-  [5, /^With your step 04, no node noticed the crash\. With your step 05, (all|3\d of) 39 did\.$/],
-  [7, /^Your step 06 kept [78]\d\d false positives\. Your step 07 healed by round 3\d\.$/],
-])('step %i ends on its gain, in a row of 80 columns', async (step, sentence) => {
-  const { ending = '', detail = '' } = storyOf(await compared(step));
+  [1, /would take 1,560 messages\. With 2 random peers per node, it takes 80 messages\.$/],
+  [2, /^With push gossip, the rumor spread from one node to all 40 nodes in \d+ rounds\.$/],
+  [3, /^Without a merge rule, .* 2 different values\. With it, all 40 nodes agreed on "b"\.$/],
+  [4, /^Without decay, nodes had sent 3,799 messages .* after 254 messages, but 2 of 40 nodes never heard/],
+  [5, /^Without failure detection, no node noticed the crash\. With it, all 39 live nodes knew/],
+  [7, /^Without anti-entropy, .* 20 live peers dead\. With it, .* corrected by round 3\d\.$/],
+])('step %i ends on what its mechanism gained, which is whole in watch mode at 81x10', async (step, sentence) => {
+  const recording = await compared(step);
+  const { ending } = storyOf(recording);
   expect(ending).toMatch(sentence);
-  expect(Math.max(ending.length, detail.length)).toBeLessThan(80);
+  const inset = drawPlayer(
+    seek(openPlayer(recording), Infinity),
+    { columns: 81, rows: 7 },
+    { unicode: true, isInset: true },
+  );
+  expect(inset.map(textOf).join(' ').replaceAll(/\s+/g, ' ')).toContain(ending);
 });
 
 test('step 06 compares the figures of two real runs, and explains the deaths that are left', async () => {
   const before = await runOf(5, suspicion.scenario);
   const [was, is] = [before, suspicion].map(({ frames }) => frames.at(-1)!.everFalselyDead);
   expect(storyOf(suspicion)).toMatchObject({
-    ending: `Your step 05 declared ${was} live nodes dead. Your step 06: ${is}, which is normal.`,
-    detail: expect.stringContaining('Over 40 rounds, slow node 17 suspects healthy peers'),
+    ending: `Without suspicion, ${was} live nodes were wrongly declared dead in 40 rounds. With it, only ${is} nodes were.`,
+    detail: expect.stringContaining('normal: slow node 17 suspects healthy peers'),
   });
 });
 
@@ -58,7 +64,7 @@ test.each([
   [80, 24],
   [60, 10],
   [40, 12],
-  [30, 6],
+  [30, 7],
 ])('that sentence is whole in a viewer of %ix%i', (columns, rows) => {
   const lines = drawPlayer(seek(openPlayer(suspicion), Infinity), { columns, rows }, { unicode: true });
   expect(lines.map(textOf).join(' ').replaceAll(/\s+/g, ' ')).toContain(storyOf(suspicion).ending);
@@ -80,12 +86,12 @@ test('watch mode shows it even where the picture does not fit', () => {
 });
 
 test('a run that gains nothing keeps its ordinary ending', () => {
-  const recording = { ...suspicion, gain: { ...suspicion.gain, baseline: { step: 5, figure: 0 } } };
+  const recording = { ...suspicion, gain: { ...suspicion.gain, baseline: 0 } };
   expect(storyOf(recording).ending).toBe(storyOf({ ...suspicion, gain: undefined }).ending);
 });
 
 test('only a slow run of step 02 is called unlucky', async () => {
-  const gain = { metric: 'reach', step: 2, isOwn: true } as const;
+  const gain = { metric: 'reach', mechanism: 'push' } as const;
   const runs = await Promise.all(
     Array.from({ length: 12 }, async (_, seed) => ({ ...(await runOf(2, { seed })), gain })),
   );
@@ -114,11 +120,11 @@ test.each(alternativesOf(ROOT, ALL_STEPS[0]!))('the first rumor is typical with 
 test('step 04 runs until its traffic stops, even if the rumor reaches every node', async () => {
   const recording = await compared(4, 3);
   expect(recording.frames.at(-1)).toMatchObject({ susceptible: 0, spreading: 0 });
-  expect(storyOf(recording).ending).toMatch(/Your step 04 stops after/);
+  expect(storyOf(recording).ending).toMatch(/they stopped after/);
 });
 
 test.each([
-  ['--k 6 --restart 5@25', /1 had it, but lost it/],
+  ['--k 6 --restart 5@25', /1 node had it, but lost it/],
   ['--k 6 --kill 5@1 --revive 5@25', /missed 1/],
 ])('with %s, no node is the last to hear a rumor that another lacks', async (flags, sentence) => {
   const { moments, ending } = storyOf((await record(requestFor(`4 ${flags}`))).film!);
@@ -150,10 +156,10 @@ test.each([
   expect(() => requestFor(args)).toThrow(message);
 });
 
-test('a comparison names the step whose code really ran', () => {
+test('a comparison uses the last step that has its own node, and names the new mechanism', () => {
   expect(baselineOf({ ...ALL_STEPS[6]!, number: 11 })).toBe(7);
-  const gain = { ...suspicion.gain, step: 11, baseline: { step: 7, figure: 36 } };
-  expect(storyOf({ ...suspicion, gain }).ending).toMatch(/^Your step 07 .* Your step 11/);
+  const gain = { ...suspicion.gain, mechanism: 'flooding' };
+  expect(storyOf({ ...suspicion, gain }).ending).toMatch(/^Without flooding, /);
 });
 
 test.each([

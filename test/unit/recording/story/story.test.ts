@@ -17,11 +17,11 @@ function sentencesOf(recording: Recording): string[] {
 test('step 05 follows one failed probe, and plain text has the same sentences', async () => {
   const recording = await runOf(5);
   expect(sentencesOf(recording)).toEqual([
-    'A routine probe: node 14 pings node 3, and gets an ack.',
-    'Node 17 crashes. Nobody knows yet.',
+    'Node 14 pings node 3, and gets an ack (a reply) that shows it is alive. This check is called a probe.',
+    'Node 17 crashes. No other node knows that yet.',
     'Node 9 pings node 17, and gets no ack.',
-    'In case its own link is bad, node 9 asks nodes 13, 37 and 14 to try.',
-    'Still no ack: node 9 declares node 17 dead.',
+    'Node 9 asks nodes 13, 37 and 14 to ping node 17 for it. Its own link to node 17 might be the problem.',
+    'No ack has arrived, so node 9 declares node 17 dead.',
     'The news spreads as a rumor: node 9 tells nodes 21 and 22.',
     'By round 11, all 39 live nodes know that node 17 is dead.',
   ]);
@@ -30,17 +30,17 @@ test('step 05 follows one failed probe, and plain text has the same sentences', 
 
 test.each([
   [2, /starts a rumor.*spreads the rumor too.*the last live node/],
-  [3, /Two clients.*replaces "a" with "b".*converge/],
-  [4, /sends feedback.*which stops pushing/],
-  [6, /becomes slow(?=.*suspects healthy node).*too slow.*suspects node 17.*is suspected, and refutes.*alive again/],
-  [7, /partition splits.*heals(?=.*It gets worse).*syncs with.*refutes/],
+  [3, /Two clients.*replaces "a" with "b".*agreeing/],
+  [4, /called feedback.*which stops pushing/],
+  [6, /becomes slow(?=.*suspects healthy node).*is late.*suspects node 17.*is suspected, and refutes.*alive again/],
+  [7, /partition splits.*heals(?=.*things get worse).*syncs with.*refutes/],
 ])('step %i tells its mechanism on other seeds', async (step, pattern) => {
   for (const seed of [2, 3]) expect(sentencesOf(await runOf(step, { seed, rounds: 26 })).join(' ')).toMatch(pattern);
 });
 
 test.each([
   [6, { suspicionTimeout: 2500 }, /28 live nodes were declared dead/],
-  [5, { loss: 0.05, proxies: 0 }, /^Node \d+ pings[^.]*\. Still no ack/],
+  [5, { loss: 0.05, proxies: 0 }, /^Node \d+ pings[^.]*\. No ack/],
   [2, { rounds: 12 }, /The run ends with the rumor on 39 of 40/],
   [4, { decay: 'blind-counter' }, /\. The rumor cools on node/],
 ] as const)('step %i with %o says %s', async (step, changes, pattern) => {
@@ -55,7 +55,7 @@ test('an expired tombstone is a moment', async () => {
 
 test.each([
   [0, 'The rumor stalls: it reaches only 1 of 40 nodes.'],
-  [5, 'The code floods the network: 200 push messages in one round.'],
+  [5, 'The code floods the network: it sends 200 push messages in one round.'],
 ])('code that sends each push %i times ends with "%s"', (times, ending) => {
   const reference = solutionWith(2);
   const createNode: CreateNode = (setup) => {

@@ -66,7 +66,7 @@ test.each(ALL_STEPS.slice(0, 7))(
         const told = recording.fault === undefined ? [...moments, { round: last, sentence: ending! }] : moments;
         for (const { round, sentence } of told) {
           checked++;
-          if (sentence.length > 79 || !isTrue(sentence, round, trace, request.scenario))
+          if (!isTrue(sentence, round, trace, request.scenario))
             problems.push(`${title}, play ${flags}, round ${round}: ${sentence}`);
         }
         const settled = moments.filter(({ round }) => round <= last - LOOKAHEAD_ROUNDS).map(({ sentence }) => sentence);
