@@ -42,11 +42,13 @@ const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder
 const learnerFiles = learnerTestFiles(root, process.argv);
 
 const steps = {
-  test: { name: 'steps', ...stepTests, include: learnerFiles ?? [...stepTests.include, ownTestPattern('*')], pool: guardedPool('steps'), env: guardedEnv },
+  test: { name: 'steps', ...stepTests, setupFiles: ['test/setup/plain-vitest.ts', ...stepTests.setupFiles], include: learnerFiles ?? [...stepTests.include, ownTestPattern('*')], pool: guardedPool('steps'), env: guardedEnv },
   plugins: [codeFrom(root, 'steps'), readableSteps(root)],
 };
 
 export default defineConfig({
+  // Vitest also finds this file from inside a step's folder.
+  root,
   plugins: [noWebFonts()],
   test: {
     maxWorkers: '100%',

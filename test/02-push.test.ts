@@ -14,9 +14,9 @@ const { push } = traced(step); // Your function. A failure lists its calls.
 const red = { key: 'color', value: 'red', version: 1, writer: 4 };
 const large = { key: 'size', value: 'large', version: 3, writer: 5 };
 
-/** Calls `push` for node 0 of nodes 0 to 5, and returns the messages that it sends. */
+/** Calls `push` for node 0 of nodes 0 to 5 with a copy of the updates, and returns the messages that it sends. */
 function pushed(updates: Update[], fanout: number) {
-  return push(createSetup({ fanout }), updates).filter((effect) => effect.type === 'send');
+  return push(createSetup({ fanout }), structuredClone(updates)).filter((effect) => effect.type === 'send');
 }
 
 const pushOf = (...updates: Update[]): Push => ({ type: 'push', updates });
@@ -48,8 +48,10 @@ test('sends nothing when there are no updates', () => {
 });
 
 test('gives every message its own copies', () => {
-  const sent = pushed([red], 3).flatMap(({ message }) => message.updates);
-  expect(sent).not.toContain(red); // `toContain` looks for the very same object.
+  const update = { ...red };
+  const effects = push(createSetup({ fanout: 3 }), [update]);
+  const sent = effects.flatMap((effect) => (effect.type === 'send' ? effect.message.updates : []));
+  expect(sent).not.toContain(update); // `toContain` looks for the very same object.
   expect(new Set(sent).size).toBe(sent.length);
 });
 
@@ -138,9 +140,9 @@ test('follows changes to the member list', () => {
 });
 
 test('does not change its inputs', () => {
-  const updates = [red, large];
-  pushed(updates, 1);
-  expect(updates, 'the array unchanged').toEqual([red, large]);
+  const updates = structuredClone([red, large]);
+  push(createSetup({ fanout: 1 }), updates);
+  expect(updates, 'the array and its updates unchanged').toEqual([red, large]);
 });
 
 test('ignores timers', () => {

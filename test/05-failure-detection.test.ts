@@ -169,6 +169,10 @@ test('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   const large = driveNode(createNode, { nodes: 10, proxies: 8, seed: 0 });
   probe(large);
   expect(large.wait(999), 'one ping-req to each of the eight other peers').toHaveLength(8);
+
+  const limited = driveNode(createNode, { nodes: 10, proxies: 3, seed: 0 });
+  probe(limited);
+  expect(limited.wait(999), 'three ping-reqs').toHaveLength(3);
 });
 
 test('ignores the timer of an earlier ping', () => {
@@ -195,14 +199,20 @@ test('gives a peer until the next round to answer', () => {
 });
 
 test('spreads the same membership update, whichever node detects the failure', () => {
-  function updateAfterFailedProbe(id: number) {
-    const node = driveNode(createNode, { id, members: [id, 1] });
-    node.round();
-    node.round();
-    return node.stored('dead/1');
+  function rumorAboutNode1(id: number) {
+    const node = driveNode(createNode, { id, members: [id, 1, 5] });
+    // Node 5 acks its pings, and node 1 does not.
+    for (let round = 1; round < 1000; round++) {
+      const { target, seq, origin } = probe(node);
+      if (target === 1) break;
+      node.receive(target, { type: 'ack', seq, origin });
+    }
+    const updates = ofType('push', node.round()).flatMap(({ message }) => message.updates);
+    expect(updates, 'a push that tells node 5 that node 1 is dead').toHaveLength(1);
+    return updates;
   }
-  const onNode0 = updateAfterFailedProbe(0);
-  expect(updateAfterFailedProbe(2), 'the update that node 0 writes in the same situation').toEqual(onNode0);
+  const fromNode0 = rumorAboutNode1(0);
+  expect(rumorAboutNode1(2), 'the update that node 0 pushes in the same situation').toEqual(fromNode0);
 });
 
 test('accepts an ack from any node until the round is over', () => {
@@ -256,6 +266,9 @@ test('handles a random mix of pings, acks, timers and deaths', () => {
   expect(node.receive(2, { type: 'ping', seq: 7, origin: 2 })).toMatchObject([{ to: 2, message: { type: 'ack' } }]);
   // With one live peer, every shuffle ends on that peer or on the node's own ID.
   expect(new Set(targets(node, 10)), 'node 1 in every round').toEqual(new Set([1]));
+  probe(node); // This ping gets no ack.
+  expect(node.wait(999), 'no ping-req: the only possible proxy is dead').toEqual([]);
+  expect(node.round(), 'no message: both peers are dead now').toEqual([]);
 });
 
 test('one broken link causes no false positives', () => {

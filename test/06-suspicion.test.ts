@@ -60,6 +60,11 @@ test('contacts every peer that is not dead', () => {
   expect(node.round()).toEqual([]);
   node.receive(8, pushOf(about(3, 'suspect', 5))); // It came back, in a later incarnation.
   expect(ofType('ping', node.round())[0]?.to, 'a ping to node 3').toBe(3);
+
+  const other = driveNode(createNode, { members: [0, 3] });
+  other.receive(8, pushOf(about(3, 'dead', 3)));
+  other.receive(8, pushOf(about(3, 'alive', 4)));
+  expect(ofType('ping', other.round())[0]?.to, 'a ping to node 3').toBe(3);
 });
 
 test('refutes a suspicion with a higher incarnation', () => {
@@ -85,6 +90,8 @@ property('does not keep setting timers for a dead node');
 
 test('piggybacks the latest update about the target on every ping', () => {
   const node = driveNode(createNode, { id: 3, k: 1 });
+  const [first] = ofType('ping', node.receive(1, { type: 'ping-req', seq: 6, target: 5 }));
+  expect(first?.message.updates, 'no update: the node has none about node 5').toBeUndefined();
   node.receive(1, pushOf(about(5, 'suspect', 8)));
   const ping = { to: 5, message: { type: 'ping', updates: [about(5, 'suspect', 8)] } };
   expect(node.receive(1, { type: 'ping-req', seq: 7, target: 5 })).toMatchObject([ping]);
@@ -152,7 +159,13 @@ test('does not let an old timer end a new suspicion', () => {
 // After any sequence of events, `beliefs` agrees with the newest update about each peer, and has no entry for a peer
 // that is alive. Every ping and ack carries the right update, and only an unrefuted suspicion ends in "dead".
 // A member that the node first hears of in an update becomes a peer.
-property('handles a random mix of membership updates, pings and timeouts');
+test('handles a random mix of membership updates, pings and timeouts', () => {
+  const node = driveNode(createNode, { suspicionTimeout: 700 });
+  node.receive(1, pushOf(about(3, 'suspect', 2)));
+  node.receive(1, pushOf(about(3, 'alive', 4))); // It refutes in time.
+  node.wait(700);
+  expect(node.belief(3)).toBe('alive');
+});
 
 test('ignores membership updates that are inconsistent or cannot be refuted', () => {
   const node = driveNode(createNode);

@@ -18,9 +18,11 @@ test('puts every known key in the digest, without values', () => {
   const node = driveNode(createNode, { repairEvery: 3 });
   node.write(red);
   node.write(large);
+  node.write({ key: 'member/0', value: 'alive', version: 4, writer: 0 });
   const { versions } = nextDigest(node).message;
   expect(versions).toContainEqual({ key: 'color', version: 1, writer: 4 });
   expect(versions).toContainEqual({ key: 'size', version: 1, writer: 4 });
+  expect(versions).toContainEqual({ key: 'member/0', version: 4, writer: 0 });
   node.write(blue);
   expect(nextDigest(node).message.versions).toContainEqual({ key: 'color', version: 2, writer: 4 });
 });
@@ -76,6 +78,9 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
   expect(answerTo({ key: 'color', version: 1, writer: 4 })).toEqual([reply]);
   expect(answerTo({ key: 'color', version: 2, writer: 1 })).toEqual([reply]); // The writer breaks the tie.
   expect(answerTo()).toEqual([reply]); // The digest lacks "color".
+  const [delta] = ofType('delta', answerTo({ key: 'color', version: 3, writer: 4 })); // The peer is ahead.
+  expect(delta?.message.wanted ?? [], 'color among the wanted keys').toContain('color');
+  expect(delta?.message.updates, 'no update').toEqual([]);
 });
 
 test('stores the updates in a delta, and sends the wanted ones', () => {
@@ -121,6 +126,7 @@ test('handles a random mix of digests, deltas and rounds', () => {
   node.write(red);
   const stored = node.stored('color');
   const [reply] = ofType('delta', node.receive(2, { type: 'digest', versions: [] }));
+  expect(reply?.message.updates, 'a delta with the update for color').toMatchObject([red]);
   expect(reply?.message.updates[0], 'a copy of the update, not the stored object').not.toBe(stored);
 });
 

@@ -79,8 +79,15 @@ test('waits a random 900 to 1,100 ms between rounds', () => {
 // ---- happen
 
 test("encodes and sends the node's messages", () => {
-  const member = driveMember(run, { replies: { message: [{ type: 'send', to: 4, message: ack }] } });
-  expect(member.receive(4, ping)).toEqual([{ to: 4, message: ack }]);
+  const effects = [
+    { type: 'send', to: 4, message: ack },
+    { type: 'send', to: 5, message: ping },
+  ] as const;
+  const member = driveMember(run, { replies: { message: effects } });
+  expect(member.receive(4, ping)).toEqual([
+    { to: 4, message: ack },
+    { to: 5, message: ping },
+  ]);
 });
 
 test('passes each message and sender to the node', () => {
@@ -143,7 +150,10 @@ test('sends its digest to a seed node immediately', () => {
 test('tries one seed node per round until it gets a reply', () => {
   const member = driveMember(run);
   member.join(['a', 'b', 'c']);
-  member.wait(90_000); // No reply comes.
+  const attempts = member.wait(20_500).length; // No reply comes.
+  expect(attempts, 'about 20 digests').toBeGreaterThanOrEqual(14);
+  expect(attempts, 'about 20 digests').toBeLessThanOrEqual(42);
+  member.wait(69_500);
   const recent = member.wait(60_000).map(({ to }) => to);
   expect(new Set(recent), 'digests to all three seed nodes').toEqual(new Set(['a', 'b', 'c']));
 });
@@ -197,6 +207,8 @@ test('stays silent after it has left, even if timers are still set', () => {
   expect(member.wait(1500)).toEqual([]);
   expect(member.receive(4, ping)).toEqual([]);
   expect(member.events('message'), 'no event after it has left').toEqual([]);
+  member.wait(20_000);
+  expect(member.timersSetIn(10_000), 'no more timers').toBe(0);
 });
 
 // ---- a cluster of your nodes

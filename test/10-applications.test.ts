@@ -1,5 +1,15 @@
 // Each test plays the histories listed here, then many random ones made of the same kinds of events. It judges only
-// what users saw. Every replica gets a fresh copy of your file.
+// what users saw. Every replica gets a fresh copy of your file. A failure calls an unlisted history "a further case".
+//
+// `ensureHistories(application, replicas, histories)` plays each history, and then syncs all replicas. The events are:
+//   like(0)                a user likes the post on replica 0
+//   add(0, 'milk')         a user adds an item to the cart on replica 0; `remove` takes it out
+//   edit(0)                the owner saves a text for the profile on replica 0
+//   view(0, 'friend')      that user loads the profile from replica 0, with the token from their last page
+//   sync(0, 1)             everything on replica 0 reaches replica 1
+//   oneKey(0, 1)           only one key from replica 0 reaches replica 1; a third argument says which
+//   restart(0)             replica 0 loses its data, and a new process creates your application again
+//   restartWithData(0)     the same, but its peers' keys arrive first; with a second argument, only that key
 import { createCart, createCounter, createProfile } from '../steps/10-applications/applications.ts';
 import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from './support/application-rules.ts';
 import { ensureHistories, ensureSeparateStores, ensureShortHistories } from './support/histories.ts';

@@ -13,6 +13,8 @@ declare module 'generated:files' {
 
 declare module 'generated:tests' {
   /** Test files as CommonJS, evaluated again for every run. */
+  /** For each compiled line of a step's test file, its line in the source. */
+  export const sourceLines: Readonly<Record<string, readonly number[]>>;
   export const scripts: import('./protocol.ts').Files;
   /** The modules they import from src, evaluated once. */
   export const shared: Readonly<Record<string, object>>;

@@ -73,6 +73,7 @@ check('returns only IDs from the member list', () => {
       did: did(),
       expected: 'two of 11, 33 and 70000',
       because: strange(peers),
+      rule: 'a peer is an ID from the member list. An index is not, and an index past the end gives undefined',
     }));
   }
   const large = numbered(4).map((n) => LARGE_ID + n);
@@ -214,7 +215,7 @@ check('keeps no state between calls', () => {
     const others = sorted(now.filter((id) => id !== self));
     const before = groups[i - 1];
     ensure(called === others, () => ({
-      given: (before ? [before, { self, now }] : [{ self, now }]).map((group) => `40 calls of selectPeers(${group.self}, [${listed(group.now)}], 2, …)`).join(', then '),
+      given: (before ? [before, { self, now }] : [{ self, now }]).map((group) => `40 calls of selectPeers(${group.self}, [${listed(group.now)}], 2, …)`),
       did: `chose ${called} in the last 40`,
       expected: `${others}: the other nodes in the current member list`,
       because: 'membership changes between calls, and all nodes share this function: rely only on the arguments',

@@ -65,7 +65,7 @@ check('sends one message to each chosen peer, with all the updates in it', () =>
       did: told(sent),
       expected: fanout === 0 ? 'no message' : `${fanout === 1 ? 'one message' : `${fanout} messages`}, with both updates`,
       because: !whole
-        ? 'one message with ten updates is cheaper than ten messages, so batch them'
+        ? 'each chosen peer needs every update, and one message with all of them is the cheapest way'
         : 'the fanout is exact: with fewer peers a rumor spreads more slowly, and each extra one adds traffic',
     }));
   }
@@ -98,7 +98,7 @@ check('sends to `fanout` distinct peers, never to itself', () => {
     ensure(sent.length === 4 && peers.size === 4 && !peers.has(2), () => ({
       did: `sent to ${toWhom(sent) || 'no peers'}`,
       expected: 'four distinct peers, not including 2',
-      because: 'a second message to the same peer, or one to yourself, is wasted. Pick the peers with your selectPeers',
+      because: 'a push goes to `fanout` other nodes. A second message to the same peer, or one to yourself, is wasted',
     }));
   }
 });
@@ -150,7 +150,7 @@ exercises('handle', 'push');
 check('pushes what a client wrote', () => {
   const sent = knowing([RED]).round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RED]), () => ({
-    given: `a client wrote ${updateText(RED)}, then a round began`,
+    given: [`a client wrote ${updateText(RED)}`, 'a round began'],
     did: told(sent),
     expected: 'one message, with that update',
     because: 'a rumor spreads only if the first node sends it',
@@ -252,7 +252,7 @@ check('keeps pushing after receiving a duplicate', () => {
   for (const n of numbered(50)) one.tell(1 + (n % 9), pushOf(RED));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [RED]), () => ({
-    given: `it received ${updateText(RED)} fifty times, then a round began`,
+    given: [`it received ${updateText(RED)} fifty times`, 'a round began'],
     did: told(sent),
     expected: 'one message with the rumor, as before',
     because: 'you cannot tell whether every node has it. Step 04 covers when to stop',
@@ -266,7 +266,7 @@ check('stores every update in a message, and pushes all it knows', () => {
   one.tell(7, pushOf(LARGE, RED, empty));
   const sent = one.round();
   ensure(sent.length === 1 && same(sent[0]!.message.updates, [LARGE, RED, empty]), () => ({
-    given: `it held the first of ${updatesText([LARGE, RED, empty])}, received all three, then a round began`,
+    given: [`it held the first of ${updatesText([LARGE, RED, empty])}, received all three`, 'a round began'],
     did: told(sent),
     expected: 'one message with all three',
     because: 'an update that is not pushed stops spreading',
@@ -274,7 +274,7 @@ check('stores every update in a message, and pushes all it knows', () => {
   one.tell(7, pushOf(...numbered(197).map((n) => ({ ...RED, key: `rumor ${n}` }))));
   const count = one.round()[0]?.message.updates.length ?? 0;
   ensure(count === 200, () => ({
-    given: 'it had received 200 updates, then a round began',
+    given: ['it had received 200 updates', 'a round began'],
     did: `sent a message with ${count} of them`,
     expected: 'one message with all two hundred',
     because: 'your peers never receive the updates you leave out',
@@ -304,13 +304,13 @@ check('lets the given merge function decide what to store', () => {
     });
     const known = one.node.read('color')?.value;
     ensure(known === right.value && tells[1] === right.value, () => ({
-      given: `this.merge is ${name}; it received ${updateText(RED)}, then ${updateText(second)}`,
+      given: [`this.merge is ${name}`, `it received ${updateText(RED)}`, `it received ${updateText(second)}`],
       did: `held ${updateText(one.node.read('color'))}, and sent ${tells[1] === undefined ? 'nothing' : JSON.stringify(tells[1])}`,
       expected: `to hold and send ${updateText(right)}`,
       because:
         known === right.value
           ? 'the node stores one value but sends another. Do you read this.known again each round?'
-          : 'step 03 plugs in your own merge. Does every update go through this.merge(this.known, …)?',
+          : 'step 03 plugs in your own merge, so only `this.merge` may decide what `this.known` holds',
     }));
   }
   for (const updates of [[later, LARGE], [LARGE, later]]) {
@@ -318,7 +318,7 @@ check('lets the given merge function decide what to store', () => {
     one.tell(7, pushOf(...updates));
     const values = ['color', 'size'].map((key) => one.node.read(key)?.value);
     ensure(values.join() === 'red,large', () => ({
-      given: `this.merge is firstHeard; it held ${updateText(RED)}, and received ${messageText(pushOf(...updates))}`,
+      given: ['this.merge is firstHeard', `it held ${updateText(RED)}, and received ${messageText(pushOf(...updates))}`],
       did: `then held ${updatesText(['color', 'size'].flatMap((key) => one.node.read(key) ?? []))}`,
       expected: updatesText([RED, LARGE]),
       because: 'a message can mix stale and new updates. this.merge decides for each one, and stores it for you',
@@ -404,10 +404,10 @@ check('follows changes to the member list', () => {
     members.splice(0, members.length, ...group);
     const sent = one.round();
     ensure(toWhom(sent) === listed(group.slice(1)), () => ({
-      given: `setup.members changed to [${listed(group)}], then a round began`,
+      given: [`setup.members changed to [${listed(group)}]`, 'a round began'],
       did: `sent to ${toWhom(sent) || 'no peers'}`,
       expected: group.length === 1 ? 'no message: there are no peers left' : `a message to ${listed(group.slice(1))}`,
-      because: 'membership can change between rounds: read setup.members each time',
+      because: 'each peer that is in `setup.members` now gets at most one push, even if there are fewer peers than `fanout`',
     }));
   }
 });

@@ -36,8 +36,8 @@ const knownFrom = (...updates: Update[]): Map<string, Update> => new Map(updates
 
 const { isNewer: judged, merge: recordedMerge } = traced({ isNewer, merge });
 
-/** The failure of a pair of calls. Its event is the call with the wrong answer. */
-function ensureOrdered(older: Update, newer: Update, because: (forward: unknown, backward: unknown) => string): void {
+/** `newer` must replace `older`, and not the other way round. A failure's event is the call with the wrong answer. */
+function ensureOrdered(older: Update, newer: Update, rule: string): void {
   const [forward, backward] = [judged({ ...newer }, { ...older }), judged({ ...older }, { ...newer })];
   ensure(forward === true && backward === false, () => {
     if (forward !== true) judged({ ...newer }, { ...older });
@@ -45,22 +45,12 @@ function ensureOrdered(older: Update, newer: Update, because: (forward: unknown,
       given: `isNewer(${updateText(newer)}, ${updateText(older)})`,
       did: `returned ${brief(forward)}, and ${brief(backward)} with the arguments swapped`,
       expected: 'true, and false with the arguments swapped',
-      because: because(forward, backward),
+      because:
+        forward === backward ? `${rule}. Here, ${forward ? 'each' : 'neither'} of the two replaces the other` : rule,
+      rule,
     };
   });
 }
-
-/** `newer` must replace `older`, and not the other way round. */
-function ordered(older: Update, newer: Update, because: string): void {
-  ensureOrdered(older, newer, (forward, backward) =>
-    forward === backward ? (forward ? NEVER_SETTLE : FIRST_STAYS) : because,
-  );
-}
-
-const NEVER_SETTLE =
-  'each of the two replaces the other, so the last to arrive wins, and that differs from node to node';
-const FIRST_STAYS =
-  'neither of the two replaces the other, so each replica keeps its first update and they never converge';
 
 exercises('isNewer');
 
@@ -87,8 +77,8 @@ check('prefers the higher version, regardless of writer', () => {
       [2 ** 40, 0],
       [2 * LARGE_ID - 1, 0],
     ] as const) {
-      const because = 'compare versions first: the writer only breaks a tie';
-      ordered(color(older, first), color(newer, second), because);
+      const because = 'the higher version wins, and the writer only breaks a tie';
+      ensureOrdered(color(older, first), color(newer, second), because);
     }
   }
 });
@@ -100,7 +90,7 @@ check('compares versions as numbers: 10 is greater than 9', () => {
     [99, 100],
     [9, 40_000],
   ] as const) {
-    ordered(color(older), color(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
+    ensureOrdered(color(older), color(newer), 'versions are numbers of any size; as strings, "10" comes before "9"');
   }
 });
 
@@ -115,8 +105,9 @@ check('breaks ties the same way in either argument order', () => {
     [LARGE_ID, LARGE_ID + 1],
   ] as const) {
     for (const version of [1, 2, 10, 40_000]) {
-      const because = 'if the versions are equal, the higher writer ID wins';
-      ordered(color(version, lesser), color(version, greater), because);
+      const because =
+        'if the versions are equal, the higher writer ID wins, so that every replica picks the same update';
+      ensureOrdered(color(version, lesser), color(version, greater), because);
     }
   }
 });
@@ -154,7 +145,7 @@ check('compares version and writer, never the value', () => {
       ensureOrdered(
         older,
         newer,
-        () => 'a value can be empty, or the same as before: it says nothing about which update is newer',
+        'a value can be empty, or the same as before: it says nothing about which update is newer',
       );
     }
   }
@@ -220,7 +211,7 @@ check('stores a newer update and returns it', () => {
       given: `it held ${knew}, and received ${updateText(next)}`,
       did: `then held ${updateText(now)}, and returned ${updatesText(news)}`,
       expected: `to hold and return ${updateText(next)}`,
-      because: 'store the whole update, and return it so the caller knows it is new',
+      because: 'a newer update belongs in the map, unchanged, and in the result, so that the caller knows it is new',
     }));
     lists.push(incoming);
     ensure(!lists.includes(news), {
@@ -246,7 +237,7 @@ check('stores a newer update and returns it', () => {
   known.clear();
   const again = merged(known, [color(10, 1)]);
   ensure(same(again, [color(10, 1)]), () => ({
-    given: `the map was cleared, then it received ${updateText(color(10, 1))} a second time`,
+    given: ['the map was cleared', `it received ${updateText(color(10, 1))} a second time`],
     did: `returned ${updatesText(again)}`,
     expected: updateText(color(10, 1)),
     because: "the map is the replica's only state: after a restart it is empty, and every update is new again",
@@ -337,7 +328,7 @@ check('keeps the newest of several updates in one array, in any order', () => {
       given: `it received ${updatesText(incoming)}`,
       did: `then held ${updatesText([...known.values()])}, and returned ${updatesText(news)}`,
       expected: `to hold ${updateText(newest)} and return ${updatesText(right)}`,
-      because: 'store each newer update before you compare the next one',
+      because: 'an update must be newer than all that came before it, including those in the same array',
     }));
   }
   for (const { updates, newest, text } of batchesOf('color')) {

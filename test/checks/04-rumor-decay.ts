@@ -102,13 +102,12 @@ check('sends all hot rumors in one message to each peer', () => {
   const peers = new Set(sent.map(({ to }) => to)).size;
   const counts = sent.map(({ message }) => new Set(message.updates.map(({ key }) => key)).size);
   ensure(sent.length === 2 && peers === 2 && counts.every((count) => count === 4), () => ({
-    given: 'four hot rumors, then a round began',
+    given: ['it had four hot rumors', 'a round began'],
     did:
       `sent ${sent.length} messages to ${peers} peers, ` +
       `with ${[...new Set(counts)].join(' or ') || 'no'} of the rumors in each`,
     expected: '2 messages to 2 peers, with all four in each',
-    because:
-      'the fanout limits your messages, no matter how many rumors you have. Call push once, with all hot updates',
+    because: 'the fanout limits your messages, however many rumors you have, so each message carries all hot updates',
   }));
   ensure(new Set(sent.flatMap(({ message }) => message.updates)).size === 8, {
     did: 'sent the same object to two peers',
@@ -119,7 +118,7 @@ check('sends all hot rumors in one message to each peer', () => {
   const many = manyUpdates();
   const count = only('push', spreading(many).round())[0]?.message.updates.length ?? 0;
   ensure(count === many.length, {
-    given: `${many.length} hot rumors, then a round began`,
+    given: [`it had ${many.length} hot rumors`, 'a round began'],
     did: `pushed ${count} of them`,
     about: NO_EVENT,
     expected: 'all of them, in one message',
@@ -172,7 +171,7 @@ check('replies news: true to every sender in the round it learns a rumor', () =>
   for (const from of [8, 9]) {
     const sent = one.tell(from, pushOf(RED));
     ensure(newsOf(sent) === 'true', () => ({
-      given: `node 7 pushed ${updateText(RED)}, then node ${from} did in the same round`,
+      given: [`node 7 pushed ${updateText(RED)}`, `node ${from} pushed it in the same round`],
       did: told(sent),
       expected: `news: true for node ${from} too: go by what you knew when the round began`,
       because: 'you did not know the rumor when the round began, so both pushes were useful',
@@ -181,7 +180,7 @@ check('replies news: true to every sender in the round it learns a rumor', () =>
 });
 
 /** Pushes updates to a node that may have no hot rumor for the first one. */
-const tellStale = (one: Rumors, updates: readonly Update[], given: string): ReturnType<Rumors['tell']> =>
+const tellStale = (one: Rumors, updates: readonly Update[], given: string | string[]): ReturnType<Rumors['tell']> =>
   inSituation(
     {
       given,
@@ -219,6 +218,7 @@ check('replies to each update in a push, with the same key, version and writer',
       given,
       did: `replied ${answers.map(says).join(' and ') || 'nothing'}`,
       expected: right.join(' and '),
+      rule: 'each update in a push gets its own feedback, which says news: true only if its rumor is fresh',
       because:
         isEchoed && claimsNews
           ? NOT_FRESH
@@ -264,6 +264,7 @@ check('cools a rumor after exactly k redundant pushes in a row', () => {
         given: `${contacts(times)}${times === 1 ? '' : ', one per round'}`,
         did: hot(one),
         expected: times < k ? `still hot: that was ${times} of ${k}` : `cooled: that was ${times} of ${k}`,
+        rule: 'a rumor cools after exactly k redundant pushes. Sooner misses more nodes, and later only adds traffic',
         because:
           times < k
             ? 'it cooled before k redundant pushes, so more nodes never hear it'
@@ -272,7 +273,7 @@ check('cools a rumor after exactly k redundant pushes in a row', () => {
     }
     const sent = one.round();
     ensure(sent.length === 0, () => ({
-      given: 'its only rumor had cooled, then a round began',
+      given: ['its only rumor had cooled', 'a round began'],
       did: told(sent),
       gap: 'spread',
       expected: 'nothing sent',
@@ -293,8 +294,9 @@ check('resets the counter after a useful push', () => {
       given: `feedback with news: ${answers.slice(0, i + 1).join(', ')}`,
       did: hot(one),
       expected: isLast ? 'cooled: three in a row' : 'still hot: a useful push resets the counter to 0',
+      rule: 'a useful push resets the count to 0, so it takes k more redundant pushes in a row to cool the rumor',
       because: isLast
-        ? 'all six replies came from one peer in one round. Did you count each of the last three?'
+        ? 'every reply with news: false counts, even if several come from one peer in one round'
         : 'it stopped before k replies in a row had news: false. What is your counter after each reply?',
     }));
   }
@@ -310,7 +312,7 @@ check('keeps a cooled update, and replies news: false to it', () => {
     expected: `to keep ${updateText(RED)}`,
     because: 'when a rumor cools, the node stops spreading the update but still stores it',
   }));
-  const given = `${updateText(RED)} had cooled, then node 7 pushed it`;
+  const given = [`${updateText(RED)} had cooled`, 'node 7 pushed it'];
   const sent = tellStale(one, [RED], given);
   ensure(newsOf(sent) === 'false' && !one.node.isHot('color'), () => ({
     given,
@@ -322,7 +324,7 @@ check('keeps a cooled update, and replies news: false to it', () => {
 });
 
 /** Delivers feedback for an update that is not hot. */
-const tellLate = (one: Rumors, about: Update, news: boolean, given: string): ReturnType<Rumors['tell']> =>
+const tellLate = (one: Rumors, about: Update, news: boolean, given: string | string[]): ReturnType<Rumors['tell']> =>
   inSituation(
     {
       given,
@@ -345,12 +347,12 @@ check('ignores feedback for a rumor that is not hot', () => {
       given,
       did: `stopped spreading ${updateText(now)}`,
       expected: 'still hot: that feedback is about another update',
-      because: 'the rumor may be replaced while feedback is in flight: compare key, version and writer',
+      because: 'feedback counts only for the rumor with the same key, version and writer, which may have been replaced',
     });
   }
   const cooled = spreading([RED], { k: 1 });
   sendRedundantFeedback(cooled, RED, 1);
-  const given = `${updateText(RED)} had cooled, then it received ${messageText(answer(RED, true))}`;
+  const given = [`${updateText(RED)} had cooled`, `it received ${messageText(answer(RED, true))}`];
   tellLate(cooled, RED, true, given);
   ensure(!cooled.node.isHot('color'), {
     given,
@@ -368,7 +370,7 @@ check('cools each rumor independently', () => {
   sendRedundantFeedback(one, b, 1);
   const left = only('push', one.round()).flatMap(({ message }) => message.updates.map(({ key }) => `'${key}'`));
   ensure(left.sort().join() === "'a','c'", () => ({
-    given: "key 'a' had one redundant push, 'b' two, and 'c' one followed by a useful one; then a round began",
+    given: ["key 'a' had one redundant push, 'b' two, and 'c' one followed by a useful one", 'a round began'],
     did: `pushed ${left.join(' and ') || 'nothing'}`,
     expected: "'a' and 'c': only 'b' has had two in a row",
     because: 'one rumor may be old news while others are just starting to spread',
@@ -600,7 +602,7 @@ check('bonus: blind-counter: lets several rumors cool in the same round', () => 
     given: 'four rumors that it has pushed once',
     did: `kept spreading ${left.length} of them`,
     expected: 'all four cooled',
-    because: 'each has had its one push. Are you removing from an array while looping over it?',
+    because: 'a blind push counts for every rumor in it, so several can cool at once',
   });
 });
 

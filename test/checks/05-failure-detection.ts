@@ -57,7 +57,7 @@ function whyOtherPings({ node, timers }: Detector, pings: readonly Sent<Ping>[])
   if (ping?.to !== undefined) return 'the sequence number tells which ping an ack is for';
   if (timers.set.length === 0 || ping !== undefined)
     return 'while any peer is alive, every round needs a ping to one of them';
-  return 'every round needs a ping. If a pass has no live peer left, only dead ones or your own ID, start a new pass';
+  return 'every round needs a ping. A pass that has only dead peers or your own ID left is over';
 }
 
 /** The expected ack for a ping. */
@@ -176,7 +176,7 @@ check('probes every peer once before probing any twice', () => {
     const twice = order.find((peer, i) => order.indexOf(peer) < i);
     const left = numbered(7).filter((peer) => peer !== 3 && !order.includes(peer));
     ensure(twice === undefined, {
-      given: `every ping was acked; rounds ${pass * 6 + 1} to ${(pass + 1) * 6}`,
+      given: ['every ping was acked', `rounds ${pass * 6 + 1} to ${(pass + 1) * 6}`],
       did: `pinged ${list(order)}: node ${twice} twice, but not ${list(left)}`,
       about: new RegExp(`^send ping to ${twice} `),
       expected: 'each of the six peers once in every pass of six rounds',
@@ -211,7 +211,7 @@ check('reshuffles after each pass', () => {
   ensureEveryQuarter('targets', targets(start({ members: numbered(400) }), ENOUGH_PICKS), 400);
 });
 
-const OLDER = 'that node died after you shuffled. Pinging a dead node wastes a round';
+const OLDER = 'a peer can die after the shuffle, and pinging a dead peer wastes a round';
 
 check('keeps its probe order when a peer dies, and skips that peer', () => {
   for (const n of numbered(4)) {
@@ -222,20 +222,22 @@ check('keeps its probe order when a peer dies, and skips that peer', () => {
     const after = targets(one, 3);
     const [last] = due.filter((peer) => !after.includes(peer));
     ensure(new Set(after).size === 3 && after.every((peer) => due.includes(peer)), {
-      given: `it pinged ${list(before)}, then heard that node ${dead} is dead`,
+      given: [`it pinged ${list(before)}`, `it heard that node ${dead} is dead`],
       did: `next pinged ${list(after)}`,
       about: new RegExp(`^send ping to (${[dead, ...before].join('|')}) `),
       expected: `three of ${list(due)}, the peers not yet probed in this pass`,
-      because: after.includes(dead!) ? OLDER : 'finish the current pass before you reshuffle',
+      because: after.includes(dead!) ? OLDER : 'every live peer gets its turn before a new pass begins',
     });
     hearsOfDeath(one, last!);
     const next = only('ping', one.round())[0]?.to;
     ensure(next !== undefined && next !== last, {
-      given: `only node ${last} was left in this pass; it heard that node ${last} is dead, then a round began`,
+      given: [`only node ${last} was left in this pass`, `it heard that node ${last} is dead`, 'a round began'],
       did: `pinged ${next === undefined ? 'no peer' : `node ${next}`}`,
       expected: 'a ping to the first peer of a new pass',
       because:
-        next === undefined ? 'that wastes a round. Remove dead peers first, then check whether any are left' : OLDER,
+        next === undefined
+          ? 'a pass with only dead peers left is over, and the next one starts in the same round'
+          : OLDER,
     });
   }
   const survivor = start({ members: numbered(60) });
@@ -243,7 +245,7 @@ check('keeps its probe order when a peer dies, and skips that peer', () => {
   for (const peer of numbered(60)) if (peer !== 0 && peer !== alive) hearsOfDeath(survivor, peer);
   const pinged = only('ping', survivor.round()).map(({ to }) => to);
   ensure(pinged.join() === String(alive), {
-    given: 'it heard that all 58 peers left in this pass are dead, then a round began',
+    given: ['it heard that all 58 peers left in this pass are dead', 'a round began'],
     did: `pinged ${list(pinged)}`,
     expected: `a ping to node ${alive}, the only live peer`,
     because: 'a partition can take out any number of peers at once. Skip them all',
@@ -340,7 +342,7 @@ check('still probes a peer that has pinged it', () => {
     one.tell(caller, { type: 'ping', seq: 7, origin: caller });
     const after = targets(one, 3);
     ensure(after.includes(caller), {
-      given: `it pinged node ${first}, then got a ping from node ${caller}`,
+      given: [`it pinged node ${first}`, `it got a ping from node ${caller}`],
       did: `next pinged ${list(after)}`,
       about: /^ping from/,
       expected: `node ${caller} among them: it has not been probed in this pass`,
@@ -375,7 +377,7 @@ check('forwards an ack to its origin', () => {
     const sent = one.tell(6, { type: 'ack', seq: 7, origin });
     const [first] = only('ack', sent);
     ensure(sent.length === 1 && first?.to === origin && first.message.seq === 7 && first.message.origin === origin, {
-      given: `it had pinged node 6 for nodes 4 and 0, then got ${messageText({ type: 'ack', seq: 7, origin })}`,
+      given: ['it had pinged node 6 for nodes 4 and 0', `it got ${messageText({ type: 'ack', seq: 7, origin })}`],
       did: told(sent),
       expected: `the same ack to node ${origin}`,
       because: whyOtherForward(sent, origin),
@@ -560,7 +562,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
               : new Set(asked).size < asked.length
                 ? 'asking the same proxy twice tries the same route twice'
                 : asked.length === right - 1
-                  ? `one proxy is missing. Remove the target first, then pick. ${KEEP_SELF}`
+                  ? `every live peer except the target can be a proxy. ${KEEP_SELF}`
                   : '`this.setup.proxies` says how many to ask, and every live peer but the target can be one',
       });
       ensure(
@@ -663,7 +665,7 @@ check('gives a peer until the next round to answer', () => {
     const isForgotten = 'askOthers' in one.node && 'probe' in one.node && one.node.probe === undefined;
     one.round();
     ensure(deadFor(one).length === 1 && deadFor(one).join() === String(target), {
-      given: `it pinged node ${target}, got no ack, then a round began`,
+      given: [`it pinged node ${target}, got no ack`, 'a round began'],
       did: `considered ${list(deadFor(one))} dead`,
       gap: isForgotten ? 'askOthers' : undefined,
       expected: `node ${target}, which has not answered`,
@@ -671,7 +673,7 @@ check('gives a peer until the next round to answer', () => {
         ? '`this.probe` was cleared although no ack came, so the probe never failed. Only an ack ends it early'
         : deadFor(one).length > 0
           ? 'only the target of the failed probe is dead'
-          : 'the probe has failed. Besides telling your peers, you have to mark it dead yourself',
+          : 'the probe has failed, so this node itself must consider the peer dead',
     });
   }
 });
@@ -696,7 +698,7 @@ function deathUpdateOf(id: NodeId, dead: NodeId, earlier = 0): Update {
   const sent = prober.round();
   const updates = only('push', sent).flatMap(({ message }) => message.updates);
   ensure(updates.length === 1, {
-    given: `node ${dead} did not ack, which left only node ${third}; then a round began`,
+    given: [`node ${dead} did not ack, which left only node ${third}`, 'a round began'],
     did: told(sent),
     expected: `the ping, plus a push to node ${third} with one membership update`,
     because:
@@ -732,15 +734,15 @@ check('accepts an ack from any node until the round is over', () => {
     if (from !== undefined) answered(one, from, ping);
     probe(one);
     ensure(from !== undefined && deadFor(one).every((peer) => peer === buried), {
-      given:
-        `after the timeout, ` +
-        `${buried === undefined ? '' : `it heard that node ${buried} is dead, then `}` +
-        `${nth === -1 ? `node ${target} sent` : `proxy ${from ?? '(there was none)'} forwarded`} the ack for its ` +
-        `ping`,
+      given: [
+        `its ping to node ${target} timed out`,
+        ...(buried === undefined ? [] : [`it heard that node ${buried} is dead`]),
+        `${nth === -1 ? `node ${target} sent` : `proxy ${from ?? '(there was none)'} forwarded`} the ack`,
+      ],
       did: `declared node ${target} dead`,
       about: /^ack from/,
       expected: `node ${target} alive: one ack with the right seq is enough, from any node`,
-      because: 'the ack proves that it is alive. The timeout only starts the indirect probe',
+      because: 'an ack ends the probe even after the timeout, and even if a proxy delivers it instead of the target',
     });
   }
 });
@@ -758,11 +760,11 @@ check('keeps its probe order after it declares a node dead', () => {
     ensure(
       due.every((peer) => after.includes(peer)),
       {
-        given: `it pinged ${list(before)}, then declared node ${target} dead`,
+        given: [`it pinged ${list(before)}`, `it declared node ${target} dead`],
         did: `next pinged ${list(after)}`,
         about: NO_EVENT,
         expected: `${list(due)}, the peers not yet probed in this pass`,
-        because: 'finish the current pass before you reshuffle',
+        because: 'every live peer gets its turn before a new pass begins',
       },
     );
   }
@@ -774,7 +776,7 @@ check('keeps its probe order after it declares a node dead', () => {
   ensure(
     living.every((peer) => reached.includes(peer)),
     {
-      given: `it pinged node ${target}, heard that it is dead, then declared it dead too`,
+      given: [`it pinged node ${target}, heard that it is dead`, 'it declared it dead too'],
       did: `gossiped only to ${list(reached)}`,
       expected: `${list(living)} still in the live list`,
       because:

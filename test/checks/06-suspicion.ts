@@ -178,7 +178,7 @@ check('lets your merge decide which of two membership updates wins', () => {
     const holds = heard.version > held.version ? heard : held;
     const belief = one.node.beliefs?.get(peer);
     ensure(belief === (holds.value === 'alive' ? undefined : holds.value), () => ({
-      given: `it heard ${updateText(held)}, then ${updateText(heard)}`,
+      given: [`it heard ${updateText(held)}`, `it heard ${updateText(heard)}`],
       did: `held ${knownOf(one, peer)}, with ${belief === undefined ? 'no entry' : `'${belief}'`} in \`beliefs\``,
       expected: `${stored(holds)}, with ${holds.value === 'alive' ? 'no entry' : `'${holds.value}'`} in \`beliefs\``,
       because:
@@ -238,9 +238,10 @@ check('contacts every peer that is not dead', () => {
       ),
     );
     ensure(value === 'dead' ? types.size === 0 : types.has('ping') && types.has('push'), () => ({
-      given:
-        `it heard ${story.map(updateText).join(', then ')}` +
-        `${member === 42 ? '; that node was not in its member list' : ''}`,
+      given: [
+        ...(member === 42 ? ['it started without node 42 in its member list'] : []),
+        ...story.map((update) => `it heard ${updateText(update)}`),
+      ],
       did: `sent node ${member} ${[...types].join(' and ') || 'nothing'} in the next seven rounds`,
       about: /^push from/,
       expected: value === 'dead' ? 'nothing' : 'pings and pushes',
@@ -292,7 +293,7 @@ check('refutes a suspicion with a higher incarnation', () => {
   ensure(
     pushed.some((update) => same(update, memberUpdate(3, 701, 'alive'))),
     {
-      given: `node 3 heard ${updateText(memberUpdate(3, 700, 'suspect'))}, then a round began`,
+      given: [`node 3 heard ${updateText(memberUpdate(3, 700, 'suspect'))}`, 'a round began'],
       did: `pushed ${updatesText(pushed)}`,
       expected: `${stored(memberUpdate(3, 701, 'alive'))}: \`write\` makes it a hot rumor`,
       because: 'your peers have to hear your refutation',
@@ -305,7 +306,7 @@ function whyOtherRefutation(held: Update | undefined, heard: Update): string | u
   if (held?.value === 'alive') return 'the next incarnation is enough to override it. Raise yours by exactly one';
   if (held?.version !== heard.version) return 'a refutation says that you are alive';
   return heard.version === 2
-    ? 'no newer update was stored. You must write one, and within an incarnation, alive loses to suspect'
+    ? 'a refutation is a newer update, and within one incarnation, alive loses to suspect'
     : undefined;
 }
 
@@ -343,7 +344,7 @@ check('piggybacks the latest update about the target on every ping', () => {
       if (also.endsWith('cooled')) cool(one, right);
       const sent = one.tell(8, { type: 'ping-req', seq: 7, target: 0 });
       ensure(carried(sent).length === 1 && same(carried(sent)[0], right), {
-        given: `it held ${stored(right)}${also}; node 8 asked it to ping node 0`,
+        given: [`it held ${stored(right)}${also}`, 'node 8 asked it to ping node 0'],
         did: told(sent),
         expected: 'that update on the ping',
         because:
@@ -379,7 +380,7 @@ exercises('suspect', 'hear');
 check('suspects an unresponsive peer instead of declaring it dead', () => {
   const { one, silent } = afterFailedProbe();
   ensure(beliefOf(one, silent) === 'suspect', {
-    given: `its ping to node ${silent} got no ack, then a round began`,
+    given: [`its ping to node ${silent} got no ack`, 'a round began'],
     did: `considered node ${silent} ${beliefOf(one, silent)}`,
     expected: 'suspect',
     because: whyNotSuspect(one, silent),
@@ -410,7 +411,7 @@ check("spreads a suspicion with the suspect's latest incarnation", () => {
     const right = memberUpdate(4, incarnation, 'suspect');
     const nothingNew = same(one.node.read(right.key), known);
     ensure(same(one.node.read(right.key), right), {
-      given: `it held ${stored(known)}, then node 4 failed a probe`,
+      given: [`it held ${stored(known)}`, 'node 4 failed a probe'],
       did: nothingNew
         ? 'still held that: it wrote nothing, or something that your merge saw as older'
         : `then held ${knownOf(one, 4)}`,
@@ -424,7 +425,7 @@ check("spreads a suspicion with the suspect's latest incarnation", () => {
     ensure(
       pushed.some((update) => same(update, right)),
       {
-        given: 'node 4 failed a probe, then a round began',
+        given: ['node 4 failed a probe', 'a round began'],
         did: `pushed ${updatesText(pushed)}`,
         expected: `${stored(right)}: \`write\` makes it a hot rumor`,
         because: 'tell your peers too. One of them may know that the node is alive',
@@ -472,7 +473,7 @@ check('declares a suspect dead when the timeout expires, and not before', () => 
     const { one, silent } = afterFailedProbe({ suspicionTimeout });
     pass(one, suspicionTimeout - 1);
     ensure(beliefOf(one, silent) === 'suspect', {
-      given: `node ${silent} failed a probe; ${suspicionTimeout - 1} ms passed, and ${firedTimers(one)}`,
+      given: [`node ${silent} failed a probe`, `${suspicionTimeout - 1} ms passed, and ${firedTimers(one)}`],
       did: `considered it ${beliefOf(one, silent)}`,
       about: /beliefs\[/,
       expected: `suspect: suspicionTimeout is ${suspicionTimeout} ms`,
@@ -502,7 +503,7 @@ check('declares a suspect dead when the timeout expires, and not before', () => 
     const sent = numbered(9).flatMap(() => answeredRound(one));
     const wasted = sent.filter(({ to }) => to === silent);
     ensure(carried(only('push', sent)).some((update) => same(update, right)) && wasted.length === 0, {
-      given: `it declared node ${silent} dead, then nine rounds passed`,
+      given: [`it declared node ${silent} dead`, 'nine rounds passed'],
       did:
         `sent it ${[...new Set(wasted.map(({ message }) => message.type))].join(' and ') || 'nothing'}, ` +
         `and pushed ${[...new Set(carried(only('push', sent)).map(updateText))].join(', ') || 'nothing'}`,
@@ -533,7 +534,7 @@ check('does not let an old timer end a new suspicion', () => {
   ] as const) {
     const one = start({ id: member === 0 ? 3 : 0 });
     const suspicions = [first, first + 1].map((each) => updateText(memberUpdate(member, each, 'suspect')));
-    const story = `it heard ${suspicions.join(', and 1,000 ms later ')}`;
+    const story = [`it heard ${suspicions[0]}`, '1000 ms passed', `it heard ${suspicions[1]}`];
     hears(one, memberUpdate(member, first, 'suspect'));
     pass(one, 1000);
     hears(one, memberUpdate(member, first + 1, 'suspect'));
@@ -546,7 +547,7 @@ check('does not let an old timer end a new suspicion', () => {
       ? undefined
       : '`hear` must set a timer for each suspicion, with its version in the ID';
     ensure(beliefOf(one, member) === 'suspect', {
-      given: `${story}; ${firedTimers(one)}`,
+      given: [...story, firedTimers(one)],
       did: `considered node ${member} ${beliefOf(one, member)}`,
       about: /beliefs\[/,
       gap: hasTimers ? undefined : 'hear',
@@ -557,7 +558,7 @@ check('does not let an old timer end a new suspicion', () => {
     pass(one, 500);
     const right = memberUpdate(member, first + 1, 'dead');
     ensure(same(one.node.read(right.key), right), {
-      given: `${story}; both timed out, and ${firedTimers(one)}`,
+      given: [...story, `both timed out, and ${firedTimers(one)}`],
       did: `held ${knownOf(one, member)}`,
       expected: stored(right),
       about: SUSPICION,

@@ -189,7 +189,7 @@ function countsRoundsTwice(): boolean {
 }
 
 function whyOtherRounds(repairEvery: number, when: readonly number[]): string {
-  if (repairEvery === 1 && when.length === 0) return 'any round number % 1 is 0, never 1. What do you compare it with?';
+  if (repairEvery === 1 && when.length === 0) return 'with repairEvery: 1, a sync is due in every round. Any round number % 1 is 0';
   if (when.length === 0) return `a sync is due every \`repairEvery\` rounds, even with a single peer. ${KEEP_SELF}`;
   if (when.length < 4 && when.every((at) => at % repairEvery === 0)) {
     return 'a digest was due but not sent. Do you skip it when nothing has changed, or when you happen to pick yourself?';
@@ -215,7 +215,7 @@ check('eventually syncs with every peer, and never with itself', () => {
     did: `picked only ${[...chosen].sort().join(', ')}`,
     about: NO_EVENT,
     expected: 'each of the three peers at least once: pick one with `selectPeers(…, 1, …)`',
-    because: chosen.size === 2 && !chosen.has(3) ? `you never repair a peer you never pick. Do you pick just one? ${KEEP_SELF}` : 'you never repair a peer you never pick. Pick one at random for each sync, with `selectPeers(…, 1, …)`',
+    because: chosen.size === 2 && !chosen.has(3) ? `you never repair a peer you never pick. Do you pick just one? ${KEEP_SELF}` : 'you never repair a peer you never pick. Each sync needs a new random choice among all members',
   });
   // Two random sequences of 12 picks among 29 peers match with probability below 1e-16.
   const [first, second] = [1, 2].map((n) => {
@@ -271,7 +271,7 @@ check('syncs with members it learned about through gossip', () => {
   const one = start({ members: [0], repairEvery: 1 });
   one.write({ key: 'member/3', value: 'alive', version: 1, writer: 3 });
   ensure(nextDigest(one) !== undefined, {
-    given: 'it started alone, then heard of node 3',
+    given: ['it started alone', 'it heard of node 3'],
     did: 'sent no digest in 20 rounds',
     about: NO_EVENT,
     expected: 'a digest to node 3: every membership update names a member',
@@ -280,7 +280,7 @@ check('syncs with members it learned about through gossip', () => {
   one.write({ key: 'member/42', value: 'dead', version: 3, writer: 42 });
   for (const peer of [42, 3]) {
     ensure(syncsWith(one, peer), () => ({
-      given: 'it knew node 3, then heard that node 42 is dead',
+      given: ['it knew node 3', 'it heard that node 42 is dead'],
       did: `never picked node ${peer} in ${MAX_SYNCS} syncs`,
       about: NO_EVENT,
       expected: 'syncs with both',
@@ -317,10 +317,11 @@ const outline = (sent: readonly Sent<RepairMessage>[]): string =>
 function whyOthers(missed: readonly string[]): string {
   const lost = lostInAnObject(missed);
   if (lost !== undefined) return lost;
-  if (missed.includes('mine')) return 'the peer needs every key that its digest lacks. Do you loop over what you offer, or only over the digest?';
+  if (missed.includes('mine')) return 'the peer needs every key that its digest lacks';
   return ONLY_NEWER;
 }
 
+const EXCHANGE = 'a delta has each update that the digest lacks or has older, and wants each key that this node lacks or has older. The writer breaks a tie';
 const ONCE = 'a delta names each key at most once';
 const ONLY_NEWER =
   'only the newer side sends. As in step 03, the higher version wins, then the higher writer ID, and anything beats a missing key';
@@ -355,7 +356,7 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
   };
   ensure(keys(updates) === names(newerHere), () => {
     const { key, how, given, times } = firstWrong(updates.map((update) => update.key), newerHere);
-    return { given, did: `sent a delta whose \`updates\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`updates\``, because: how === 'repeats' ? ONCE : whyOthers([key]) };
+    return { given, did: `sent a delta whose \`updates\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`updates\``, rule: EXCHANGE, because: how === 'repeats' ? ONCE : whyOthers([key]) };
   });
   ensure(updates.every((update) => known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))), {
     did: `put ${brief(updates.find((update) => !known.some((each) => isSame(['key', 'value', 'version', 'writer'], update, each))))} into a delta`,
@@ -366,7 +367,7 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
   const newerThere = ['newer-there', 'theirs', 'tie-lost'];
   ensure(names(wanted) === names(newerThere), () => {
     const { key, how, given, times } = firstWrong(wanted, newerThere);
-    return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, because: how === 'repeats' ? ONCE : key === 'theirs' ? 'you need every key that you have no entry for. Do you loop over the digest, or only over what you hold?' : ONLY_NEWER };
+    return { given, did: `sent a delta whose \`wanted\` ${how} that key`, about: NO_EVENT, expected: `${brief(key)} ${times} in \`wanted\``, rule: EXCHANGE, because: how === 'repeats' ? ONCE : key === 'theirs' ? 'you need every key that you have no entry for' : ONLY_NEWER };
   });
   // Node 2, so that node 0 is a peer.
   const other = knowing(known, { id: 2 });
@@ -441,7 +442,7 @@ check('applies the membership updates in a delta', () => {
   });
   for (let i = 0; i < 4; i++) round(one);
   ensure(one.node.beliefs?.get(4) === 'dead', {
-    given: 'a delta marked node 4 suspect, then four rounds passed',
+    given: ['a delta marked node 4 suspect', 'four rounds passed'],
     did: `considered node 4 ${one.node.beliefs?.get(4) ?? 'alive'}`,
     about: /^delta from/,
     expected: "dead: your step 06 node's `write` also sets the suspicion timer",
@@ -698,7 +699,7 @@ check('bonus: deletes: offers a tombstone until it is older than `graceRounds`',
     if (inDigest) ages.push(at - 1);
   }
   ensure(ages.join() === '0,1,2,3,4,5,6', {
-    given: 'a tombstone, then 12 rounds',
+    given: ['it stored a tombstone', '12 rounds passed'],
     did: `offered a tombstone ${ages.length === 0 ? 'at no age' : `at ages ${ages.join(', ')}`}`,
     expected: 'at ages 0 to 6: left out once its age is greater than `this.setup.graceRounds`',
     because: 'a node that was away for `graceRounds` rounds must still get the tombstone. After that, it expires',

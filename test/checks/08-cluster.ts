@@ -415,7 +415,7 @@ check('stops retrying after a reply', () => {
     given: 'node 5 replied within half a second',
     did: `kept retrying: ${place.sent.length} digests in 5.5 seconds`,
     expected: 'one digest',
-    because: 'one reply is enough, and your step 07 takes over. Check `this.answered` right before each attempt',
+    because: 'one reply is enough, and your step 07 takes over. It may arrive while the next attempt is waiting',
   });
 });
 
@@ -522,7 +522,7 @@ check('notifies three live peers when it leaves', () => {
     given: 'node 3 considers 11 and 12 dead and 13 suspect, and leaves',
     did: `notified only ${[...ever].sort().join(', ')} in thirty runs`,
     expected: 'each of 10, 13, 14, 15 and 16 at least once',
-    because: ever.size === 4 && !ever.has(16) ? `the last peer is never picked. ${KEEP_SELF}` : 'if every leaving node picks the same peers, they are a single point of failure. Pick at random',
+    because: ever.size === 4 && !ever.has(16) ? `the last peer is never picked. ${KEEP_SELF}` : 'if every leaving node picks the same peers, they are a single point of failure',
   });
   const pair = left({ known: [about(3, 'alive', 1), ...others(2)] }).sent;
   ensure(pair.length !== 1, {

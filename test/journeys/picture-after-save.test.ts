@@ -26,7 +26,7 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
       .match(/^round \d+/gm)!
       .at(-1)!
       .slice(6);
-    await watch.shows(new RegExp(`all \\d+ pass[^]*hot +40[^]*to all 40 nodes in ${rounds}\\b`));
+    await watch.shows(new RegExp(`all \\d+ pass[^]*has the rumor +40[^]*to all 40 nodes in ${rounds}\\b`));
     return rounds;
   };
   await watch.shows('space pause');

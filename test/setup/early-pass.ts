@@ -2,12 +2,12 @@
  * Loaded before the tests of a step. Tells that the step is done as soon as it is: who waits for that
  * need not wait for the tests of further tasks, nor for Vitest to put things away.
  */
-import { afterEach, type RunnerTask } from 'vitest';
+import { afterEach } from 'vitest';
 import { tellPass } from '../../src/runner/tests/heartbeat.ts';
 import { FURTHER } from '../../src/runner/tests/outcome.ts';
+import { testsIn } from '../support/step-test.ts';
 
 const isRequired = ({ name }: { readonly name: string }): boolean => !name.startsWith(FURTHER);
-const testsIn = (task: RunnerTask): RunnerTask[] => ('tasks' in task ? task.tasks.flatMap(testsIn) : [task]);
 let passed = 0;
 
 afterEach(({ task }) => {

@@ -7,15 +7,22 @@ import type { FailedInput } from '../../src/runner/tests/outcome.ts';
 import { currentTranscript, type Transcript } from './transcript.ts';
 
 /** What a failure tells the learner. `replay` is called only when the test fails, because it may write a file. */
-export interface Explanation extends Omit<Told, 'replay'> {
+export interface Explanation extends Omit<Told, 'given' | 'replay'> {
+  /** One event, or several in their order. */
+  readonly given?: string | readonly string[] | undefined;
+  /** Replaces `because` below the test's example, if `because` may be true only of the check's own case. */
+  readonly rule?: string | undefined;
   readonly replay?: () => string | undefined;
   /** The failure is about the last event with a line that matches. Without it, about the last event. */
   readonly about?: RegExp;
   /** The gap that this failure points to, if it is not the first one that the test declares. */
   readonly gap?: string | undefined;
-  /** The parts that name no value of this case, and so also describe the test's example. `because` always must. */
+  /** The parts that name no value of this case, and so also describe the test's example. */
   readonly general?: readonly ('did' | 'expected')[];
 }
+
+/** A line of a stack that is in a test file, as V8 or Firefox writes it. */
+export const TEST_FRAME = /^(?: +at |\S*@).*\.test\.ts:\d+:\d+\)?$/m;
 
 export class Explained extends Error {
   override readonly name = 'Explained';
@@ -25,9 +32,12 @@ export class Explained extends Error {
   readonly #transcript = currentTranscript();
 
   constructor(explanation: Explanation, options?: ErrorOptions) {
-    super(explanationText({ ...explanation, replay: explanation.replay?.() }), options);
-    // No frame of the test's own code helps the learner.
-    this.stack = this.message;
+    super(
+      explanationText({ ...explanation, given: [explanation.given ?? []].flat(), replay: explanation.replay?.() }),
+      options,
+    );
+    // Of the frames, only the test file's helps the learner.
+    this.stack = [this.message, ...(TEST_FRAME.exec(this.stack ?? '') ?? [])].join('\n');
     this.#explanation = explanation;
     // A test that shrinks its input throws this error only after it has tried others.
     this.#input = currentInput(explanation.about);

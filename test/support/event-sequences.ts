@@ -2,7 +2,7 @@
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { ensure, inSituation, type Explanation } from './step-test.ts';
-import { inOrder } from './transcript.ts';
+import { foldRepeats } from './transcript.ts';
 
 /** The random choices for one event. They stay the same when shrinking removes earlier events. */
 export class Choice {
@@ -72,15 +72,15 @@ export class EventLog {
   }
 
   /** Describes the events in order. */
-  words(): string {
-    return inOrder([...this.#before, this.#now].map((words) => words()));
+  words(): string[] {
+    return foldRepeats([...this.#before, this.#now].map((words) => words()));
   }
 
   /** Like `ensure`, but adds the log to the failure message, after any setup in `given`. */
   ensure(condition: boolean, explanation: () => Explanation): void {
     ensure(condition, () => {
-      const { given, ...rest } = explanation();
-      return { ...rest, given: given === undefined ? this.words() : `${given}; ${this.words()}` };
+      const { given = [], ...rest } = explanation();
+      return { ...rest, given: [given, this.words()].flat() };
     });
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Explains a failed example. What was given, done and expected comes from the example's own run, so it cannot differ
- * from the test file. The reason comes from the check, which has diagnosed the same code.
+ * from the test file. The reason comes from the check, if the test has one.
  */
 import { chai } from 'vitest';
 import { classifyTodo } from '../../src/host/failure/failure.ts';
@@ -52,12 +52,12 @@ function watched(matcher: string): Matcher {
 }
 
 /** Undefined if the example's error speaks for itself, such as a TODO. `diagnosis` is the failure of its check. */
-export function explainExample(error: Error, transcript: Transcript, diagnosis: Explained): Explanation | undefined {
-  const { because, gap, about, general = [] } = diagnosis.explanation;
-  const common = { because, gap, replay: transcript.replay };
+export function explainExample(error: Error, transcript: Transcript, diagnosis?: Explained): Explanation | undefined {
+  const { because, rule, gap, about, general = [] } = diagnosis?.explanation ?? {};
+  const common = { because: rule ?? because, gap, replay: transcript.replay };
   if (transcript.isInCode) {
     // The code threw or did not return. The check knows why only if the same happened there.
-    if (diagnosis.cause === undefined || classifyTodo(error.message) !== undefined) return undefined;
+    if (diagnosis?.cause === undefined || classifyTodo(error.message) !== undefined) return undefined;
     const did = error instanceof Explained ? error.explanation.did : `threw ${error.name}: ${error.message}`;
     // A driver's own complaint, such as about a malformed message, needs no other reason.
     if (error instanceof Explained && error.cause === undefined) return undefined;
@@ -68,9 +68,11 @@ export function explainExample(error: Error, transcript: Transcript, diagnosis: 
   const assertion = assertions.get(error);
   // Without an assertion, the example has stumbled over a result of the wrong shape.
   if (assertion === undefined && !(error instanceof TypeError && general.includes('expected'))) return undefined;
-  const did = general.includes('did') ? diagnosis.explanation.did : transcript.did();
+  const did = general.includes('did') ? diagnosis!.explanation.did : transcript.did();
   if (did === undefined) return undefined;
-  const expected = general.includes('expected') ? diagnosis.explanation.expected : expectedBy(assertion!, observation);
+  const expected = general.includes('expected') ? diagnosis!.explanation.expected : expectedBy(assertion!, observation);
+  // Vitest's own message and diff say more than half an explanation.
+  if (expected === undefined && diagnosis === undefined) return undefined;
   // A check's case may be too large for a picture, where the example is not.
   const pattern = about === NO_EVENT && !general.includes('did') ? undefined : about;
   return { ...common, did, expected: expected ?? error.message, about: observation?.isSummary ? NO_EVENT : pattern };

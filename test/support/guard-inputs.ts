@@ -6,6 +6,14 @@ import { noteCall } from './test-input.ts';
 /** While this is set, a change is remembered instead of failing the test in which it happened. */
 let deferred: { first?: Error } | undefined;
 
+let reports = 0;
+
+/** Returns a function that says whether what has run since has a result that earlier tests can change. */
+export function watchInputChanges(): () => boolean {
+  const before = reports;
+  return () => reports > before || deferred?.first !== undefined;
+}
+
 /** For a step with a test about mutation, which calls `reportInputChanges`. One mistake then fails only that test. */
 export function deferInputChanges(): void {
   deferred = {};
@@ -13,6 +21,7 @@ export function deferInputChanges(): void {
 
 /** Fails if any call so far has changed its input. Otherwise, later changes fail at once. */
 export function reportInputChanges(): void {
+  reports++;
   if (deferred?.first !== undefined) throw deferred.first;
   deferred = undefined;
 }
@@ -28,8 +37,7 @@ export function ignoringInputChanges<T>(body: () => T): T {
   }
 }
 
-export function guardInput<T>(name: string, input: object, call: () => T): T {
-  const before = JSON.stringify(input);
+export function guardInput<T>(name: string, input: object, call: () => T, before = JSON.stringify(input)): T {
   noteCall();
   const result = call();
   if (deferred?.first !== undefined || JSON.stringify(input) === before) return result;

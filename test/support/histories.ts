@@ -2,6 +2,7 @@
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { FunctionFault } from '../../src/host/node/node-fault.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
+import { FURTHER_CASE } from '../../src/runner/tests/explanation.ts';
 import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
 import type { Store } from '../../src/sim/clients/applications.ts';
 import {
@@ -27,6 +28,7 @@ const EXISTING_DATA = "a store can already hold data when your application is cr
 const SHARED_VARIABLES =
   'one process can have many stores, such as one per user. They share your top-level variables, ' +
   'so keep state inside the create function';
+const MAX_EXAMPLE_EVENTS = 14;
 const USE_COUNTERS =
   'not available, because runs must be reproducible. ' +
   'For a unique ID, combine `store.process` with a counter. To order edits, number them';
@@ -88,14 +90,14 @@ export function ensureHistories<App, Change>(
 ): void {
   const examples = scripted.map((events) => ({ replicas, events }));
   const generated = randomHistories(examples, rules.arguments, seeded(10));
-  ensureAll([examples, generated], (history) => new Cluster(rules.judge(history), history).play());
+  ensureAll(examples, [generated], (history) => new Cluster(rules.judge(history), history).play());
 }
 
 /** Plays every short history of these requests, partial deliveries and a restart. */
 export function ensureShortHistories<App, Change>(rules: Rules<App, Change>, requests: readonly Request[]): void {
   const missingKeys = new Map<History, readonly number[]>();
   const groups = shortHistories(requests, (history) => missingKeys.get(history)!);
-  ensureAll(groups, (history) =>
+  ensureAll([], groups, (history) =>
     new Cluster(rules.judge(history), history).play((model) => {
       missingKeys.set(history, [model.missing(1, 0).length, model.missing(0, 1).length]);
     }),
@@ -106,7 +108,7 @@ export function ensureShortHistories<App, Change>(rules: Rules<App, Change>, req
 export function ensureSeparateStores<App, Change>(rules: Rules<App, Change>, scripted: readonly Request[][]): void {
   const examples = scripted.map((events) => ({ replicas: 2, events }));
   const generated = randomHistories(examples, rules.arguments, seeded(10));
-  ensureAll([examples, generated], (history) => playOnStores(rules, history));
+  ensureAll(examples, [generated], (history) => playOnStores(rules, history));
 }
 
 function playOnStores<App, Change>(rules: Rules<App, Change>, history: History): Failure | undefined {
@@ -136,7 +138,8 @@ function playOnStores<App, Change>(rules: Rules<App, Change>, history: History):
     if (!(error instanceof Violation)) throw error;
     const { did, expected, because } = error.explanation;
     return () => ({
-      did: [...narrate(story, []), did].join('\n'),
+      given: narrate(story, []),
+      did,
       expected,
       because: stores.size > 1 ? SHARED_VARIABLES : because,
     });
@@ -155,11 +158,16 @@ function record(story: StoryEvent[], { writes }: StoreModel, event: StoryEvent, 
 }
 
 /** Words a failure. Most are never shown, because shrinking finds a simpler one. */
-type Failure = () => Explanation;
+type Failure = () => Explanation & { readonly given: readonly string[] };
 
-/** Finishes each group of histories before it takes the next. */
-function ensureAll(groups: Iterable<Iterable<History>>, play: (history: History) => Failure | undefined): void {
+/** Plays the test file's `examples`, and then each group of further histories in turn. */
+function ensureAll(
+  examples: readonly History[],
+  groups: Iterable<Iterable<History>>,
+  play: (history: History) => Failure | undefined,
+): void {
   let explain: Failure | undefined;
+  let isExample = false;
   function fails(history: History): boolean {
     const failure = play(history);
     explain = failure ?? explain;
@@ -167,12 +175,19 @@ function ensureAll(groups: Iterable<Iterable<History>>, play: (history: History)
   }
   const guarded = <T>(body: () => T): T => stopIfEndless(patienceSeconds() * 1000, body);
   withoutWorld(() => {
+    // An example is told as the file has it, unless it is too long to read.
+    const example = guarded(() => examples.find(fails));
+    isExample = example !== undefined && example.events.length <= MAX_EXAMPLE_EVENTS;
+    if (isExample) return;
+    if (example !== undefined) return shrink(example, (history) => guarded(() => fails(history)));
     for (const batch of batchesOf(groups)) {
       const failing = guarded(() => batch.find(fails));
       if (failing !== undefined) return shrink(failing, (history) => guarded(() => fails(history)));
     }
   }, USE_COUNTERS);
-  if (explain !== undefined) throw explained(explain());
+  if (explain === undefined) return;
+  const { given, ...rest } = explain();
+  throw explained({ ...rest, given: isExample ? given : [FURTHER_CASE, ...given] });
 }
 
 function* batchesOf(groups: Iterable<Iterable<History>>): Generator<History[]> {
@@ -218,11 +233,16 @@ class Cluster<App, Change> {
     } catch (error) {
       if (error instanceof Violation) {
         const because = this.#hasFoundData ? EXISTING_DATA : error.explanation.because;
-        return () => ({ ...error.explanation, did: this.#narrate(error.message), because });
+        return () => ({ ...error.explanation, given: this.#narrate(), because });
       }
       if (!(error instanceof FunctionFault)) throw error;
       const because = 'the store and the users rely on those types';
-      return () => ({ did: this.#narrate(error.message), expected: 'the types declared in applications.ts', because });
+      return () => ({
+        given: this.#narrate(),
+        did: error.message,
+        expected: 'the types declared in applications.ts',
+        because,
+      });
     }
   }
 
@@ -296,7 +316,7 @@ class Cluster<App, Change> {
     throw new Violation(did, 'the same on every replica', 'they hold the same keys and values');
   }
 
-  #narrate(ending: string): string {
+  #narrate(): string[] {
     const { conflicts, writes } = this.#model;
     const restarts = this.#story.filter(({ isStartUp }) => isStartUp);
     const startUpWrites = [...this.#initialWrites, ...restarts.flatMap((event) => event.writes ?? [])];
@@ -307,8 +327,8 @@ class Cluster<App, Change> {
       const index = this.#conflictEvents[conflicts.indexOf(conflict)]!;
       story[index] = { sentence: `${story[index]!.sentence}: ${explainConflict(conflict, this.#history, writes)}` };
     }
-    const order = this.#history.listsNewestFirst ? 'store.keys lists the newest key first' : undefined;
-    return [...narrate(story, this.#initialWrites), order, ending].filter((line) => line !== undefined).join('\n');
+    const order = this.#history.listsNewestFirst ? ['store.keys lists the newest key first'] : [];
+    return [...order, ...narrate(story, this.#initialWrites)];
   }
 }
 

@@ -1,9 +1,8 @@
-/** Words a failing history for a ten-row terminal. */
+/** Words a failing history. */
 import type { Conflict, StoreBehavior, Write } from './store-model.ts';
+import { foldRepeats } from './transcript.ts';
 
 const MAX_STORY_LINES = 6;
-const MAX_CYCLE_LENGTH = 4;
-const MIN_REPEATS = 3;
 
 export interface StoryEvent {
   readonly sentence: string;
@@ -12,52 +11,14 @@ export interface StoryEvent {
   readonly isStartUp?: boolean;
 }
 
-/** A long story folds its repetitions, and then gets several events per line, without their writes. */
+/** One line per event. A long story folds its repetitions, and leaves out the writes. */
 export function narrate(story: readonly StoryEvent[], initialWrites: readonly Write[]): string[] {
-  const folded = story.length > MAX_STORY_LINES ? joinArguments(foldRepeats(story)) : story;
-  const perLine = Math.ceil(folded.length / MAX_STORY_LINES);
-  const events = folded.map(({ sentence, writes, isStartUp }) =>
-    (perLine === 1 || isStartUp) && writes?.length ? `${sentence}: ${describeWrites(writes)}` : sentence,
+  const isLong = story.length > MAX_STORY_LINES;
+  const events = story.map(({ sentence, writes, isStartUp }) =>
+    (!isLong || isStartUp) && writes?.length ? `${sentence}: ${describeWrites(writes)}` : sentence,
   );
-  const lines: string[] = [];
-  if (initialWrites.length > 0) lines.push(`at start-up: ${describeWrites(initialWrites)}`);
-  while (events.length > 0) lines.push(events.splice(0, perLine).join('; '));
-  return lines;
-}
-
-function foldRepeats(story: readonly StoryEvent[]): StoryEvent[] {
-  const folded: StoryEvent[] = [];
-  for (let start = 0; start < story.length;) {
-    const cycles = Array.from({ length: MAX_CYCLE_LENGTH }, (_, index) => cycleAt(story, start, index + 1));
-    const cycle = cycles.find(({ repeats }) => repeats >= MIN_REPEATS);
-    if (cycle === undefined) {
-      folded.push(story[start++]!);
-      continue;
-    }
-    const sentences = story.slice(start, start + cycle.length).map(({ sentence }) => sentence);
-    folded.push({ sentence: `${cycle.repeats} times (${sentences.join('; ')})` });
-    start += cycle.length * cycle.repeats;
-  }
-  return folded;
-}
-
-/** Turns `adds "a"` and `adds "b"` into `adds "a", "b"`. */
-function joinArguments(story: readonly StoryEvent[]): StoryEvent[] {
-  const joined: StoryEvent[] = [];
-  const split = (event?: StoryEvent): string[] => /^([^"(]+)(".*")([^"]*)$/.exec(event?.sentence ?? '') ?? [];
-  for (const event of story) {
-    const [, start, argument, end] = split(event);
-    const [, lastStart, lastArguments, lastEnd] = split(joined.at(-1));
-    if (start === undefined || start !== lastStart || end !== lastEnd) joined.push(event);
-    else joined[joined.length - 1] = { sentence: `${start}${lastArguments}, ${argument}${end}` };
-  }
-  return joined;
-}
-
-function cycleAt(story: readonly StoryEvent[], start: number, length: number): { length: number; repeats: number } {
-  let end = start + length;
-  while (end < story.length && story[end]!.sentence === story[end - length]!.sentence) end++;
-  return { length, repeats: Math.floor((end - start) / length) };
+  const start = initialWrites.length > 0 ? [`at start-up: ${describeWrites(initialWrites)}`] : [];
+  return [...start, ...foldRepeats(events)];
 }
 
 function clip(text: string): string {

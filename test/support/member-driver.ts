@@ -27,6 +27,8 @@ export interface DrivenMember {
   leave(): Datagram[];
   wait(milliseconds: number): Datagram[];
   receive(from: NodeId, message: RepairMessage): Datagram[];
+  /** Lets time pass, and counts the calls of `world.after`. */
+  timersSetIn(milliseconds: number): number;
   /** A client's write to the node. */
   write(update: Update): void;
   /** The updates that the node has been given to write. */
@@ -67,6 +69,11 @@ export function driveMember(run: typeof Step.run, { replies = {}, ...part }: Mem
       sentBy(`node ${from} sent ${messageText(message)}`, () =>
         place.hear(from, new TextEncoder().encode(JSON.stringify(message))),
       ),
+    timersSetIn(milliseconds) {
+      const before = place.asked();
+      sentBy(`${milliseconds} ms passed`, () => network.pass(milliseconds));
+      return observe(place.asked() - before, { did: (count) => `called world.after ${count} more times` });
+    },
     write: (update) =>
       transcript.record(
         () => `a client wrote ${updatesText([update])}`,
@@ -104,7 +111,7 @@ function setupText({ replies = {}, known = [], beliefs = new Map() }: MemberOpti
       ([type, effects]) => `answers its first ${type} with ${effects.map(effectText).join(' and ')}`,
     ),
   ];
-  return `your node 3 ${facts.join(', and ')}`.trim();
+  return `your node 3 ${facts.join(', and ') || 'started'}`;
 }
 
 /** Bytes that are not JSON count as an undefined message. */

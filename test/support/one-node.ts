@@ -8,7 +8,7 @@ import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
 import { trackNode } from './test-input.ts';
 import { deliveriesText, messageText, updateText } from '../../src/host/node/notation.ts';
-import { membersText, settingTexts, Transcript } from './transcript.ts';
+import { membersText, settingsText, settingTexts, Transcript } from './transcript.ts';
 
 /** A message that a node has sent. */
 export interface Sent<M extends Message> {
@@ -46,7 +46,9 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
   let now = 0;
   /** The target of this round's ping, until any ack arrives. */
   let unacked: NodeId | undefined;
-  const transcript = new Transcript(() => setupText(setup.id, shown));
+  // The code or the test may change the member list.
+  const atStart = 'members' in shown ? { ...shown, members: [...setup.members] } : shown;
+  const transcript = new Transcript(() => setupText(setup.id, atStart));
   const { node, noteEvent } = transcript.record(undefined, () => trackNode(setup.id, () => createNode(setup), () => now));
 
   const handle = (event: GossipEvent<M>): Sent<M>[] => {
@@ -81,8 +83,6 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
     now++;
     return [...sent, ...handle({ type: 'round' })];
   };
-  const tell = (from: NodeId, message: M): Sent<M>[] =>
-    guardInput('an incoming message', message, () => handle({ type: 'message', from, message }));
   const handleDirectly = (event: GossipEvent<M>): Effect<M>[] => {
     noteEvent();
     return node.handle(event);
@@ -93,8 +93,9 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
     now: () => now,
     timers: ids,
     round() {
-      const event = unacked === undefined ? 'a round began' : `a round began with no ack from node ${brief(unacked)}`;
-      const sent = transcript.record(() => event, round, SENT);
+      const silent = unacked;
+      const event = (): string => (silent === undefined ? 'a round began' : `a round began with no ack from node ${brief(silent)}`);
+      const sent = transcript.record(event, round, SENT);
       unacked = sent.findLast(({ message }) => message.type === 'ping')?.to;
       return sent;
     },
@@ -105,7 +106,9 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
     },
     tell(from, message) {
       if (message.type === 'ack') unacked = undefined;
-      return transcript.record(eventText({ type: 'message', from, message }), () => tell(from, message), SENT);
+      const before = JSON.stringify(message);
+      const deliver = (): Sent<M>[] => handle({ type: 'message', from, message });
+      return transcript.record(arrivalText(from, before), () => guardInput('an incoming message', message, deliver, before), SENT);
     },
     handle: (event) => transcript.record(eventText(event), () => handleDirectly(event), { did: effectsText }),
     write: (update) => transcript.record(() => `a client wrote ${updateText(update)}`, () => node.write({ ...update })),
@@ -120,15 +123,18 @@ function setupText(id: NodeId, shown: Partial<NodeSetup> & { readonly nodes?: nu
   const settings = settingTexts(others);
   if (members !== undefined) settings.unshift(`members: ${membersText(members)}`);
   else if (nodes !== undefined) settings.unshift(`nodes: ${nodes}`);
-  return `your node ${id}${settings.length === 0 ? '' : ` (${settings.join(', ')})`}`;
+  return `your node ${id} started${settingsText(settings)}`;
 }
 
 function eventText(event: GossipEvent): () => string {
   if (event.type === 'round') return () => 'a round began';
   if (event.type === 'timer') return () => `the timer ${brief(event.id)} fired`;
-  // The code may change the message.
-  const message = { ...event.message };
-  return () => `node ${event.from} sent ${messageText(message)}`;
+  return arrivalText(event.from, JSON.stringify(event.message));
+}
+
+/** Takes the message as JSON, because the code may change the object. */
+function arrivalText(from: NodeId, json: string): () => string {
+  return () => `node ${from} sent ${messageText(JSON.parse(json))}`;
 }
 
 function effectsText(effects: unknown): string {

@@ -1,11 +1,11 @@
 /** Runs one of a step's tests under guard, and reports its failure. */
 import type { TestContext } from 'vitest';
-import { classifyTodo } from '../../src/host/failure/failure.ts';
+import { classifyTodo, STACK_FRAMES } from '../../src/host/failure/failure.ts';
 import { forbidWorld } from '../../src/host/node/forbid-globals.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { failingEventIn } from '../../src/recording/events/failing-event.ts';
-import { explanationText } from '../../src/runner/tests/explanation.ts';
+import { explanationText, FURTHER_CASE } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
 import {
   EXAMPLES_ONLY_VARIABLE,
@@ -17,10 +17,10 @@ import {
   type FailureDetails,
   type StepTestMeta,
 } from '../../src/runner/tests/outcome.ts';
-import { explained, Explained, explainEndless, type Explanation } from './ensure.ts';
+import { explained, Explained, explainEndless, TEST_FRAME, type Explanation } from './ensure.ts';
 import { explainExample, watchAssertions } from './explain-example.ts';
 import { findGapFault, type GapFault } from './gap-checks.ts';
-import { ignoringInputChanges } from './guard-inputs.ts';
+import { deferInputChanges, ignoringInputChanges, watchInputChanges } from './guard-inputs.ts';
 import { underEachOuterSeed } from './seed.ts';
 import { captureInput, noteReplay, trackingInputs, type Tracking } from './test-input.ts';
 import { currentTranscript, type Transcript } from './transcript.ts';
@@ -31,6 +31,10 @@ export interface StepTest {
   readonly body: () => void;
   readonly example?: () => void;
   readonly gaps: readonly string[];
+  /** The body is in the test file and has no check, so its assertions are explained like an example's. */
+  readonly isUnchecked?: boolean;
+  /** All the checks above this test, if a filter has kept any of them from running. */
+  readonly earlier?: readonly StepTest[] | undefined;
 }
 
 /** What a part of a test threw, and for which input. */
@@ -46,7 +50,7 @@ interface Thrown {
 interface TestFailure extends Pick<FailureDetails, 'example'> {
   /** The part of the test that it describes. */
   readonly thrown: Thrown;
-  readonly given: string | undefined;
+  readonly given: readonly string[];
   /** Undefined if the error speaks for itself. */
   readonly explanation: Explanation | undefined;
   readonly exercises: readonly string[];
@@ -56,13 +60,12 @@ interface TestFailure extends Pick<FailureDetails, 'example'> {
 
 interface AttemptOptions extends Tracking {
   readonly isExample?: boolean;
+  readonly watchesAssertions?: boolean | undefined;
   readonly prepare?: () => void;
 }
 
 /** After an example had to be stopped, its check gets only this share of the time to find out why. */
 const DIAGNOSIS_TIME_SHARE = 0.1;
-const FURTHER_CASE = 'a further case';
-const TEST_FRAME = /^ +at .*\.test\.ts:\d+:\d+\)?$/m;
 
 /** Once a test had to be stopped, the others would only keep the learner waiting. */
 let hasStopped = false;
@@ -71,17 +74,17 @@ let hasReportedFailure = false;
 
 /** `declaration` was created where the test is declared. */
 export function runTest(test: StepTest, context: TestContext, declaration: Error): void {
-  const found = findFailure(test);
+  const dependsOnEarlier = watchInputChanges();
+  const found = findFailure(test) ?? (dependsOnEarlier() ? findFailureAfterEarlier(test) : undefined);
   if (found === undefined) return;
+  // The test has called `context.skip()`.
+  if (Object(found.thrown.error).code === 'VITEST_PENDING') throw found.thrown.error;
   const isBonus = test.title.startsWith(FURTHER);
   const isFirst = !isBonus && !hasReportedFailure && !hasStopped && !isTodo(found.thrown.error);
   hasReportedFailure ||= isFirst;
   const fault = isFirst ? findGapFault((prepare) => found.thrown.repeat({ prepare })?.error) : undefined;
   const failure = fault === undefined ? found : attributed(found, fault);
   const error = errorOf(failure, declaration);
-  if (isBonus && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined)
-    context.skip(`open bonus task: ${messageOf(error)}`);
-
   const { thrown, explanation, exercises, example } = failure;
   const input = thrown.inputAt(explanation?.about);
   // The learner gets the message first, without waiting for its event or for the other tests.
@@ -91,42 +94,67 @@ export function runTest(test: StepTest, context: TestContext, declaration: Error
     example,
     input: isFirst ? withEvent(input, failure) : input,
   };
+  if (isBonus && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined)
+    context.skip(`open bonus task:\n${messageOf(error)}`);
   throw error;
 }
 
-function findFailure({ title, body, example, gaps }: StepTest): TestFailure | undefined {
+/** One test reports the inputs that all earlier ones have changed. Alone, it must give the same verdict. */
+function findFailureAfterEarlier(test: StepTest): TestFailure | undefined {
+  if (test.earlier === undefined) return undefined;
+  deferInputChanges();
+  for (const { title, body } of test.earlier) {
+    if (!hasStopped) attempt(title, body, { isQuiet: true });
+  }
+  return findFailure(test);
+}
+
+function findFailure({ title, body, example, gaps, isUnchecked }: StepTest): TestFailure | undefined {
   if (hasStopped) return failureOf(attempt(title, notRun)!, gaps);
   const inExample = example && ignoringInputChanges(() => attempt(title, example, { isExample: true }));
   if (inExample === undefined && process.env[EXAMPLES_ONLY_VARIABLE] !== undefined) return undefined;
-  const inCheck = underEachOuterSeed(() => attempt(title, body, { isQuiet: inExample !== undefined }));
-  if (inExample !== undefined) return failureOfExample(inExample, inCheck, gaps);
+  const inCheck = underEachOuterSeed(() =>
+    attempt(title, body, { isQuiet: inExample !== undefined, watchesAssertions: isUnchecked }),
+  );
+  if (inExample !== undefined && !isOtherFault(inExample, inCheck)) return failureOfExample(inExample, inCheck, gaps);
   if (inCheck === undefined) return undefined;
   const failure = failureOf(inCheck, gaps);
+  if (isUnchecked) return { ...failure, explanation: failure.explanation ?? explanationOf(inCheck) };
   if (example === undefined) return failure;
-  return { ...failure, example: 'passed', given: [FURTHER_CASE, failure.given].filter(Boolean).join(': ') };
+  return {
+    ...failure,
+    example: inExample === undefined ? 'passed' : 'failed',
+    given: [FURTHER_CASE, ...failure.given],
+  };
+}
+
+/** The reason why the code threw in the check says nothing about an example in which it returned. */
+function isOtherFault({ transcript }: Thrown, inCheck: Thrown | undefined): boolean {
+  return transcript?.isInCode === false && inCheck?.error instanceof Explained && inCheck.error.cause !== undefined;
 }
 
 function failureOf(thrown: Thrown, gaps: readonly string[]): TestFailure {
   const { error, transcript } = thrown;
   const explanation = error instanceof Explained ? error.explanation : undefined;
   const parts = explanation?.given === undefined ? [transcript?.given()] : [transcript?.setup?.(), explanation.given];
-  const given = parts.filter(Boolean).join('; ') || undefined;
+  const given = parts.flatMap((part) => part ?? []);
   return { thrown, given, explanation, exercises: startingWith(explanation?.gap, gaps) };
 }
 
 function failureOfExample(thrown: Thrown, inCheck: Thrown | undefined, gaps: readonly string[]): TestFailure {
-  const { error, transcript } = thrown;
-  const diagnosis = inCheck?.error;
-  const canExplain = error instanceof Error && transcript !== undefined && diagnosis instanceof Explained;
-  const failure = failureOf(thrown, gaps);
-  const explanation = (canExplain ? explainExample(error, transcript, diagnosis) : undefined) ?? failure.explanation;
+  const explanation = explanationOf(thrown, inCheck?.error) ?? failureOf(thrown, gaps).explanation;
   return {
     thrown,
-    given: transcript?.given(),
+    given: thrown.transcript?.given() ?? [],
     explanation,
     exercises: startingWith(explanation?.gap, gaps),
     example: inCheck === undefined ? 'failed alone' : 'failed',
   };
+}
+
+function explanationOf({ error, transcript }: Thrown, diagnosis?: unknown): Explanation | undefined {
+  if (!(error instanceof Error) || transcript === undefined) return undefined;
+  return explainExample(error, transcript, diagnosis instanceof Explained ? diagnosis : undefined);
 }
 
 function notRun(): never {
@@ -138,13 +166,16 @@ function notRun(): never {
 }
 
 function attempt(title: string, part: () => void, options: AttemptOptions = {}): Thrown | undefined {
-  const { prepare, isExample } = options;
+  const { prepare, isExample, watchesAssertions = isExample } = options;
   const timeShare = hasStopped ? DIAGNOSIS_TIME_SHARE : 1;
   beat(title);
   // Stopping a loop skips the `finally` blocks inside it, so the globals are restored from outside.
   let restoreWorld: (() => void) | undefined;
   const stopTracking = trackingInputs(isExample ? `example: ${title}` : title, options);
-  const stopWatching = isExample ? watchAssertions() : undefined;
+  const stopWatching = watchesAssertions ? watchAssertions() : undefined;
+  // Vitest's ten frames reach neither the test's line nor a second lap of an endless recursion.
+  const { stackTraceLimit } = Error;
+  Reflect.set(Error, 'stackTraceLimit', Math.max(stackTraceLimit, STACK_FRAMES));
   try {
     stopIfEndless(timeShare * patienceSeconds() * 1000, () => {
       restoreWorld = forbidWorld();
@@ -156,7 +187,8 @@ function attempt(title: string, part: () => void, options: AttemptOptions = {}):
     if (thrown instanceof EndlessError) hasStopped = true;
     const error = thrown instanceof EndlessError ? explainEndless(thrown) : thrown;
     const repeat: Thrown['repeat'] = (changes) => {
-      const run = (): Thrown | undefined => attempt(title, part, { ...changes, isExample, isQuiet: true });
+      const run = (): Thrown | undefined =>
+        attempt(title, part, { ...changes, isExample, watchesAssertions, isQuiet: true });
       const again = isExample ? ignoringInputChanges(run) : run();
       return again !== undefined && messageOf(again.error) === messageOf(error) ? again : undefined;
     };
@@ -165,6 +197,7 @@ function attempt(title: string, part: () => void, options: AttemptOptions = {}):
     if (error instanceof NodeFault && transcript?.replay !== undefined) noteReplay(transcript.replay());
     return { error, repeat, transcript, inputAt: captureInput() };
   } finally {
+    Reflect.set(Error, 'stackTraceLimit', stackTraceLimit);
     restoreWorld?.();
     stopWatching?.();
     stopTracking();
@@ -209,12 +242,12 @@ function errorOf({ thrown, given, explanation, isAttributed }: TestFailure, decl
   if (explanation !== undefined) {
     const cause = isAttributed ? undefined : causeOf(thrown);
     const error = new Explained({ ...explanation, given }, cause === undefined ? {} : { cause });
-    error.stack += `\n${frame}`;
+    error.stack = `${error.message}\n${frame}`;
     return error;
   }
   const { name, cause, stack = '' } = original;
   const message =
-    given === undefined || isTodo(original) ? original.message : `${original.message}\n${explanationText({ given })}`;
+    given.length === 0 || isTodo(original) ? original.message : `${original.message}\n${explanationText({ given })}`;
   // The original's own fields have what Vitest needs for a diff.
   const error = new Error(message, cause === undefined ? {} : { cause });
   return Object.assign(error, original, { name, message, stack: stack.includes(frame) ? stack : `${stack}\n${frame}` });

@@ -29,4 +29,4 @@ export function snapshot(object: object): string {
 }
 
 /** A right step 01 may count on this, and then chooses one peer too few from a list without the caller. */
-export const KEEP_SELF = 'Keep your own ID in the array you pass to `selectPeers`';
+export const KEEP_SELF = '`selectPeers` expects your own ID in its array';

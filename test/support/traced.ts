@@ -60,7 +60,11 @@ function asEvent(name: string, args: unknown[], call: () => unknown): unknown {
 /** Copies a collection and its items, because the code may change either before a failure describes them. */
 function snapshot(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copyItem);
-  return value instanceof Map ? new Map(Array.from(value, ([key, item]) => [key, copyItem(item)])) : value;
+  if (value instanceof Map) return new Map(Array.from(value, ([key, item]) => [key, copyItem(item)]));
+  if (value instanceof Uint8Array) return Uint8Array.from(value);
+  const { members } = Object(value) as Partial<NodeSetup>;
+  if (Array.isArray(members)) return { ...(value as NodeSetup), members: [...members] };
+  return isUpdate(value) ? { ...value } : value;
 }
 
 function copyItem(item: unknown): unknown {

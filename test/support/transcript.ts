@@ -100,19 +100,20 @@ export class Transcript {
     return this.#entries.at(-1)?.observation;
   }
 
-  given(): string {
+  given(): string[] {
     const isOneCall = this.setup === undefined && this.isInCode;
-    const entries = isOneCall ? this.#entries.slice(-1) : this.#entries;
-    const events = entries.flatMap(({ event, observation }) => {
-      if (event !== undefined) return event();
-      return observation?.isContext && observation !== this.observation
-        ? `${AND}${observation.did(observation.result)}`
-        : [];
-    });
+    const events = this.setup === undefined ? [] : [this.setup()];
+    for (const { event, observation } of isOneCall ? this.#entries.slice(-1) : this.#entries) {
+      if (event !== undefined) events.push(event());
+      else if (observation?.isContext && observation !== this.observation) {
+        events.push(`${events.pop()}, and it ${observation.did(observation.result)}`);
+      }
+    }
     // A loop over many seeds is clear from its first and last call.
-    if (this.setup === undefined && new Set(events).size > MAX_RESULTS_IN_ORDER)
-      return `${events[0]}, and so on up to ${events.at(-1)}`;
-    return [this.setup?.(), inOrder(events).replaceAll(`, then ${AND}`, ` ${AND}`)].filter(Boolean).join('; ');
+    if (this.setup === undefined && new Set(events).size > MAX_RESULTS_IN_ORDER) {
+      return [events[0]!, `${events.length - 2} more such calls`, events.at(-1)!];
+    }
+    return foldRepeats(events);
   }
 
   /** The last observation, or for function calls, what each of them did. */
@@ -129,21 +130,36 @@ export class Transcript {
 const MAX_RESULTS_IN_ORDER = 10;
 /** Bounds the memory and the message of a test that loops. No example comes near it. */
 const MAX_ENTRIES = 200;
-const AND = 'and it ';
+const MAX_CYCLE_LENGTH = 4;
 
 /** Adds what a test has worked out from the code's results, and returns that. */
 export function observe<T>(result: T, wording: Wording<NoInfer<T>>): T {
   return current === undefined ? result : current.record(undefined, () => result, wording);
 }
 
-/** Joins events into a sentence, and counts repeats. */
+/** Joins results into a sentence, and counts repeats. */
 export function inOrder(texts: readonly string[]): string {
-  const runs: { readonly text: string; count: number }[] = [];
-  for (const text of texts) {
-    if (runs.at(-1)?.text === text) runs.at(-1)!.count++;
-    else runs.push({ text, count: 1 });
+  return foldRepeats(texts, 1).join(', then ');
+}
+
+/** Replaces the repeats of an event, or of a few events in a row, with their count. */
+export function foldRepeats(events: readonly string[], maxLength = MAX_CYCLE_LENGTH): string[] {
+  const folded: string[] = [];
+  for (let start = 0; start < events.length;) {
+    const cycles = Array.from({ length: maxLength }, (_, index) => cycleAt(events, start, index + 1));
+    const { length, repeats } = cycles.find((each) => each.repeats > (each.length === 1 ? 1 : 2)) ?? cycles[0]!;
+    if (length > 1)
+      folded.push(...events.slice(start, start + length), `those ${length} events happened ${repeats - 1} more times`);
+    else folded.push(repeats === 1 ? events[start]! : `${events[start]} (${repeats} times)`);
+    start += length * repeats;
   }
-  return runs.map(({ text, count }) => (count === 1 ? text : `${text} (${count} times)`)).join(', then ');
+  return folded;
+}
+
+function cycleAt(events: readonly string[], start: number, length: number): { length: number; repeats: number } {
+  let end = start + length;
+  while (end < events.length && events[end] === events[end - length]) end++;
+  return { length, repeats: Math.floor((end - start) / length) };
 }
 
 const randomNames = new WeakMap<object, string>();
@@ -162,6 +178,10 @@ export function literal(value: unknown): string {
 /** Such as `k: 2`, for each setting. */
 export function settingTexts(settings: object): string[] {
   return Object.entries(settings).map(([name, value]) => `${name}: ${literal(value)}`);
+}
+
+export function settingsText(settings: readonly string[]): string {
+  return settings.length === 0 ? '' : ` (${settings.join(', ')})`;
 }
 
 export function membersText(members: readonly NodeId[]): string {

@@ -1,3 +1,4 @@
+import { SourceMap } from 'node:module';
 import { posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
@@ -94,10 +95,12 @@ function testsModule(): string {
   const shared = new Set<string>();
   const imports = new Set<string>();
   const scripts: Record<string, string> = {};
+  const sourceLines: Record<string, number[]> = {};
   for (const path of paths) {
     const define = { 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
-    const { code } = transformSync(readText(ROOT, path), { loader: 'ts', format: 'cjs', define });
+    const { code, map } = transformSync(readText(ROOT, path), { loader: 'ts', format: 'cjs', define, sourcemap: true });
     scripts[path] = code;
+    if (path.endsWith('.test.ts')) sourceLines[path] = sourceLinesOf(code, map);
     for (const [, variable, specifier = ''] of code.matchAll(/(?:(\w+) = )?require\("(.+?)"\)/g)) {
       const target = specifier.startsWith('.') ? posix.join(path, '..', specifier) : specifier;
       if (target.startsWith('test/')) paths.add(target);
@@ -110,7 +113,18 @@ function testsModule(): string {
     }
   }
   const entries = [...shared].map((name) => `'${name}': require('${name.replace(/^src/, './src')}')`);
-  return [...imports, dataModule({ scripts }), `export const shared = { ${entries.join(', ')} };`].join('\n');
+  return [...imports, dataModule({ scripts, sourceLines }), `export const shared = { ${entries.join(', ')} };`].join(
+    '\n',
+  );
+}
+
+/** For each line of compiled code, the line of the source that it starts with. */
+function sourceLinesOf(code: string, map: string): number[] {
+  const sourceMap = new SourceMap(JSON.parse(map));
+  return code.split('\n').map((text, index) => {
+    const entry = sourceMap.findEntry(index, text.length - text.trimStart().length);
+    return 'originalLine' in entry ? entry.originalLine + 1 : 1;
+  });
 }
 
 function readAll(paths: readonly string[]): Files {

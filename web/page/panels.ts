@@ -17,6 +17,7 @@ import { load, workOn } from './store.ts';
 import { renderResult } from './test-result.ts';
 import type { Experiment } from '../../src/course/content/experiments.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
+import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
 import type { NextActions } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
@@ -152,7 +153,8 @@ function showComparison(lesson: Lesson, isUnlocked: boolean, showsReference = fa
     return [el('h2', {}, task), el('div', { class: 'pair' }, column('Yours', own?.lines), column('Solution', lines))];
   });
   if (lesson.solution !== lesson.plainSolution) {
-    const label = showsReference ? 'Show the plain solution' : 'Show the reference solution, with any bonus tasks';
+    const bonus = hasBonusTasks(solution) ? ', with the tested bonus tasks' : '';
+    const label = showsReference ? 'Show the plain solution' : `Show the reference solution${bonus}`;
     const toggle = button(label, () => {
       showComparison(lesson, isUnlocked, !showsReference);
       panel.querySelector('button')?.focus();

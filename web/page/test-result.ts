@@ -41,8 +41,8 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
   return [failure, counts];
 }
 
-function sourceButton(lesson: Lesson, { title }: TestOutcome): HTMLElement | string {
-  const declared = locateTest((file) => documents[file], lesson, title);
+function sourceButton(lesson: Lesson, test: TestOutcome): HTMLElement | string {
+  const declared = test.declared ?? locateTest((file) => documents[file], lesson, test.title);
   return declared === undefined ? '' : button('Read this test', () => showSource(declared.file, declared.line));
 }
 
@@ -57,9 +57,11 @@ function renderExplanation({ given, did, expected, because, replay }: Explanatio
   // Values on several lines may be aligned in columns.
   const values = (text: string): HTMLElement => el('dd', { class: text.includes('  ') ? 'columns' : '' }, text);
   const list = el('dl', { class: 'explanation' });
-  if (given !== undefined) list.append(el('dt', {}, 'Given'), values(given));
+  if (given !== undefined)
+    list.append(el('dt', {}, 'Given'), el('dd', {}, el('ul', {}, ...given.map((event) => el('li', {}, event)))));
   list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
-  list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));
+  if (because !== undefined)
+    list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));
   if (replay !== undefined) list.append(el('dt', {}, 'Replay'), el('dd', {}, commandButton(replay, replays) ?? replay));
   return list;
 }

@@ -1,4 +1,4 @@
-import { scripts, shared } from 'generated:tests';
+import { scripts, shared, sourceLines } from 'generated:tests';
 import { fileOf, exportsOf, isIsolated, testFileOf } from '../../src/course/content/steps.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
 import * as vitest from '../../src/runner/quick/vitest-shim.ts';
@@ -40,6 +40,11 @@ export function createTestLoader(): TestLoader {
 
   return {
     codeFolder: 'steps',
+    placeInTest(stack) {
+      const [, file = '', compiledLine] = /\/(test\/[^/]+\.test\.ts):(\d+)/.exec(stack) ?? [];
+      const line = sourceLines[file]?.[Number(compiledLine) - 1];
+      return line === undefined ? undefined : { file, line };
+    },
     async load(step) {
       const path = `steps/${fileOf(step)}`;
       stopIfEndless(patienceSeconds() * 1000, () => load(path));

@@ -36,8 +36,9 @@ export async function checkExamples(root: string, step: Step, runners: Runners):
   const starter = starterOf(solution, step.number);
   const testsOn = async (source: string): Promise<readonly TestOutcome[]> =>
     (await runners.runQuickly(step, { source, env: { [EXAMPLES_ONLY_VARIABLE]: '1' } }))?.tests ?? [];
-  // Every example fails on the starter.
-  const unproven = new Set((await testsOn(starter)).filter(hasFailedExample).map(titleOf));
+  // Every check fails on the starter, and a failure says whether its test has an example.
+  const { tests: all = [] } = (await runners.runQuickly(step, { source: starter, env: {} })) ?? {};
+  const unproven = new Set(all.filter(({ example }) => example !== undefined).map(titleOf));
   if (unproven.size === 0) return [];
 
   const mistakes = mistakesOf(root, step).flatMap(({ where, source }) =>
@@ -48,7 +49,8 @@ export async function checkExamples(root: string, step: Step, runners: Runners):
   const tooStrict = new Map<string, string>();
   for (const [index, tests] of results.entries()) {
     for (const test of tests.filter(hasFailedExample)) {
-      if (test.failure?.kind !== 'todo') unproven.delete(test.title);
+      // Code that throws would also fail an example that asserts nothing.
+      if (test.failure?.kind !== 'todo' && test.place === undefined) unproven.delete(test.title);
       if (test.example === 'failed alone' && !tooStrict.has(test.title))
         tooStrict.set(test.title, samples[index]!.name);
     }

@@ -1,5 +1,5 @@
 import type { Mistake } from '../../course/content/variants.ts';
-import { explanationIn, partOf } from '../../runner/tests/explanation.ts';
+import { explanationIn, explanationText, givenIn } from '../../runner/tests/explanation.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 
 const MOST_LINES = 10;
@@ -9,9 +9,9 @@ const LIBRARY = /\b(vitest|fast-check|chai|AssertionError|node_modules|fc\.asser
 
 /** What is wrong with the explanation of a failure, as the learner reads it. */
 export function messageProblems({ message = '', place, example }: TestOutcome): string[] {
-  const lines = message.split('\n');
-  // "given" lists every event that it takes to reproduce the failure.
-  const longest = Math.max(...lines.filter((line) => partOf(line) !== 'given').map((line) => line.length));
+  // "given" lists every event that it takes to reproduce the failure, so it has no limit.
+  const lines = message.replace(explanationText({ given: givenIn(message) }), '').split('\n');
+  const longest = Math.max(...lines.map((line) => line.length));
   const library = LIBRARY.exec(message)?.[0];
   const problems: string[] = [];
   if (lines.length > MOST_LINES) problems.push(`is ${lines.length} lines long; ${MOST_LINES} are allowed`);

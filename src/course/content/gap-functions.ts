@@ -2,8 +2,10 @@
 import { classifyTodo } from '../../host/failure/failure.ts';
 import { gapsIn, todoLineOf, type Gap } from './gaps.ts';
 import { ALL_STEPS } from './steps.ts';
+import { withoutComments } from './without-comments.ts';
 
 const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
+const BONUS = 'Bonus task';
 const CONTROL = /^(?:if|for|while|switch|return)$/;
 
 /** The name and doc comment of the function that contains a gap. */
@@ -31,6 +33,23 @@ function commentAbove(lines: readonly string[], at: number): string {
 export function gapNames(code: string): string[] {
   const lines = code.split(/\r?\n/);
   return gapsIn(code).map((gap) => functionAround(lines, gap).name);
+}
+
+/** Whether a gap's comment has a bonus task. The reference solves those, but not the ones that only a lesson has. */
+export function hasBonusTasks(code: string): boolean {
+  return code.includes(BONUS);
+}
+
+/** The functions whose gap uses a setting or a helper that its comment names only for the bonus task. */
+export function gapsWithBonusCode(code: string): string[] {
+  const lines = code.split(/\r?\n/);
+  const namesIn = (text: string): string[] => text.match(/\w+(?=`)/g) ?? [];
+  return gapsIn(code).flatMap((gap) => {
+    const { name, about } = functionAround(lines, gap);
+    const [required = [], bonus = []] = about.split(BONUS).map(namesIn);
+    const used = new Set(withoutComments(gap.lines.join('\n')).match(/\w+/g));
+    return bonus.some((each) => used.has(each) && !required.includes(each)) ? [name] : [];
+  });
 }
 
 export function inWritingOrder<T extends { readonly name: string; readonly todo: string }>(open: readonly T[]): T[] {

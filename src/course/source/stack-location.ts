@@ -25,8 +25,6 @@ export interface Frame {
 const FRAME = /^(?: *at (?:(.*?) \()?|([^\s@]*)@)(.+?):(\d+):\d+\)?$/gm;
 /** Firefox has its own wording. */
 const STACK_OVERFLOW = /Maximum call stack size exceeded|too much recursion/;
-/** Enough frames for a cycle to appear several times above whatever call happened to overflow. */
-export const STACK_FRAMES = 100;
 
 /** The place in `folder` that a stack leads to. Both paths are absolute. */
 export function placeIn(stack: string, folder: string, root: string): Place | undefined {
@@ -58,11 +56,13 @@ function pathOf(url: string): string {
   return url.startsWith('file:') ? fileURLToPath(url.replace(/\?.*$/, '')) : url;
 }
 
-/** The most frequent line, preferably one that the learner wrote. `names` has each frame's function, innermost first. */
+/** The most frequent line of the cycle, preferably the learner's. `names` has each frame's function, innermost first. */
 function placeOfCycle(places: readonly Place[], names: readonly (string | undefined)[], root: string): Place | undefined {
   const indexesOf = ({ file, line }: Place): number[] => [...places.keys()].filter((i) => places[i]!.file === file && places[i]!.line === line);
   const byFrequency = places.toSorted((a, b) => indexesOf(b).length - indexesOf(a).length || a.line - b.line);
-  const place = byFrequency.find((each) => indexesOf(each).length > 1 && !isGivenCode(each, root)) ?? byFrequency[0];
+  // The call in which the stack ran out is among the innermost frames, and may repeat a line too.
+  const isInCycle = (each: Place): boolean => indexesOf(each).length > 1 && indexesOf(each).at(-1)! >= places.length / 2;
+  const place = byFrequency.find((each) => isInCycle(each) && !isGivenCode(each, root)) ?? byFrequency[0];
   const [inner, outer] = place === undefined ? [] : indexesOf(place);
   if (outer === undefined) return place;
   const cycle = [...new Set(names.slice(inner! + 1, outer + 1).toReversed())].filter((name) => name !== undefined);

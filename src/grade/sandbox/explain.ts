@@ -7,7 +7,7 @@ import { explanationIn, explanationText, type Explanation } from '../../runner/t
 import type { RunResult, TestResult } from '../result.ts';
 import { describeError } from '../../host/failure/describe.ts';
 
-const MOST_MESSAGE = 1500;
+const MOST_MESSAGE = 2500;
 
 /** Puts what a cell reported into the learner's words, with lines of the file as it was written. */
 export function explain(result: CellResult, modules: ReadonlyMap<string, Compiled>): RunResult {

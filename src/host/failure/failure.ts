@@ -59,3 +59,6 @@ export function reportsOutOfMemory(stderr: string): boolean {
 export function formatExit(code: number | null, signal: string | null): string {
   return signal ?? `exit code ${code}`;
 }
+
+/** Enough frames for a cycle to appear several times above whatever call happened to overflow. */
+export const STACK_FRAMES = 100;

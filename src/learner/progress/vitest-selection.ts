@@ -1,4 +1,4 @@
-import { basename, join } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { parseCLI } from 'vitest/node';
 import { ALL_STEPS, dependenciesOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { ownTestsOf } from '../../course/source/own-test-files.ts';
@@ -21,8 +21,11 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
   ]);
   const paths = filter.map((text) => text.replaceAll('\\', '/').replace(/:\d+$/, '').toLowerCase());
   if (!paths.every((path) => files.some((file) => file.includes(path) || path.endsWith(file)))) return undefined;
+  const filesOf = (step: Step): string[] => [testFileOf(step), ownTestPattern(step.folder)];
+  const here = ALL_STEPS.find(({ folder }) => relative(join(root, 'steps', folder), process.cwd()) === '');
+  if (here !== undefined && paths.length === 0) return filesOf(here);
   const steps = paths.length > 0 || options.testNamePattern !== undefined ? ALL_STEPS : stepsReached(root);
-  return steps.flatMap((step) => [testFileOf(step), ownTestPattern(step.folder)]);
+  return steps.flatMap(filesOf);
 }
 
 /** A pattern instead of a list, so that a running Vitest picks up new files. */

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { placeIn, STACK_FRAMES } from '../../course/source/stack-location.ts';
+import { placeIn, type Place } from '../../course/source/stack-location.ts';
 import type { Step } from '../../course/content/steps.ts';
+import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
 import { expect, runTask, type registered, type Task } from './vitest-shim.ts';
@@ -18,6 +19,8 @@ export interface TestLoader {
   readonly codeFolder?: string;
   /** Rewrites a stack trace to point at the sources, if it does not already. */
   readonly mapStack?: (stack: string) => string;
+  /** The line of the step's test file that a stack leads to. */
+  readonly placeInTest?: (stack: string) => Place | undefined;
   load(step: Step, source: string | undefined): Promise<typeof registered>;
 }
 
@@ -67,5 +70,6 @@ function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string,
       ),
     )
     .find((found) => found !== undefined);
-  return { ...outcome, ...classify(error as VitestError), place };
+  const declared = (task.meta.check ?? 'paired') === 'paired' ? loader.placeInTest?.(error.stack ?? '') : undefined;
+  return { ...outcome, ...classify(error as VitestError), place, ...(declared && { declared }) };
 }

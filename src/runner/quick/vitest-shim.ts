@@ -114,7 +114,13 @@ export function runTask(task: Task): void {
   expect.setState({ currentTestName: task.name });
   const errors: unknown[] = [];
   const cleanups: Callback[] = [];
-  const call = (callback: Callback): unknown => refuseAsync(callback({ task, expect }));
+  const context = {
+    task,
+    expect,
+    onTestFinished: (hook: Callback) => cleanups.unshift(hook),
+    onTestFailed: (hook: Callback) => cleanups.unshift((given) => (errors.length > 0 ? hook(given) : undefined)),
+  };
+  const call = (callback: Callback): unknown => refuseAsync(callback(context));
   try {
     for (const hook of task.suites.flatMap(({ before }) => before)) {
       const cleanup = call(hook);

@@ -13,6 +13,8 @@ export const bonusReporter: Reporter = {
       })
       .map(({ module, name }) => `   ${module.relativeModuleId}: ${name.slice(FURTHER.length)}\n`);
     if (open.length === 0) return;
-    process.stdout.write(` Open bonus tasks (optional; --reporter=verbose explains each):\n${open.join('')}\n`);
+    process.stdout.write(
+      ` Open bonus tasks (optional; --reporter=verbose explains those that you have begun):\n${open.join('')}\n`,
+    );
   },
 };

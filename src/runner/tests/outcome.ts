@@ -59,7 +59,7 @@ export interface TestOutcome extends FailureDetails {
   readonly skipped?: true;
   /** Its check has lost its title in the specification. */
   readonly isUnpaired?: true;
-  /** For a failure, where the test is declared. */
+  /** The line of the test that failed, or else where the test is declared. */
   readonly declared?: Place;
   /** The line of the learner's code that threw, if one did. */
   readonly place?: Place;

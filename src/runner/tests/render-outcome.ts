@@ -1,8 +1,8 @@
-import { join, line, type Line, textOf } from '../../terminal/line.ts';
+import { join, line, plural, type Line, textOf } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { lostImport, lostMethod } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
-import { besideLabel, explanationIn, explanationText, partOf, type Explanation } from './explanation.ts';
+import { besideLabel, explanationIn, explanationText, FURTHER_CASE, givenIn, INDENT, partOf, type Explanation } from './explanation.ts';
 import { firstFailure, furtherTasks, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { printedFor } from './failed-input.ts';
 import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts';
@@ -139,8 +139,27 @@ function excerptLines(number: number, { text, column }: NonNullable<Trouble['exc
 /** A failure message, and the line of the learner's code that threw. */
 export function explanation(message: string, place: Place | undefined, telling: Telling = {}, failure?: Failure): Line[] {
   const { width = Infinity, keys = false } = telling;
-  const lines = fitted(message, width, keys).split('\n').flatMap((each) => wrapPart(each, width - 4).map((part) => line(`    ${part}`)));
-  return [...lines, ...locationLines({ message, place, failure }, telling), BLANK];
+  return [...messageLines(fitted(message, width, keys), width), ...locationLines({ message, place, failure }, telling), BLANK];
+}
+
+/** An event that wraps is indented, so that it does not read as two. */
+function messageLines(message: string, width: number): Line[] {
+  let part: keyof Explanation | undefined;
+  return message.split('\n').flatMap((text) => {
+    if (!text.startsWith(INDENT)) part = partOf(text);
+    return wrapPart(text, width - 4, part === 'given' ? 2 : 0).map((row) => line(`    ${row}`));
+  });
+}
+
+/** A failure's "given" without its first event, without its first two, and so on. The last event always stays. */
+export function shorterGivens(message: string, width: number): Line[][] {
+  const given = givenIn(message);
+  const isFurther = given[0] === FURTHER_CASE;
+  const events = isFurther ? given.slice(1) : given;
+  return events.map((event, dropped) => {
+    const notes = [...(isFurther ? [FURTHER_CASE] : []), ...(dropped > 0 ? [`(after ${plural(dropped, 'event')})`] : [])];
+    return messageLines(explanationText({ given: [[...notes, event].join(' '), ...events.slice(dropped + 1)] }), width);
+  });
 }
 
 /** Where a failure happened, and whether an earlier step or a lost import caused it. */
@@ -173,8 +192,8 @@ export function describeCycle([first, ...others]: readonly string[]): string {
 const NO_BREAK = '\u00a0';
 
 /** Wraps one line of a failure message below its label, and keeps each update on one row. */
-export function wrapPart(text: string, width: number): string[] {
-  const indent = besideLabel(text);
+export function wrapPart(text: string, width: number, hanging = 0): string[] {
+  const indent = besideLabel(text) + hanging;
   if (text.includes(NO_BREAK)) return wrap(text, width, indent);
   const bind = (unit: string): string => (unit.length > width - indent ? unit : unit.replaceAll(' ', NO_BREAK));
   return wrap(text.replaceAll(UNBREAKABLE, bind), width, indent).map((row) => row.replaceAll(NO_BREAK, ' '));
@@ -192,7 +211,7 @@ export function partStartedBy(rendered: Line): keyof Explanation | undefined {
 function fitted(message: string, width: number, keys: boolean): string {
   const told = explanationIn(message);
   if (told === undefined) return message;
-  const because = width === Infinity ? told.because : told.because.replaceAll('\n', ' ');
+  const because = width === Infinity ? told.because : told.because?.replaceAll('\n', ' ');
   const replay = keys && told.replay !== undefined ? `press v, or run: ${told.replay}` : told.replay;
   return explanationText({ ...told, because, replay });
 }

@@ -397,9 +397,10 @@ export class TestRunner {
     const error = errors?.[0] as VitestError | undefined;
     if (error === undefined) return this.#located(step, outcome);
     const failed = this.#located(step, { ...outcome, ...classify(error), place: this.#placeOf(error) });
-    // An error that the test itself has thrown is best read at its own line.
-    const needsLine = failed.place === undefined && (error.name !== 'Explained' || failed.declared === undefined);
-    return needsLine ? { ...failed, declared: this.#placeAmong([testFileOf(step)], error) ?? failed.declared } : failed;
+    // A check without a title in the specification has only `remainingChecks()` there.
+    const { check = 'paired' } = test.meta() as StepTestMeta;
+    if (failed.failure?.kind === 'todo' || (check !== 'paired' && failed.declared !== undefined)) return failed;
+    return { ...failed, declared: this.#placeAmong([testFileOf(step)], error) ?? failed.declared };
   }
 
   /** The innermost frame in one of these files. */

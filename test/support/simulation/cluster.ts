@@ -10,7 +10,7 @@ import type { FailedRun } from '../../../src/runner/tests/own-tests.ts';
 import { noOtherFields, object, probability, refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';
 import { KNOB_NAMES, MOST_MS, type Knobs } from '../../../src/sim/knobs.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
-import { literal, observe, settingTexts, Transcript } from '../transcript.ts';
+import { literal, observe, settingsText, settingTexts, Transcript } from '../transcript.ts';
 import { reportFailures, setLatestRun } from './failure-report.ts';
 import { Script, type LinkChange } from './script.ts';
 import { beliefOf, checkKey, checkType, subjectOf } from './subject.ts';
@@ -69,7 +69,7 @@ export class Cluster<M = unknown> {
   #selected: NodeId = 0;
 
   constructor(subject: Subject, createNode: CreateNode, options: ClusterOptions) {
-    this.#transcript = new Transcript(() => ['a cluster', ...settingTexts(options)].join(', '));
+    this.#transcript = new Transcript(() => `a cluster started${settingsText(settingTexts(options))}`);
     this.#transcript.replay = () => this.#describe().replay;
     this.#subject = subject;
     this.#simulation = withoutWorld(() => new Simulation(subject.scenario, createNode, (event) => this.#log(event)));

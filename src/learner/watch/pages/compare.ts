@@ -1,6 +1,7 @@
 /** The learner's code beside the solution, gap by gap. */
 import { gapsIn, type Gap } from '../../../course/content/gaps.ts';
 import { solutionIfGiven } from '../../../course/content/material.ts';
+import { hasBonusTasks } from '../../../course/content/gap-functions.ts';
 import { styledSolution } from '../../../course/content/variants.ts';
 import { gapNames } from '../../../course/content/gap-functions.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
@@ -38,7 +39,8 @@ function open(session: Session): void {
 }
 
 function comparePage(solutions: Omit<Comparison, 'mine'>, staysOpen: Page['staysOpen']): Page {
-  const toggle = pageKey(['b'], solutions.showsReference === true ? 'plain solution' : 'bonus answers', (session) =>
+  const other = hasBonusTasks(solutions.solution) ? 'bonus answers' : 'reference solution';
+  const toggle = pageKey(['b'], solutions.showsReference === true ? 'plain solution' : other, (session) =>
     session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen)),
   );
   return {
@@ -66,7 +68,7 @@ export function compareLines(comparison: Comparison, columns: number): Line[] {
   if (reference === undefined) return gapLines(comparison, columns);
   const offer = showsReference
     ? 'This is the reference solution. Press b for the plain one.'
-    : 'Press b for the reference solution, which also solves any bonus tasks.';
+    : `Press b for the reference solution${hasBonusTasks(reference) ? ', which also solves the tested bonus tasks' : ''}.`;
   const shown = showsReference ? { ...comparison, solution: reference } : comparison;
   return [...wrap(`  ${offer}`, columns).map((text) => line(text, 'dim')), ...gapLines(shown, columns)];
 }

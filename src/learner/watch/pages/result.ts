@@ -5,6 +5,7 @@ import {
   failureLines,
   isTestSource,
   partStartedBy,
+  shorterGivens,
   tellBrokenEarlier,
   verdictParts,
   warningLines,
@@ -83,7 +84,8 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   const { early, outcome } = state.tests;
   const telling = { width: viewport.columns, keys: true, step: stepOf(state).number };
   const { above, below } = problemBlocks(state);
-  if (early !== undefined) return [...above, ...explanationBlocks(failureLines(early, telling)), ...below];
+  const givens = shorterGivens(shownFailure(state)?.message ?? '', viewport.columns);
+  if (early !== undefined) return [...above, ...explanationBlocks(failureLines(early, telling), givens), ...below];
   if (outcome === undefined) return [directionsBlock(state, viewport)];
   const { explained, counted } = verdictParts(outcome, telling);
   const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
@@ -93,7 +95,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     ...(isStarter ? [directions] : []),
     { priority: 'essential', lines: warningLines(outcome, telling), minRows: 2 },
     ...above,
-    ...(isFailing(state) ? explanationBlocks(explained) : taskBlocks(trimmed(explained))),
+    ...(isFailing(state) ? explanationBlocks(explained, givens) : taskBlocks(trimmed(explained))),
     { priority: 'essential', lines: brokenEarlierLines(state), minRows: 1 },
     { priority: 'low', lines: counted },
     { priority: 'low', lines: stepOf(state).reward === 'cluster' ? [CLUSTER_AHEAD] : [] },
@@ -135,7 +137,6 @@ export function problemSummaryLines(state: WatchState): Line[] {
 const EVIDENCE = { priority: 'high', keepsFirstRow: true } as const;
 /** The evidence is shortened before the reason is. The menu has the key that does what `replay` says. */
 const PARTS: Readonly<Record<string, Omit<TextBlock, 'lines'>>> = {
-  given: EVIDENCE,
   did: EVIDENCE,
   expected: EVIDENCE,
   replay: { priority: 'normal', isExtra: true },
@@ -145,7 +146,7 @@ const PARTS: Readonly<Record<string, Omit<TextBlock, 'lines'>>> = {
 const LABEL_INDENT = 4;
 
 /** Splits a rendered failure at its labels, so that a long part cannot push the others off the screen. */
-function explanationBlocks(explained: readonly Line[]): TextBlock[] {
+function explanationBlocks(explained: readonly Line[], givens: readonly Line[][]): TextBlock[] {
   const parts: { name: string | undefined; lines: Line[] }[] = [];
   for (const each of trimmed(explained)) {
     const name = isTestSource(each) ? 'source' : partStartedBy(each);
@@ -154,7 +155,10 @@ function explanationBlocks(explained: readonly Line[]): TextBlock[] {
     if (last !== undefined && name === undefined && (last.name === undefined || isContinuation)) last.lines.push(each);
     else parts.push({ name, lines: [each] });
   }
-  return parts.map(({ name = '', lines }) => ({ priority: 'essential', ...PARTS[name], lines, minRows: 1 }));
+  return parts.map(({ name = '', lines }) => {
+    if (name === 'given') return { ...EVIDENCE, lines, shorter: givens, minRows: givens.at(-1)?.length ?? 1 };
+    return { priority: 'essential', ...PARTS[name], lines, minRows: 1 };
+  });
 }
 
 /** The first line of the test result, for pages that stay open while the learner types. */

@@ -16,6 +16,8 @@ export interface TextBlock {
   readonly lines: readonly Line[];
   /** The summary may shorten the block to this many rows. By default, it shows all of the block or none. */
   readonly minRows?: number;
+  /** Versions that say what they leave out, longest first. The summary prefers them to cutting off the end. */
+  readonly shorter?: readonly (readonly Line[])[];
   /** The summary has the block's first row even if more important blocks could use it. */
   readonly keepsFirstRow?: boolean;
   /** The summary may leave it out without announcing that. Scrolling still shows it. */
@@ -156,7 +158,9 @@ function allocate(blocks: readonly Block[], rows: number): number[] {
     while (left > 0) {
       const shortened = peers.filter(([index, block]) => heights[index]! > 0 && heights[index]! < fullRows(block));
       if (shortened.length === 0) break;
-      for (const [index] of shortened.slice(0, left)) grant(index, 1);
+      // A block with shorter versions stays readable, so the others are completed first.
+      const cut = shortened.filter(([, block]) => !('shorter' in block));
+      for (const [index] of (cut.length > 0 ? cut : shortened).slice(0, left)) grant(index, 1);
     }
   }
   if (heights[picture]) grant(picture, left);
@@ -167,10 +171,12 @@ function render(block: Block, rows: number, { columns, unicode }: Area): readonl
   if (rows === 0) return [];
   if ('draw' in block) return drawn(block, rows);
   if (rows === block.lines.length) return block.lines;
-  const last = block.lines[rows - 1]!;
+  const lines = block.shorter?.find(({ length }) => length <= rows) ?? block.shorter?.at(-1) ?? block.lines;
+  if (lines.length <= rows) return lines;
+  const last = lines[rows - 1]!;
   const mark = ` ${cutMark(unicode)}`;
   const kept = wrapLine(last, columns - mark.length)[0] ?? [];
-  return [...block.lines.slice(0, rows - 1), join(kept, line(mark, 'dim'))];
+  return [...lines.slice(0, rows - 1), join(kept, line(mark, 'dim'))];
 }
 
 /** Exactly `rows` lines, so that the text around a picture stays in place while it plays. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { nextTodoLine } from '../../../../src/course/content/gap-functions.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
-import { STEPS, testFileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS, STEPS, testFileOf } from '../../../../src/course/content/steps.ts';
 import { SOLUTION_STYLES, styledSolution, workedAnswerFile } from '../../../../src/course/content/variants.ts';
 import { currentStarter, knownSolutions } from '../../../../src/course/source/edition.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
@@ -30,12 +30,15 @@ test('the plain solution is withheld with the reference', () => {
 
 const codeLines = (code: string) => code.replaceAll(/^\s*\/\/ --- .*\n|^ +/gm, '');
 
-test.each(STEPS)('the worked answer of step $number shows whole functions of the plain solution', (step) => {
-  const shown = [...readText(ROOT, workedAnswerFile(step)).matchAll(/^## `(\w+)`\n\n```ts\n([^]*?)```/gm)];
-  const { open } = parsePartialStep(currentStarter(ROOT, step), solutionOf(ROOT, step))!;
-  expect(shown.map(([, name]) => name)).toEqual(open.map(({ name }) => name));
-  for (const [, , code] of shown) expect(codeLines(styledSolution(ROOT, step, 'plain')!)).toContain(codeLines(code!));
-});
+test.each(ALL_STEPS.slice(0, 10))(
+  'the worked answer of step $number shows whole functions of the plain solution',
+  (step) => {
+    const shown = [...readText(ROOT, workedAnswerFile(step)).matchAll(/^## `(\w+)`\n\n```ts\n([^]*?)```/gm)];
+    const { open } = parsePartialStep(currentStarter(ROOT, step), solutionOf(ROOT, step))!;
+    expect(shown.map(([, name]) => name)).toEqual(open.map(({ name }) => name));
+    for (const [, , code] of shown) expect(codeLines(styledSolution(ROOT, step, 'plain')!)).toContain(codeLines(code!));
+  },
+);
 
 test("an instructor's plain alternative replaces the worked answer", () => {
   const root = temporaryFolder();

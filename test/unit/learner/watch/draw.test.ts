@@ -72,7 +72,7 @@ describe('in ten rows', () => {
   test('the evidence is shortened before the reason, and only between words', () => {
     const because = 'every word of this reason matters '.repeat(3).trim();
     const message = explanationText({
-      given: 'unbreakable '.repeat(20),
+      given: ['unbreakable '.repeat(20)],
       did: 'unbreakable '.repeat(20),
       expected: 'less',
       because,
@@ -83,10 +83,22 @@ describe('in ten rows', () => {
     expect(screen).toMatch(/↓ \d+ more line/);
   });
 
+  test.each([[[]], [['a further case:']]])(
+    'a long "given" after %j keeps its last events, and counts the others',
+    (heading) => {
+      const given = [...heading, ...Array.from({ length: 9 }, (_, index) => `event ${index + 1}`)];
+      const message = explanationText({ given, did: 'this', expected: 'that', because: 'a rule' });
+      const screen = openSession().resize(81, 10).after(failed({ message })).screen();
+      const [, note, dropped, first] = /given {6}(.*?) ?\(after (\d) events\) event (\d)/.exec(screen)!;
+      expect([note, Number(first)]).toEqual([heading.join(), Number(dropped) + 1]);
+      expect(screen).toMatch(/\n {15}event 9\n {4}your code[^]*because {4}a rule/);
+    },
+  );
+
   test('a failure that is shown whole announces no more lines', () => {
     const text = 'word '.repeat(20);
     const message = explanationText({
-      given: 'a round',
+      given: ['a round'],
       did: text,
       expected: 'less',
       because: text,
