@@ -7,14 +7,20 @@ declare module 'generated:page' {
   export const workers: Readonly<Record<'runner' | 'language' | 'intake', string>>;
 }
 
+declare module 'generated:tour' {
+  export const markdown: string;
+  /** By step number. A withheld step has none. */
+  export const solutions: Readonly<Record<number, import('../src/gossip/types.ts').CreateNode>>;
+}
+
 declare module 'generated:files' {
   export const files: import('./protocol.ts').Files;
 }
 
 declare module 'generated:tests' {
-  /** Test files as CommonJS, evaluated again for every run. */
   /** For each compiled line of a step's test file, its line in the source. */
   export const sourceLines: Readonly<Record<string, readonly number[]>>;
+  /** Test files as CommonJS, evaluated again for every run. */
   export const scripts: import('./protocol.ts').Files;
   /** The modules they import from src, evaluated once. */
   export const shared: Readonly<Record<string, object>>;

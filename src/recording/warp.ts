@@ -18,6 +18,8 @@ export interface Warp {
   /** From milliseconds since the start of the round to its screen time, from 0 to 1. */
   phaseOf(at: number): number;
   timeOf(phase: number): number;
+  /** The screen time at which a message stops moving. */
+  endOf(flight: Flight): number;
   /** 0 when a message leaves, and 1 when it arrives or is lost. It is below 0 before that, and above 1 afterward. */
   progressOf(flight: Flight, phase: number): number;
 }
@@ -37,6 +39,7 @@ export function warpOf(flights: readonly Flight[]): Warp {
   return {
     legs: lengths.at(-1)! / latency,
     phaseOf,
+    endOf: (flight) => phaseOf(endOf(flight)),
     timeOf: (phase) => (phase >= MOVING ? Infinity : interpolate(phases, times, phase)),
     progressOf(flight, phase) {
       const [start, end] = [phaseOf(startOf(flight)), phaseOf(endOf(flight))];

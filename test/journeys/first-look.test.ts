@@ -55,7 +55,7 @@ test('a test about changed inputs also fails alone, and only a begun bonus task 
   expect(output).toMatch(/several rumors cool.*\[open bonus task\]/);
 });
 
-test('an endless recursion is blamed on its cycle, and the link leads to the line of the test', async () => {
+test('an endless recursion is blamed on its cycle', async () => {
   const workshop = Workshop.fresh();
   solve(
     workshop,
@@ -65,8 +65,15 @@ test('an endless recursion is blamed on its cycle, and the link leads to the lin
   );
   const { stdout } = await workshop.run('step', '6');
   expect(stdout).toMatch(/`hear` keeps calling itself.*\n +at steps\/06/);
+});
+
+test('a failure lists its events, and links to the assertion that failed', async () => {
+  const workshop = Workshop.fresh();
+  solve(workshop, 4, 2, 'if (feedback.news) return;');
+  const { stdout } = await workshop.run('step', '4');
+  expect(stdout).toMatch(/given +your node 0 started \(k: 3\)\n +a client wrote .*\n +a round began\n.*\(2 times\)\n/);
   const line = Number(/test\.ts:(\d+)/.exec(stdout)?.[1]);
-  expect(workshop.read(testFileOf(ALL_STEPS[5]!)).split('\n')[line - 1]).toContain('node.receive(');
+  expect(workshop.read(testFileOf(ALL_STEPS[3]!)).split('\n')[line - 1]).toContain('expect(node.isHot(');
 });
 
 test('a property runs the body that it is given', async () => {

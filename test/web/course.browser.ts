@@ -47,16 +47,14 @@ test('the page is at most 10 MB with recordings in place of solutions', () => {
   expect(statSync(new URL(url)).size).toBeLessThanOrEqual(10e6);
 });
 
-test('the tour plays the recordings of withheld steps, and offers no changes to them', async () => {
+test('the tour plays the recordings of withheld steps, for every setting', async () => {
   const page = await openWith({});
-  await page.goto(`${url}#4?watch=experiment-1`);
-  await page.click('#guide .answers button');
-  await expectText(page, '#guide .conclusion', '21 of 40 nodes had never heard');
-  await expectText(page, '#guide figcaption', 'This is a recording');
-  expect(await page.isVisible('#guide button:text("Partition")')).toBe(false);
-  await page.goto(`${url}#7?watch=finale`);
-  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
-  await page.click('#write');
+  await page.goto(`${url}#6?watch=slow-5&choice=7000`);
+  await expectText(page, '#tour-outcome', 'round 14, with 0 mistakes');
+  await page.goto(`${url}#7?watch=finale-2`);
+  await expectText(page, '#tour-result', '97 of 97');
+  await page.click('#tour-next');
+  await page.click('#tour-write');
   await expectText(page, '#guide .waiting .primary', 'Go to step 1');
 });
 

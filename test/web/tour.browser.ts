@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
@@ -7,12 +8,14 @@ import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
 import { launch } from './support.ts';
 
-const UPRIGHT = { width: 390, height: 844 };
+const UPRIGHT = { width: 390, height: 664 };
 const SIDEWAYS = { width: 844, height: 390 };
 const PRIMARY = '#guide .primary:not(.toggle)';
 const url = inject('page');
 const browser = await launch();
 afterAll(() => browser.close());
+
+const answersUpTo = (last: number) => ALL_STEPS.slice(0, last).map((step) => styledSolution(ROOT, step, 'plain')!);
 
 async function openPhone(hash: string, sources: string[] = [], viewport = UPRIGHT): Promise<Page> {
   const page = await browser.newPage({ viewport, isMobile: true, hasTouch: true, reducedMotion: 'reduce' });
@@ -30,7 +33,7 @@ async function openPhone(hash: string, sources: string[] = [], viewport = UPRIGH
 /** Runs in the page, after the next frame. Lists what would trouble someone who watches on a phone. */
 async function screenFaults(primary: string): Promise<string[]> {
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-  const faults = [...document.querySelectorAll(':is(header, #guide) *')]
+  const faults = [...document.querySelectorAll(':is(header, #guide, #tour) *')]
     .filter((each) => each.checkVisibility() && [...each.childNodes].some((node) => node instanceof Text))
     .filter((each) => parseFloat(getComputedStyle(each).fontSize) < 12)
     .map((each) => `"${each.textContent}" is too small`);
@@ -42,65 +45,96 @@ async function screenFaults(primary: string): Promise<string[]> {
   return [...faults, ...(document.body.innerText.match(/your (code|nodes?|step)\b/gi) ?? [])];
 }
 
+async function reach(page: Page, number: number): Promise<void> {
+  await page.waitForSelector(`#tour[data-state=ended] #tour-count:text-matches("^${number} ")`);
+}
+
 test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whatever the saved code', async (viewport) => {
   const page = await openPhone('#home', ['export function selectPeers('], viewport);
   const stored = () => page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
   const before = await stored();
-  const texts = new Map<string, string>();
+  let story = '';
   await page.tap('text=Watch without coding');
-  for (;;) {
-    await page.waitForFunction(() => history.state?.url === location.href);
-    await page
-      .locator('#guide :is(.loading, .run:not(.held) + .conclusion:empty)')
-      .first()
-      .waitFor({ state: 'detached' });
-    expect(await page.evaluate(screenFaults, PRIMARY), page.url()).toEqual([]);
-    texts.set(new URL(page.url()).hash, await page.innerText('#guide'));
-    if ((await page.innerText(PRIMARY)) === 'Write step 1') break;
-    await page.tap(PRIMARY);
+  for (let number = 1; ; number++) {
+    await reach(page, number);
+    expect(await page.evaluate(screenFaults, '#tour .primary'), page.url()).toEqual([]);
+    const sizes = await page.$$eval('#tour canvas', (all) =>
+      all.map((each) => Math.min(each.clientWidth, each.clientHeight)),
+    );
+    expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(280);
+    story += await page.innerText('#tour-words');
+    if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
+    await page.tap('#tour-next');
   }
-  for (let step = 1; step <= 7; step++) {
-    expect(texts.get(`#${step}?watch=scene`)).toContain('How it works');
-    expect(texts.get(`#${step}?watch=run`)).toContain('The reference solution');
-    if (step > 1) expect(texts.get(`#${step}?watch=experiment-1`)).toContain('The answer is');
-  }
-  expect(texts.get('#7?watch=finale')).toMatch(/has 100,[^]*all 97 live nodes.*94 of 97/);
-  expect(texts.get('#7?watch=takeaways')).toContain('Those need consensus');
-  expect(await stored()).toEqual(before);
+  expect(story).toMatch(/doubles[^]*eventual consistency[^]*94 of 97[^]*97 of 97[^]*consensus/);
+  expect(await stored()).toEqual({ ...before, 'rumor-has-it:tour': expect.any(String) });
 });
 
-test('a reload keeps the frame of a scene, and a prediction', async () => {
-  const page = await openPhone('#4?watch=scene');
-  await page.tap(PRIMARY);
+test('keys, Back and a reload keep the place and the choice, and a visitor can continue', async () => {
+  const page = await openPhone('#2?watch=fast-3');
+  await page.tap('text=about 50');
   await page.reload();
-  await expectText(page, '#guide figcaption', ' 2 of ');
-  await page.goto(`${url}#4?watch=experiment-1`);
-  await expectText(page, '#guide .held .conditions', 'Partition');
-  await page.tap('#guide .answers button');
+  await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is about 18.');
+  for (const key of ['PageDown', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
+  await reach(page, 9);
+  await page.goBack();
+  await reach(page, 10);
+
+  await page.goto(`${url}#4?watch=stop-5`);
+  await expectText(page, '#tour-verdict', 'Too soon');
+  await page.locator('#tour-slider').fill('2');
+  await expectText(page, '#tour-verdict', 'You met the goal');
   await page.reload();
-  await expectText(page, '#guide .conclusion', 'You predicted a) 20 or more. Correct.');
+  await expectText(page, '#tour-value', '3 replies');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+  await page.tap('text=Full walkthrough');
+  await expectText(page, '#dialog figcaption', '1 of ');
+  await page.keyboard.press('Escape');
+  await page.waitForURL(/choice=3$/);
+
+  await page.goto(url);
+  await page.tap('text=Continue watching');
+  await reach(page, 21);
+});
+
+test('the tour runs on the first 250 kB of the page, and says that the workshop is loading', async () => {
+  const page = await openPhone('');
+  await page.route('http://localhost/', (route) =>
+    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(url)).subarray(0, 250_000) }),
+  );
+  await page.goto('http://localhost/');
+  await expectText(page, '#demo-count', 'of 200 know');
+  await page.tap('#start');
+  await page.waitForSelector('#awaiting');
+  await page.tap('#watch');
+  await reach(page, 1);
+});
+
+test('the page calls no method that Safari 16.4 lacks', () => {
+  expect(
+    readFileSync(new URL(url), 'utf8').match(
+      /\.(checkVisibility|withResolvers|groupBy|canParse)\(|AbortSignal\.any/,
+    )?.[0],
+  ).toBeUndefined();
 });
 
 test('a partition of a finished run keeps the rumor on one side, until it heals', async () => {
-  const page = await openPhone('#2?watch=run');
+  const page = await openPhone('#2', answersUpTo(2));
   await expectText(page, '#guide .sentence', 'all 40 nodes');
   await page.tap('#guide button:text("Partition")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/not reached\s+20/);
   expect(await page.innerText('#guide')).not.toContain('all 40 nodes');
   await page.tap('#guide button:text("Heal")');
-  await expect.poll(() => page.innerText('#guide .legend')).toMatch(/hot\s+40/);
+  await expect.poll(() => page.innerText('#guide .legend')).toMatch(/has the rumor\s+40/);
 });
 
-test("step 07's run goes on until a late heal is repaired, and Back returns to the scene's end", async () => {
-  const page = await openPhone('#7?watch=run');
+test("step 07's run goes on until a late heal is repaired", async () => {
+  const page = await openPhone('#7', answersUpTo(7));
   await expectText(page, '#guide .round', 'Round 45 of 45');
   await page.tap('#guide button:text("Partition")');
   await page.tap('#guide button:text("Heal")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/seen alive\s+40/);
-  await page.tap('#guide button:text("Back")');
-  await expectText(page, PRIMARY, 'See it run');
 });
 
 test('a link to a later step shows no failure, and leads to the tour and to the gap', async () => {
@@ -110,7 +144,9 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   while ((await page.innerText(PRIMARY)) === 'Next') await page.tap(PRIMARY);
   expect(await page.evaluate(screenFaults, PRIMARY)).toEqual([]);
   await page.tap('text=Keep watching');
-  await page.tap('#write');
+  await reach(page, 17);
+  await page.goto(`${url}#4?watch=stop-5`);
+  await page.tap('#tour-write');
   await page.tap('#guide button:text("Catch up")');
   await page.tap('text=Use the solutions');
   await page.tap('text=Go to the code');
@@ -122,8 +158,7 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
 });
 
 test("step 08 ends on the finale, run on the learner's code, and then the takeaways", async () => {
-  const sources = ALL_STEPS.slice(0, 8).map((step) => styledSolution(ROOT, step, 'plain')!);
-  const page = await openPhone('#8', sources);
+  const page = await openPhone('#8', answersUpTo(8));
   await expectText(page, '#guide .conclusion', 'all 97 live nodes');
   expect(await page.innerText('#guide')).toMatch(/Your code[^]*all 97[^]*Those need consensus/);
 });

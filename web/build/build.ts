@@ -8,6 +8,7 @@ import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Files } from '../protocol.ts';
+import { parseTour, runsIn, TOUR_DEMO_SUFFIX, TOUR_FILE, tourDemoFile } from '../../src/canvas/model/tour.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { Reference } from './reference.ts';
@@ -21,7 +22,7 @@ export interface BuildOptions {
   readonly exclude?: readonly string[] | undefined;
 }
 
-const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 'diagrams', 'guide', 'welcome'];
+const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 'diagrams', 'guide', 'welcome', 'tour'];
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {
@@ -52,12 +53,37 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
   });
   const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css'];
   const sheets = [...shared, ...STYLES.map((name) => `web/page/style/${name}.css`)];
-  const style = sheets.map((path) => readText(ROOT, path)).join('\n');
-  // esbuild escapes closing script tags, but an HTML comment opener also changes how a script element is parsed.
-  const inline = script.replaceAll('<!--', '\\x3c!--');
+  const style = transformSync(sheets.map((path) => readText(ROOT, path)).join('\n'), {
+    loader: 'css',
+    minifyWhitespace: true,
+  }).code;
+  // A browser runs each script as it arrives, so the tour does not wait for the workshop.
+  const scripts = [...(await buildTour(reference)), scriptElement(script)];
   return readText(ROOT, 'web/page/index.html')
     .replace('<!-- style -->', () => `<style>${style}</style>`)
-    .replace('<!-- script -->', () => `<script>${inline}</script>`);
+    .replace('<!-- script -->', () => scripts.join('\n'));
+}
+
+function scriptElement(script: string): string {
+  // esbuild escapes closing script tags, but an HTML comment opener also changes how a script element is parsed.
+  return `<script>${script.replaceAll('<!--', '\\x3c!--')}</script>`;
+}
+
+/** The tour's script, followed by the recordings of withheld steps in the order in which it plays them. */
+async function buildTour(reference: Reference): Promise<string[]> {
+  const markdown = readText(ROOT, TOUR_FILE);
+  const runs = runsIn(parseTour(markdown));
+  const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
+  const script = await bundle('tour/main.ts', {
+    'generated:files': dataModule({ files: {} }),
+    'generated:tour': dataModule({ markdown }) + reference.nodesModule(steps),
+  });
+  const demos = await reference.demos();
+  const files = [...new Set(runs.map(tourDemoFile))].filter((file) => file in demos);
+  return [
+    scriptElement(script),
+    ...files.map((file) => `<script type="text/plain" id="${file}">${demos[file]}</script>`),
+  ];
 }
 
 export async function buildRunner({
@@ -71,7 +97,7 @@ export async function buildRunner({
     ...Object.fromEntries(limitedHints(ROOT, readCourse(ROOT))),
     ...reference.providedHelpers(),
     ...reference.files(),
-    ...(await reference.demos()),
+    ...Object.fromEntries(Object.entries(await reference.demos()).filter(([path]) => !path.endsWith(TOUR_DEMO_SUFFIX))),
     ...scenarioFilesIn(articleRoot, exclude),
     ...Object.fromEntries(articlesIn(articleRoot, exclude).map(({ id, markdown }) => [`${id}/README.md`, markdown])),
   };

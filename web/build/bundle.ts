@@ -39,7 +39,7 @@ export async function bundle(entry: string, generated: Readonly<Record<string, s
     bundle: true,
     write: false,
     minify: true,
-    target: 'es2023',
+    target: ['es2023', 'safari16.4'],
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
     define: { 'process.env': '{}', 'process.platform': '"browser"' },

@@ -56,6 +56,16 @@ export class Reference {
     return paths.filter((path) => isForStudents(path, this.#releasedThrough) && isFile(join(ROOT, path)));
   }
 
+  /** A module whose `solutions` has the `createNode` of each of these steps that is released. */
+  nodesModule(steps: readonly Step[]): string {
+    const released = steps.filter((step) => this.solution(step) !== undefined);
+    const imports = released.map(
+      (step) => `import { createNode as step${step.number} } from './solutions/${fileOf(step)}';`,
+    );
+    const entries = released.map(({ number }) => `${number}: step${number}`);
+    return [...imports, `export const solutions = { ${entries.join(', ')} };`].join('\n');
+  }
+
   starter(step: Step): string {
     return knownStarters(ROOT, step)[0] ?? readText(ROOT, `steps/${fileOf(step)}`);
   }

@@ -7,17 +7,17 @@ import { labelOf } from '../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../protocol.ts';
 import { catchUp, reset, undo } from './actions.ts';
 import { closeFailureEvents } from './debugger/failure-events.ts';
-import { byId, closeDialog, onPress } from './dom.ts';
+import { byId, closeDialog, onPress, showDialog } from './dom.ts';
 import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/editor.ts';
 import { emit, on } from './events.ts';
 import { clearHints } from './hints.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
-import { maximize, returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
+import { returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
 import { scrollToSection, showDocument } from './lesson/markdown.ts';
 import { setUpRoom } from './room.ts';
-import { currentRoute, historyState, linkToTask, WELCOME } from './route.ts';
+import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
@@ -28,9 +28,8 @@ import { setUpUpdates } from './update.ts';
 import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
 import { beginVisit } from './guide/visit.ts';
 import { refreshSuccess } from './panels.ts';
-import { findStop, type Stop } from '../../src/learner/model/tour.ts';
 import { goToTask } from './guide/parts.ts';
-import { TOUR, tourLink } from './guide/tour.ts';
+import { renderWalkthrough } from './lesson/walkthrough.ts';
 
 const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
@@ -39,17 +38,17 @@ const reader = byId('lesson');
 /** The step in the editor. It is undefined at first, on the tour, and beside an incident. */
 let lesson: Lesson | undefined;
 let page = '';
-let stop: Stop | undefined;
 
 function openRoute(): void {
   const route = currentRoute();
+  // The tour has its own script, which has already seen this address.
+  if (document.body.classList.contains('touring')) return openTour(route);
   const place = historyState() as Place | null;
   const lastStep = lessons[load('step', 0) - 1];
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
   const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
-  const previous = stop === undefined ? page : undefined;
-  stop = route.stop === undefined ? undefined : findStop(TOUR, Number(wanted), route.stop);
+  const previous = page;
   page = article?.id ?? String(step?.number ?? WELCOME);
   // Remove the section from the address, so that a reload keeps the reader's place.
   if (route.page !== page || route.section !== undefined || route.skipsOpening)
@@ -60,7 +59,6 @@ function openRoute(): void {
   closeGuide();
   document.body.classList.toggle('welcome', step === undefined);
   document.body.classList.toggle('incident', article !== undefined);
-  document.body.classList.toggle('touring', stop !== undefined);
   byId('welcome').hidden = step !== undefined;
   byId('workshop').hidden = step === undefined;
   if (step === undefined) {
@@ -70,7 +68,6 @@ function openRoute(): void {
     return;
   }
   byId('menu-step').textContent = article ? '' : labelOf(step.number);
-  if (stop !== undefined) return openStop(step);
   openPage(step, article);
   if (article) {
     lesson = undefined;
@@ -84,6 +81,13 @@ function openRoute(): void {
     if (route.skipsOpening) goToTask();
   }
   if (route.section !== undefined) showSection(route.section);
+}
+
+function closePage(): void {
+  cancelTests();
+  closeFailureEvents();
+  discardFigures();
+  closeGuide();
 }
 
 function showSection(section: string): void {
@@ -102,7 +106,6 @@ function openPage(step: Lesson, article: Article | undefined): void {
   save('article', article?.id ?? '');
   document.title = `${(article ?? step).title} · Rumor Has It`;
   byId('page-title').textContent = (article ?? step).title;
-  closeFailureEvents();
   const front = article ? 'lesson' : 'guide';
   selectPanel(front);
   showPane(front);
@@ -132,26 +135,23 @@ function openStep(step: Lesson): void {
   void runTests(step);
 }
 
-function openStop(step: Lesson): void {
+/** Only a chapter's full walkthrough needs the workshop. */
+function openTour(route: Route): void {
   lesson = undefined;
-  cancelTests();
-  document.title = `${step.title} · Rumor Has It`;
-  byId('menu-title').textContent = step.title;
-  byId<HTMLAnchorElement>('write').href = linkToTask(step.number);
-  resetSimulation(step);
-  selectPanel('guide');
-  showPane('guide');
-  maximize(undefined);
-  showProgress();
-  beginVisit(step, stop);
-  openGuide(step);
+  page = '';
+  closeDialog();
+  closePage();
+  const { title, walkthrough } = lessons[Number(route.page) - 1]!;
+  if (route.showsWalkthrough !== true || walkthrough === undefined) return;
+  const figure = renderWalkthrough(walkthrough, { onward: { label: 'Done', run: closeDialog } });
+  showDialog(title, figure);
+  figure.querySelector<HTMLElement>('.primary')!.focus();
 }
 
 function showProgress(): void {
   for (const [index, each] of lessons.entries()) {
     const link = links[index]!;
     const standing = standingOfStep(each);
-    link.href = (stop && tourLink(each)) ?? `#${each.number}`;
     link.className = standing.replace(' ', '-');
     link.title = `${each.title} (${standing === 'unknown' ? 'not tested yet' : standing})`;
     link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');
@@ -203,10 +203,13 @@ reader.addEventListener('scroll', () => {
   if (reader.offsetParent !== null) save(`scroll:${page}`, Math.round(reader.scrollTop));
 });
 addEventListener('hashchange', openRoute);
+byId('dialog').addEventListener('close', () => {
+  if (currentRoute().showsWalkthrough) location.replace(location.hash.replace('&walkthrough', ''));
+});
 // A link to a section of the open page adds no history entry, from which Back would lead nowhere.
 addEventListener('click', (event) => {
   const [linked, section] = (event.target as Element).closest('a')?.getAttribute('href')?.split('?section=') ?? [];
-  if (stop !== undefined || linked !== `#${page}` || section === undefined) return;
+  if (linked !== `#${page}` || section === undefined) return;
   event.preventDefault();
   closeDialog();
   showSection(section);
@@ -228,4 +231,5 @@ setUpGuide();
 setUpSimulation();
 setUpLab();
 setUpRoom(() => lesson);
+document.body.classList.remove('starting');
 openRoute();

@@ -1,6 +1,5 @@
 /** The URL fragment: `home`, a step number or an article's folder, optionally followed by a place within that page. */
 import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
-import type { Stop } from '../../src/learner/model/tour.ts';
 
 export const WELCOME = 'home';
 
@@ -19,21 +18,30 @@ export interface Route {
   readonly page: string;
   readonly run?: LinkedRun;
   readonly section?: string | undefined;
-  /** The name of a stop on the tour. */
-  readonly stop?: string | undefined;
+  /** The name of a screen of the tour, and the reader's guess or setting for it. */
+  readonly screen?: string | undefined;
+  readonly choice?: string | undefined;
+  readonly showsWalkthrough?: boolean;
   readonly skipsOpening?: boolean;
 }
 
 export function currentRoute(): Route {
   const [page = '', ...query] = location.hash.slice(1).split('?');
   const parameters = new URLSearchParams(query.join('?'));
-  const { play: args, file, view, section, watch: stop } = Object.fromEntries(parameters);
-  if (args === undefined) return { page, section, stop, skipsOpening: parameters.has('task') };
-  return { page, run: { args, file, view } };
+  const { play: args, file, view, section, watch: screen, choice } = Object.fromEntries(parameters);
+  if (args !== undefined) return { page, run: { args, file, view } };
+  return {
+    page,
+    section,
+    screen,
+    choice,
+    showsWalkthrough: parameters.has('walkthrough'),
+    skipsOpening: parameters.has('task'),
+  };
 }
 
-export function linkToStop({ step, name }: Stop): string {
-  return `#${step}?watch=${name}`;
+export function linkToTour(step: number, screen?: string): string {
+  return `#${step}?watch${screen === undefined ? '' : `=${screen}`}`;
 }
 
 export function linkToTask(step: number): string {

@@ -4,9 +4,8 @@ import type { Step } from '../../src/course/content/steps.ts';
 import type { StepRecord } from '../../src/course/content/submission-record.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
+import { PREFIX, VERSION } from './storage-format.ts';
 
-const PREFIX = 'rumor-has-it:';
-const VERSION = 1;
 const OTHER_FILES = 'other-files';
 
 export interface Work extends StepRecord {

@@ -95,13 +95,17 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
 }
 
 function scriptUrl(packedScript: string): Promise<string> {
-  if (!scriptUrls.has(packedScript)) scriptUrls.set(packedScript, unpack(packedScript));
+  if (!scriptUrls.has(packedScript)) scriptUrls.set(packedScript, unpack(packedScript).then(urlOfScript));
   return scriptUrls.get(packedScript)!;
 }
 
-async function unpack(base64: string): Promise<string> {
+/** Decodes what the build has gzipped and encoded. */
+export async function unpack(base64: string): Promise<Blob> {
   const binary = atob(base64);
   const bytes = new Uint8Array(binary.length).map((_, i) => binary.charCodeAt(i));
-  const script = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).blob();
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).blob();
+}
+
+function urlOfScript(script: Blob): string {
   return URL.createObjectURL(new Blob([script], { type: 'text/javascript' }));
 }

@@ -10,6 +10,10 @@ import { toScreen, type Viewport } from './viewport.ts';
 export interface MovingFlight extends MovingMessage {
   /** The share of the way at which it ends: less than 1 if it is lost. */
   readonly reach: number;
+  /** Another message on its link has a label too, so this one's goes on the other side. */
+  readonly isReply?: boolean;
+  /** Once it has arrived, an arrowhead shows its direction. */
+  readonly hasArrow?: boolean;
 }
 
 /** Above this many nodes the lines between them would hide the network. */
@@ -59,9 +63,25 @@ export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places
     ctx.moveTo(from.x, from.y);
     ctx.lineTo(to.x, to.y);
     ctx.stroke();
+    if (moving.hasArrow === true && progress >= 1 && moving.reach === 1) paintArrowhead(ctx, from, to, view.radius);
   }
   ctx.setLineDash([]);
   ctx.globalAlpha = 1;
+}
+
+/** In the color of its line, just outside the node at `to`. */
+function paintArrowhead(ctx: CanvasRenderingContext2D, from: Point, to: Point, radius: number): void {
+  ctx.save();
+  ctx.translate(to.x, to.y);
+  ctx.rotate(Math.atan2(from.y - to.y, from.x - to.x));
+  ctx.globalAlpha = 1;
+  ctx.fillStyle = ctx.strokeStyle;
+  ctx.beginPath();
+  ctx.moveTo(radius, 0);
+  ctx.lineTo(radius * 1.9, radius * 0.45);
+  ctx.lineTo(radius * 1.9, radius * -0.45);
+  ctx.fill();
+  ctx.restore();
 }
 
 function markSize(view: Viewport): number {
@@ -81,12 +101,13 @@ export function paintMessageLabel(ctx: CanvasRenderingContext2D, view: Viewport,
   const middle = placeOf(view, places, { ...moving, progress: 0.5 });
   const center = toScreen(view, { x: 0, y: 0 });
   ctx.save();
-  ctx.font = 'bold 13px system-ui, sans-serif';
+  const size = Math.max(13, Math.round(view.radius * 0.8));
+  ctx.font = `bold ${size}px system-ui, sans-serif`;
   const width = ctx.measureText(moving.label).width + 8;
   // Toward the center, so that a label between neighbors covers no node.
   const x = middle.x + ((center.x - middle.x) / view.scale) * (width / 2 + 12);
-  const y = middle.y + (middle.y > center.y ? -18 : 18);
-  ctx.clearRect(x - width / 2, y - 9, width, 18);
+  const y = middle.y + (middle.y > center.y ? -18 : 18) * (moving.isReply === true ? -1 : 1);
+  ctx.clearRect(x - width / 2, y - size * 0.7, width, size * 1.4);
   ctx.fillStyle = lookOf(moving).color;
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';

@@ -25,6 +25,7 @@ export interface Scene {
   /** The nodes that the caption names. */
   readonly named?: readonly NodeId[] | undefined;
   readonly slow?: readonly NodeId[];
+  readonly marksLosses?: boolean;
   readonly pending: readonly Pending[];
   /** The message that was asked. */
   readonly asked: Flight | undefined;
@@ -53,7 +54,7 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
       if (apart !== undefined) paintSide(under, view, apart.map((node) => places[node]!));
       paintLines(under, view, places, drawn);
       if (cut !== undefined) paintCut(under, view, cut);
-      for (const each of drawn) if (each.flight.outcome === 'lost') paintLost(under, view, places, each);
+      for (const each of drawn) if (each.flight.outcome === 'lost' && scene.marksLosses !== false) paintLost(under, view, places, each);
     });
   }
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);

@@ -20,6 +20,10 @@ import type { Cue } from '../../view/playing/player.ts';
 /** What a run looks like at a moment. It keeps what has not changed since the last picture. */
 export class Picture {
   marksSlowNodes = true;
+  /** Whether to put a cross on a lost message, and a mark on a node that is about to change. */
+  hasMarks = true;
+  /** Shows what each node believes about this one, whatever the view would choose. */
+  about: number | undefined;
   /** A slide chooses a node only to point at it. In the browser edition, choosing a node selects it. */
   showsChosenTraffic = false;
   /** Set by a front end that tells the run's story. The deck has its own stops. */
@@ -77,7 +81,8 @@ export class Picture {
     const asked = run.film?.frames[round]?.motion?.flights[run.asked?.message ?? -1];
     const scene = {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
-      selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing ? [] : run.pending,
+      selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing || !this.hasMarks ? [] : run.pending,
+      marksLosses: this.hasMarks,
       named: this.cue.spotlight?.moment.nodes,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],
     };
@@ -126,7 +131,7 @@ export class Picture {
   }
 
   #sceneAt(position: number): RoundScene {
-    return sceneOf(this.#run.film!, roundAt(position).round, { selected: this.#selected });
+    return sceneOf(this.#run.film!, roundAt(position).round, { selected: this.#selected, about: this.about });
   }
 
   #looksAt(position: number): { readonly kinds: Looks; readonly looks: readonly Look[] } {

@@ -18,6 +18,8 @@ export interface Pointed {
   cuts: boolean;
   /** In a page that scrolls, a moving finger neither draws a line nor clicks. */
   readonly scrollsOnTouch?: boolean;
+  /** A tap that hits nothing picks the nearest node, however far that is. */
+  readonly picksNearest?: boolean;
   node(node: NodeId): void;
   message(flight: MovingFlight): void;
   /** A line is being drawn; undefined when it is drawn, or given up. */
@@ -57,6 +59,11 @@ export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): vo
   });
 }
 
+/** For a network in which a tap can only mean a node. */
+export function listenToTaps(canvas: HTMLCanvasElement, places: Pointed['places'], node: Pointed['node']): void {
+  listenToPointer(canvas, { places, node, picksNearest: true, scrollsOnTouch: true, cuts: false, flights: () => [], message() {}, drag() {}, cut() {} });
+}
+
 /** Where the pointer is, in pixels of the slide, which Reveal scales. */
 function placeIn(canvas: HTMLCanvasElement, event: PointerEvent): Point {
   const box = canvas.getBoundingClientRect();
@@ -69,7 +76,9 @@ function click(view: Viewport, at: Point, pointed: Pointed): void {
   const node = nearest(pointed.places(), fromScreen(view, at), NODE_REACH / view.scale);
   if (node !== undefined) return pointed.node(node);
   const flight = messageNear(view, pointed, at);
-  if (flight !== undefined) pointed.message(flight);
+  if (flight !== undefined) return pointed.message(flight);
+  const distant = pointed.picksNearest === true ? nearest(pointed.places(), fromScreen(view, at), Infinity) : undefined;
+  if (distant !== undefined) pointed.node(distant);
 }
 
 /** The message whose mark is near; if there is none, the one whose line is. */

@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { scenarioOf } from '../../canvas/model/settings.ts';
+import { parseTour, runsIn, TOUR_FILE, tourDemoFile } from '../../canvas/model/tour.ts';
 import { readText } from '../../course/content/material.ts';
 import {
   ALL_STEPS,
@@ -31,7 +33,7 @@ const PLAY: Grammar = {
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard and featured run, its experiments, the finale, and every quoted run. */
+/** Records each withheld step's standard and featured run, its experiments, the finale, the tour and quoted runs. */
 export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
@@ -39,11 +41,18 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   );
   const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step)).map(({ run }) => run.join(' '));
   const commands = [FINALE.run, FINALE.baseline, ...experiments, ...pages.flatMap(commandsIn)];
-  const runs = [...standardRuns, ...commands.map(runOf)];
+  const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({
+    ...run,
+    file: demoFile(run.step, run.scenario),
+  }));
+  const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
+    step: ALL_STEPS[settings.step - 1]!,
+    scenario: scenarioOf(settings),
+    file: tourDemoFile(settings),
+  }));
   const read = readerOf(ROOT);
   const demos = new Map<string, Buffer>();
-  for (const { step, scenario } of runs) {
-    const file = demoFile(step, scenario);
+  for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
     if (step.number <= released || demos.has(file)) continue;
     demos.set(file, await recordDemo(step, scenario, read));
   }

@@ -6,12 +6,9 @@ import type { Walkthrough } from '../../recording/walkthrough.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { Written } from './standing.ts';
-import type { Stop } from './tour.ts';
 
 /** What has happened since the learner opened the step. */
 export interface Visit {
-  /** The learner is on the tour, where their code plays no part. */
-  readonly stop?: Stop | undefined;
   /** See `awaitedStep`. */
   readonly awaited?: Step | undefined;
   /** The step's file is still the starter, and the learner has not moved past its introduction. */
@@ -35,7 +32,6 @@ export interface NextActions {
 }
 
 export type Phase =
-  | { readonly kind: 'touring'; readonly stop: Stop }
   /** Shows the problem and the walkthrough. */
   | { readonly kind: 'opening' }
   /** An earlier step is not written, which is no failure. Offers to watch this step, or to catch up. */
@@ -56,8 +52,7 @@ export type Phase =
 export type Evidence = 'event' | 'run';
 
 export function phaseOf(visit: Visit): Phase {
-  const { stop, awaited, isOpening, outcome, early, experiment, experiments = [], experimentsTried = 0 } = visit;
-  if (stop !== undefined) return { kind: 'touring', stop };
+  const { awaited, isOpening, outcome, early, experiment, experiments = [], experimentsTried = 0 } = visit;
   if (isOpening === true) return { kind: 'opening' };
   if (awaited !== undefined) return { kind: 'waiting', awaited };
   if (early !== undefined) return failing(early);

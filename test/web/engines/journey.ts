@@ -60,5 +60,16 @@ await click('[data-panel=lesson]');
 await run('location.replace("#2?play=2")');
 await expectText('#filename', '02-push');
 assert.equal(await run('return document.querySelector("#simulation").offsetParent === null'), false);
+
+// The whole tour, of which only the first screen has to move.
+await run('document.body.dataset.errors = ""; onerror = (message) => { document.body.dataset.errors += message; }');
+await run('location.assign("#1?watch")');
+const screens = Number((await expectText('#tour-count', '1 of ')).split(' ').at(-1));
+await run('matchMedia = () => ({ matches: true })');
+for (let number = 1; number <= screens; number++) {
+  await expectText('#tour[data-state=ended] #tour-count', `${number} of `);
+  if (number < screens) await click('#tour-next');
+}
+assert.equal(await run('return document.body.dataset.errors'), '');
 console.log('The journey is complete.');
 process.exit(0);

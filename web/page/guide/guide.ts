@@ -68,7 +68,7 @@ export function openGuide(lesson: Lesson): void {
 }
 
 function primaryButton(): HTMLElement | null {
-  return panel.querySelector(':is(.opening, .stop .onward, .waiting) .primary');
+  return panel.querySelector(':is(.opening, .waiting) .primary');
 }
 
 /** Call this with each test result. `inspect` repeats a failing test, and records its events. */

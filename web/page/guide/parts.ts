@@ -2,8 +2,14 @@
 import { renderCard } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
-import { dependenciesOf, labelOf, type Step } from '../../../src/course/content/steps.ts';
-import { takeawaysAfter } from '../../../src/course/content/takeaways.ts';
+import {
+  dependenciesOf,
+  featuredArguments,
+  labelOf,
+  STORE_STEP,
+  type Step,
+} from '../../../src/course/content/steps.ts';
+import { REAL_SYSTEMS_PAGE, takeawaysAfter, type Takeaways } from '../../../src/course/content/takeaways.ts';
 import { exampleOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
 import { exchangesIn, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
@@ -12,7 +18,7 @@ import type { Lesson, TestReport } from '../../protocol.ts';
 import { focusEditor } from '../editor/editor.ts';
 import { replayRun } from '../lesson/commands.ts';
 import { renderExperiment, renderFinale } from '../lesson/experiment.ts';
-import { renderFigure } from '../lesson/figure.ts';
+import { addFigure, renderFigure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
 import { currentPhase, moveOn } from './visit.ts';
@@ -20,8 +26,8 @@ import { catchUp } from '../actions.ts';
 import { showPane } from '../layout.ts';
 import { lessonOf } from '../store.ts';
 import { hasPassed } from '../testing.ts';
-import { renderOnward, renderStandardRun, renderTakeaways, titleOf } from './pieces.ts';
-import { renderStop, tourLink } from './tour.ts';
+import { showDocument } from '../lesson/markdown.ts';
+import { linkToTour } from '../route.ts';
 import { FINALE } from '../../../src/course/content/finale.ts';
 
 export interface Material {
@@ -41,8 +47,6 @@ export interface Part {
 export function partsOf(phase: Phase, material: Material): Part[] {
   const { lesson } = material;
   switch (phase.kind) {
-    case 'touring':
-      return [{ key: 'stop', render: () => renderStop(phase.stop, lesson) }];
     case 'opening':
       return [{ key: 'opening', render: () => renderOpening(lesson) }];
     case 'waiting':
@@ -94,7 +98,7 @@ function titleRow(...content: HTMLElement[]): HTMLElement {
 
 /** A small screen shows the guide without the editor and the result, so it needs a way on of its own. */
 function onwardPart(label: string, run: () => void): Part {
-  return { key: label, render: () => renderOnward(button(label, run, 'primary')) };
+  return { key: label, render: () => el('div', { class: 'onward row' }, button(label, run, 'primary')) };
 }
 
 function nextPart({ untried, nextStep }: NextActions): Part {
@@ -118,14 +122,14 @@ function renderOpening(lesson: Lesson): HTMLElement {
     const lessonLink = el('a', { href: `#${number}?section=the-idea` }, 'Read the idea first');
     return el('div', {}, titleRow(name), problem, titleRow(button('Your turn', goToTask, 'primary'), lessonLink));
   }
-  const href = tourLink(lesson, 'run');
+  const href = tourLink(lesson);
   const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
   const scene = renderWalkthrough(walkthrough, { onward: { label: 'Your turn', run: goToTask }, alternative });
   return el('div', { class: 'opening' }, titleRow(name, button('Skip to the task', goToTask, 'link')), problem, scene);
 }
 
 export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
-  const href = tourLink(lesson, currentPhase().kind === 'opening' ? 'scene' : 'run');
+  const href = tourLink(lesson);
   const canCatchUp = dependenciesOf(lesson).every((step) => lessonOf(step).solution !== undefined || hasPassed(step));
   const choices: HTMLElement[] = [
     el('a', { href: `#${awaited.number}`, class: 'button' }, `Go to step ${awaited.number}`),
@@ -153,10 +157,7 @@ function runParts({ lesson, hasSeenRun: opensAtResult }: Material): Part[] {
   if (lesson.reward === 'cluster') {
     return [heading(FINALE.title), { key: 'run', render: () => renderFinale({}, opensAtResult) }];
   }
-  return [
-    heading('Your code in a cluster'),
-    { key: 'run', render: () => renderStandardRun(lesson, { opensAtResult }) },
-  ];
+  return [heading('Your code in a cluster'), { key: 'run', render: () => renderStandardRun(lesson, opensAtResult) }];
 }
 
 function takeawayParts(lesson: Lesson): Part[] {
@@ -170,4 +171,26 @@ function experimentPart({ experiments }: Lesson, experiment: Experiment): Part {
   const render = (): HTMLElement =>
     el('div', { class: 'experiment' }, ...renderExperiment(experiment, { onPredicted }));
   return { key: `experiment ${index}`, render };
+}
+
+function titleOf({ number, title }: Step): string {
+  return `Step ${labelOf(number)}: ${title}`;
+}
+
+function renderStandardRun(step: Step, opensAtResult = false): HTMLElement {
+  const figure = addFigure({ args: featuredArguments(step) }, '', { allowsChanges: true });
+  figure.openToChanges();
+  if (opensAtResult) figure.skipToEnd();
+  return figure.element;
+}
+
+function renderTakeaways({ rules, reference }: Takeaways): HTMLElement {
+  const link = button('How real systems converge', () => showDocument(REAL_SYSTEMS_PAGE), 'link');
+  const items = rules.map((rule) => el('li', {}, rule));
+  return el('ul', { class: 'takeaways' }, ...items, el('li', {}, `${reference} `, link));
+}
+
+/** The tour ends with the step that completes the protocol. */
+function tourLink({ number }: Step): string | undefined {
+  return number <= STORE_STEP.number ? linkToTour(number) : undefined;
 }

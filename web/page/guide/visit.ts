@@ -4,13 +4,12 @@ import type { Lesson } from '../../protocol.ts';
 import { emit } from '../events.ts';
 import { isStarter, workOn } from '../store.ts';
 import { writtenSteps } from '../testing.ts';
-import type { Stop } from '../../../src/learner/model/tour.ts';
 
 let visit: Visit = {};
 
-export function beginVisit(lesson: Lesson, stop?: Stop): void {
+export function beginVisit(lesson: Lesson): void {
   const isOpening = isStarter(lesson, workOn(lesson).source);
-  visit = { stop, isOpening, awaited: awaitedStep(lesson, writtenSteps()), experiments: lesson.experiments };
+  visit = { isOpening, awaited: awaitedStep(lesson, writtenSteps()), experiments: lesson.experiments };
 }
 
 /** `overrides` asks where the learner would be, for example without the opening. */

@@ -2,7 +2,6 @@
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { Scene } from '../../../src/canvas/draw/scene.ts';
 import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
-import type { Action } from './concluded-run.ts';
 
 const SIZE = { width: 500, height: 300 };
 /** It shares the guide with a failing event. */
@@ -10,17 +9,13 @@ const EXAMPLE_SIZE = { width: 500, height: 240 };
 
 interface WalkthroughOptions {
   /** What follows the last row. Without it, the walkthrough starts over. */
-  readonly onward?: Action;
+  readonly onward?: { readonly label: string; readonly run: () => void };
   /** Offered beside `onward`. */
   readonly alternative?: HTMLElement | undefined;
-  /** Where Back leads from the first row. */
-  readonly onBack?: () => void;
-  readonly row?: number | undefined;
-  readonly onSelect?: (row: number) => void;
 }
 
 export function renderWalkthrough(walkthrough: Walkthrough, options: WalkthroughOptions = {}): HTMLElement {
-  const { onward, alternative, onBack, onSelect } = options;
+  const { onward, alternative } = options;
   const { rows } = walkthrough;
   const scene = new Scene(walkthrough, SIZE);
   const part = el('strong');
@@ -30,7 +25,7 @@ export function renderWalkthrough(walkthrough: Walkthrough, options: Walkthrough
   const slider = el('label', {}, 'Fanout', fanout);
   let current = 0;
   const isEnding = (): boolean => onward !== undefined && current === rows.length - 1;
-  const back = button('Back', () => (current === 0 ? onBack?.() : select(current - 1)));
+  const back = button('Back', () => select(Math.max(0, current - 1)));
   const next = button('Next', () => (isEnding() ? onward!.run() : select((current + 1) % rows.length)));
   next.className = onward === undefined ? 'next' : 'next primary';
 
@@ -43,12 +38,11 @@ export function renderWalkthrough(walkthrough: Walkthrough, options: Walkthrough
     caption.textContent = row.caption;
     next.textContent = isEnding() ? onward!.label : 'Next';
     alternative?.toggleAttribute('hidden', !isEnding());
-    onSelect?.(index);
     slider.hidden = row.crowd === undefined;
     fanout.max = String(row.crowd?.peers[0]?.length);
     fanout.value = String(row.crowd?.fanout);
   }
-  select(Math.min(options.row ?? 0, rows.length - 1));
+  select(0);
   fanout.oninput = () => scene.show(current, fanout.valueAsNumber);
   const controls = el('figcaption', {}, el('span', {}, part, ' ', count), slider, back, alternative ?? '', next);
   const figure = el('figure', { class: 'walkthrough screen' }, scene.element, caption, controls);

@@ -346,10 +346,7 @@ function countsIn(recording: PageRecording, round: number): string[] {
   const nodes = plural(frame.everFalselyDead, 'live node');
   if (frame.falsePositives === 0)
     return [`no false positives now; earlier in the run, ${nodes} had been declared dead`];
-  return [
-    `${counts.join(', ')}, one for each node and live peer it considers dead;`,
-    `${plural(frame.everFalselyDead, 'node')} ever declared dead while up`,
-  ];
+  return [`${counts.join(', ')};`, `${plural(frame.everFalselyDead, 'node')} ever declared dead while up`];
 }
 
 function paused(player: Player): Player {

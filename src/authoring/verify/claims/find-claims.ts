@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSettings, scenarioOf } from '../../../canvas/model/settings.ts';
+import { TOUR_FILE } from '../../../canvas/model/tour.ts';
 import { parseClaim } from '../../../course/claims/claims.ts';
 import { incidentPages } from '../../../course/content/incidents.ts';
 import { filesIn, readText } from '../../../course/content/material.ts';
@@ -27,7 +28,7 @@ const SIMULATION = '<gossip-sim ';
 export function pagesWithClaims(root: string): string[] {
   const lessons = ALL_STEPS.map(({ folder }) => `steps/${folder}/README.md`);
   const slides = filesIn(root, 'slides/content').map((name) => `slides/content/${name}`);
-  const pages = [...lessons, ...incidentPages(root), ...slides, 'docs/next-steps.md'];
+  const pages = [...lessons, ...incidentPages(root), ...slides, TOUR_FILE, 'docs/next-steps.md'];
   return pages.filter((page) => page.endsWith('.md') && existsSync(join(root, page)));
 }
 

@@ -1,0 +1,101 @@
+/** The part of a run that a screen of the tour plays, and what the reader is told about it. */
+import { holdsSince, liveNodes, opinionOf } from '../../recording/reading.ts';
+import type { Flight, Frame, Recording } from '../../recording/recording.ts';
+import { counted, flightsIn } from '../../recording/story/moment.ts';
+import { warpOf } from '../../recording/warp.ts';
+import type { Run } from './run.ts';
+import { pairsIn, type Screen } from './tour.ts';
+
+const SECONDS = { message: 1.3, round: 1.2, shortest: 2.5, longest: 5 };
+/** A message has taken effect this far after its arrival, as a share of a round. */
+const INSTANT = 1e-4;
+
+export interface Clip {
+  /** Positions of the playhead. */
+  readonly start: number;
+  readonly end: number;
+  readonly seconds: number;
+  /** The only messages to draw, with their labels. If it is empty, the view chooses them. */
+  readonly featured: ReadonlyMap<Flight, string>;
+}
+
+export function clipOf({ from, to, messages }: Screen, run: Run): Clip {
+  const source = run.source!;
+  const end = to === 'all' ? roundOfLastNews(run) : Math.min(to, run.end);
+  if (messages.length > 0) source.record(end);
+  const flights = flightsIn(source.recording, end);
+  const featured = new Map<Flight, string>();
+  for (const wanted of messages) {
+    const matches = flights.filter(
+      (each) => each.message.type === wanted.type && each.from === wanted.from && each.to === wanted.to,
+    );
+    const flight = matches.find(({ news }) => news.length > 0) ?? matches[0];
+    if (flight !== undefined) featured.set(flight, wanted.label);
+  }
+  if (featured.size === 0) {
+    const seconds = Math.max(SECONDS.shortest, Math.min(SECONDS.longest, (end - from) * SECONDS.round));
+    return { start: Math.min(from, end), end, seconds, featured };
+  }
+  const warp = warpOf(flights);
+  const departures = new Set([...featured.keys()].map(({ depart }) => depart));
+  return {
+    start: end - 1 + warp.phaseOf(Math.min(...departures)) + INSTANT,
+    end: end - 1 + Math.max(...[...featured.keys()].map((flight) => warp.endOf(flight))) + INSTANT,
+    seconds: departures.size * SECONDS.message,
+    featured,
+  };
+}
+
+function roundOfLastNews({ source }: Run): number {
+  let round = 1;
+  while (source!.record(round) >= round && source!.recording.frames[round]!.susceptible > 0) round++;
+  return Math.min(round, source!.record(round));
+}
+
+/** What a screen's result and goal can name. */
+const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => number | string>> = {
+  round: ({ round }) => round,
+  heard: ({ knowing }) => knowing,
+  missed: ({ susceptible }) => susceptible,
+  live: (frame, recording) => liveNodes(recording, frame),
+  messages: ({ total }) => total.sent + total.others,
+  mistakes: ({ everFalselyDead }) => everFalselyDead,
+  growth: ({ round }, { frames }) => [1, ...frames.slice(1, round + 1).map(({ knowing }) => knowing)].join(' → '),
+  noticed(_, recording) {
+    const isKnown = (frame: Frame): boolean =>
+      opinionOf(recording, frame, recording.followed[0]!).dead === liveNodes(recording, frame);
+    return holdsSince(recording, isKnown) ?? `${recording.frames.length} or later`;
+  },
+};
+
+/** `{missed}` becomes a figure of the round on screen, and `{missed node}` adds its noun. */
+export function resultOf({ result }: Screen, { frame, film }: Run): string {
+  return result.replaceAll(/\{(\w+)(?: (\w+))?\}/g, (_, name: string, noun?: string) => {
+    const figure = FIGURES[name]!(frame!, film!);
+    return noun === undefined ? String(figure) : counted(Number(figure), noun);
+  });
+}
+
+export interface Verdict {
+  readonly isRight: boolean;
+  readonly text: string;
+}
+
+/** Undefined if the screen has no goal. Each part of a goal is an upper limit, with what to say if it is exceeded. */
+export function judgeRun({ attributes }: Screen, { frame, film }: Run): Verdict | undefined {
+  if (attributes.goal === undefined) return undefined;
+  for (const [condition, text] of pairsIn(attributes.goal)) {
+    const [name = '', limit] = condition.split(' ');
+    const figure = FIGURES[name]!(frame!, film!);
+    if (typeof figure !== 'number' || figure > Number(limit)) return { isRight: false, text };
+  }
+  return { isRight: true, text: 'You met the goal.' };
+}
+
+/** Undefined if the reader skipped the question. */
+export function judgeGuess({ guesses }: Screen, index: number): Verdict | undefined {
+  const guess = guesses[index];
+  if (guess === undefined) return undefined;
+  const answer = guess.isRight ? 'That is right.' : `The answer is ${guesses.find(({ isRight }) => isRight)!.text}.`;
+  return { isRight: guess.isRight, text: `You guessed ${guess.text}. ${answer}` };
+}

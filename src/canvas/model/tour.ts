@@ -1,0 +1,134 @@
+/** Reads the tour: chapters of screens, each of which plays a part of a `<gossip-sim>`. Its file has the format. */
+import { ALL_STEPS } from '../../course/content/steps.ts';
+import { demoFile } from '../../course/source/recorded-nodes.ts';
+import type { NodeId } from '../../gossip/types.ts';
+import { readSettings, scenarioOf, type Settings } from './settings.ts';
+
+export const TOUR_FILE = 'web/tour/tour.md';
+/** Tells the tour's recordings from those of the lessons. */
+export const TOUR_DEMO_SUFFIX = '.tour.json.gz';
+
+export type Attributes = Readonly<Record<string, string | undefined>>;
+
+export interface Chapter {
+  readonly id: string;
+  /** Another name that links may use. */
+  readonly alias: string | undefined;
+  readonly title: string;
+  readonly step: number;
+}
+
+/** One message of the run, and what it says. */
+export interface FeaturedMessage {
+  readonly type: string;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly label: string;
+}
+
+export interface Screen {
+  readonly chapter: Chapter;
+  /** Its name in links. */
+  readonly name: string;
+  readonly attributes: Attributes;
+  /** The attributes of its `<gossip-sim>`, or of the two that it compares. */
+  readonly figures: readonly Attributes[];
+  /** It plays from the end of one round to the end of another, or until all nodes have heard. */
+  readonly from: number;
+  readonly to: number | 'all';
+  readonly messages: readonly FeaturedMessage[];
+  readonly text: string;
+  /** Shown once the run has played, with the run's figures in place of its placeholders. */
+  readonly result: string;
+  /** The next screen judges the reader's choice. */
+  readonly guesses: readonly { readonly text: string; readonly isRight: boolean }[];
+}
+
+export function parseTour(markdown: string): Screen[] {
+  return markdown.split(/^## /m).slice(1).flatMap(parseChapter);
+}
+
+function parseChapter(markdown: string): Screen[] {
+  const [heading = [], ...blocks] = markdown
+    .trim()
+    .split(/\n{2,}/)
+    .map((block) => block.split('\n'));
+  const { id = '', alias, step } = attributesIn(heading[1] ?? '');
+  const chapter = { id, alias, title: heading[0]!, step: Number(step) };
+  const figures: Attributes[] = [];
+  const screens: Screen[] = [];
+  for (const [tag = '', ...lines] of blocks) {
+    const attributes = attributesIn(tag);
+    if (tag.startsWith('<gossip-sim ')) {
+      figures.push(attributes);
+      continue;
+    }
+    if (!tag.startsWith('<!-- screen ') || figures.length === 0) {
+      throw new Error(`${TOUR_FILE}: expected a <gossip-sim>, or a <!-- screen --> below one, but found: ${tag}`);
+    }
+    const previous = screens.at(-1);
+    const continues = previous?.figures.at(-1) === figures.at(-1) && Number.isFinite(previous?.to);
+    screens.push({
+      chapter,
+      name: previous === undefined ? id : `${id}-${screens.length + 1}`,
+      attributes,
+      figures: figures.slice('compare' in attributes ? -2 : -1),
+      from: Number(attributes.from ?? (continues ? previous?.to : 0)),
+      to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
+      messages: pairsIn(attributes.messages).map(parseMessage),
+      text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
+      result: lines.find((line) => line.startsWith('> '))?.slice(2) ?? '',
+      guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),
+    });
+  }
+  return screens;
+}
+
+function parseMessage([path, label]: readonly [string, string]): FeaturedMessage {
+  const [type = '', from, to] = path.split(/[ >]/);
+  return { type, from: Number(from), to: Number(to), label };
+}
+
+function parseGuess(line: string): Screen['guesses'][number] {
+  return { text: line.slice('- [x] '.length), isRight: line.startsWith('- [x]') };
+}
+
+function attributesIn(tag: string): Attributes {
+  return Object.fromEntries(
+    [...tag.matchAll(/ (\w[\w-]*)(?:="([^"]*)")?/g)].map(([, name, value = '']) => [name, value]),
+  );
+}
+
+/** Reads an attribute such as `empty: has not heard | hot: has heard`. */
+export function pairsIn(attribute: string | undefined): [key: string, text: string][] {
+  return (attribute?.split(' | ') ?? []).map((pair) => {
+    const [key = '', ...text] = pair.split(': ');
+    return [key, text.join(': ')];
+  });
+}
+
+/** An unknown name leads to the step's first screen. Undefined if the tour does not visit the step. */
+export function findScreen(screens: readonly Screen[], step: number, name: string): Screen | undefined {
+  const inStep = screens.filter(({ chapter }) => chapter.step === step);
+  return inStep.find((screen) => screen.name === name || screen.chapter.alias === name) ?? inStep[0];
+}
+
+/** `value` is that of the screen's slider, if it has one. */
+export function settingsOf({ attributes }: Screen, figure: Attributes, value?: string): Settings {
+  return readSettings({
+    getAttribute: (name) => (name === attributes.slider ? value : undefined) ?? figure[name] ?? null,
+  });
+}
+
+/** Every run that a reader can see, in order. */
+export function runsIn(screens: readonly Screen[]): Settings[] {
+  return screens.flatMap((screen) => {
+    const values = [undefined, ...pairsIn(screen.attributes.values).map(([value]) => value)];
+    return screen.figures.flatMap((figure) => values.map((value) => settingsOf(screen, figure, value)));
+  });
+}
+
+/** Where a student edition keeps the recording of a run. */
+export function tourDemoFile(settings: Settings): string {
+  return demoFile(ALL_STEPS[settings.step - 1]!, scenarioOf(settings)).replace('.json.gz', TOUR_DEMO_SUFFIX);
+}

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { Run } from '../../../src/canvas/model/run.ts';
+import { clipOf, judgeGuess, judgeRun, resultOf } from '../../../src/canvas/model/tour-clip.ts';
+import { findScreen, pairsIn, parseTour, settingsOf, TOUR_FILE, type Screen } from '../../../src/canvas/model/tour.ts';
+import { readText } from '../../../src/course/content/material.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+import { contextOf, rolesAfter } from '../../../src/recording/views/scene.ts';
+import { solutionWith } from '../recording/events/load-source.ts';
+
+const screens = parseTour(readText(ROOT, TOUR_FILE));
+const named = (name: string) => screens.find((screen) => screen.name === name)!;
+
+function play(screen: Screen, value?: string) {
+  const run = new Run(settingsOf(screen, screen.figures.at(-1)!, value), () => []);
+  run.load(solutionWith(run.settings.step));
+  const clip = clipOf(screen, run);
+  run.seek(clip.end);
+  return { run, clip };
+}
+
+test.each(screens)('screen $name has the messages that it names, and a word for every state', (screen) => {
+  const { run, clip } = play(screen);
+  const { about, legend } = screen.figures.at(-1)!;
+  expect(clip.featured.size).toBe(screen.messages.length);
+  const roles = rolesAfter(
+    contextOf(run.film!, run.frame!, { about: about === undefined ? undefined : Number(about) }),
+  );
+  expect(pairsIn(legend).map(([role]) => role)).toEqual(expect.arrayContaining(roles.map(String)));
+  expect(screen.text + resultOf(screen, run)).not.toMatch(/[{}]|seq|step \d|NaN/);
+  if (screen.to === 'all') expect(run.frame!.susceptible).toBe(0);
+});
+
+test.each([
+  ['fast', '1 → 2 → 4 → 8 → 16'],
+  ['fast-2', '10 rounds'],
+  ['finale', '94 of 97'],
+  ['finale-2', '97 of 97'],
+])('the text around screen %s relies on "%s"', (name, result) => {
+  expect(resultOf(named(name), play(named(name)).run)).toContain(result);
+});
+
+test.each([
+  ['stop-5', ['Too soon', 'You met the goal.', 'Too late']],
+  ['slow-5', ['Too short', 'You met the goal.', 'Too long']],
+])('in the decision %s, too little and too much both fail', (name, expected) => {
+  const screen = named(name);
+  const verdicts = pairsIn(screen.attributes.values).map(
+    ([value]) => judgeRun(screen, play(screen, value).run)!.text.split(':')[0],
+  );
+  expect(verdicts.filter((verdict, index) => verdict !== verdicts[index - 1])).toEqual(expected);
+});
+
+test('a guess is judged, unless it was skipped', () => {
+  expect([0, 1, NaN].map((index) => judgeGuess(named('fast-3'), index)?.isRight)).toEqual([true, false, undefined]);
+});
+
+test.each([
+  [1, 'scene', 'rumor'],
+  [2, 'experiment-1', 'loss'],
+  [4, '', 'stop'],
+  [6, 'run', 'slow'],
+  [7, 'finale', 'finale'],
+  [7, 'takeaways', 'takeaways'],
+  [8, '', undefined],
+])('the link #%i?watch=%s of an earlier release opens %s', (step, name, screen) => {
+  expect(findScreen(screens, step, name)?.name).toBe(screen);
+});

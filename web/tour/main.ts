@@ -1,0 +1,53 @@
+/**
+ * The page's first script. It runs the first screen and the tour while the workshop's much larger script is still
+ * loading. A saved page contains whatever it has drawn, so it always replaces content and never appends.
+ */
+import { byId } from '../page/dom.ts';
+import { currentRoute, linkToTour, WELCOME } from '../page/route.ts';
+import { PREFIX, VERSION } from '../page/storage-format.ts';
+import { setUpDemo } from './demo.ts';
+import { currentScreen, isLast, linkTo, setUpTour, showScreen } from './tour.ts';
+
+const PLACE_KEY = 'tour';
+
+function openRoute(): void {
+  const screen = currentScreen();
+  const { page, showsWalkthrough } = currentRoute();
+  document.body.classList.toggle('touring', screen !== undefined);
+  // The workshop's script opens every other address, as soon as it has arrived.
+  document.body.classList.toggle(
+    'awaiting',
+    screen === undefined ? page !== '' && page !== WELCOME : showsWalkthrough === true,
+  );
+  showScreen(screen);
+  if (screen !== undefined) remember(PLACE_KEY, isLast(screen) ? '' : linkTo(screen));
+  const place = String(recall(PLACE_KEY));
+  const canContinue = place.startsWith('#');
+  byId<HTMLAnchorElement>('watch').href = canContinue ? place : linkToTour(1);
+  byId('watch').textContent = canContinue ? 'Continue watching' : 'Watch without coding';
+}
+
+function recall(key: string): unknown {
+  try {
+    return JSON.parse(localStorage.getItem(PREFIX + key) ?? '{}').value;
+  } catch {
+    return undefined;
+  }
+}
+
+function remember(key: string, value: string): void {
+  try {
+    localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
+  } catch {
+    // Without storage, the address still has the place.
+  }
+}
+
+document.documentElement.classList.toggle(
+  'dark',
+  Boolean(recall('dark') ?? matchMedia('(prefers-color-scheme: dark)').matches),
+);
+addEventListener('hashchange', openRoute);
+setUpDemo();
+setUpTour();
+openRoute();
