@@ -37,6 +37,11 @@ export interface Host {
 /** Calls back after some milliseconds, once. The answer cancels it. */
 export type Later = (callback: () => void, milliseconds: number) => () => void;
 
+export const realLater: Later = (callback, milliseconds) => {
+  const timer = setTimeout(callback, milliseconds);
+  return () => clearTimeout(timer);
+};
+
 /** The world around the view. */
 export interface Io {
   readonly stdin: Input;
@@ -59,10 +64,7 @@ export function processIo(): Io {
     env: process.env,
     platform: process.platform,
     host: process,
-    later: (callback, milliseconds) => {
-      const timer = setTimeout(callback, milliseconds);
-      return () => clearTimeout(timer);
-    },
+    later: realLater,
     now: () => performance.now(),
     writeNow: (text) => writeAll(process.stdout.fd, text),
   };

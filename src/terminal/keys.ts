@@ -1,5 +1,7 @@
 import { emitKeypressEvents } from 'node:readline';
-import type { Input, Later } from './io.ts';
+import { PassThrough } from 'node:stream';
+import { realLater, type Input, type Later } from './io.ts';
+import { ESCAPE, splitSequences, type Timer } from './key-sequences.ts';
 import { suspend } from './signals.ts';
 import type { Screen } from './screen.ts';
 
@@ -57,20 +59,9 @@ export function listenToKeys(input: Input, onKey: (key: string, isTypedAhead: bo
   const wasFlowing = input.readableFlowing === true;
   let state: 'starting' | 'typing' | 'pasting' | 'bracketed' | 'stopped' = 'typing';
   let burst: string[] = [];
-  let cancelWait = (): void => {};
+  const { set: wait, cancel: cancelWait } = inputTimer(later);
+  const sequenceTimer = inputTimer(later ?? realLater);
 
-  function wait(milliseconds: number, then: () => void): void {
-    cancelWait();
-    let immediate: NodeJS.Immediate | undefined;
-    // After a busy spell, timers fire before the waiting input is read. An immediate comes after that.
-    const afterInput = (): void => void (immediate = setImmediate(then));
-    const cancelTimer = later?.(afterInput, milliseconds);
-    if (later === undefined) afterInput();
-    cancelWait = () => {
-      cancelTimer?.();
-      clearImmediate(immediate);
-    };
-  }
   function deliver(key: string, isTypedAhead: boolean): void {
     if (state === 'stopped') return;
     screen?.notify(undefined);
@@ -95,28 +86,33 @@ export function listenToKeys(input: Input, onKey: (key: string, isTypedAhead: bo
   }
   function receive(key: string, sequence: string | undefined): void {
     if (key === 'ctrl-c') return deliver(key, false);
-    if (state === 'starting') return;
+    if (state === 'starting' || state === 'stopped') return;
     if (sequence === PASTE_START) return startPaste('bracketed');
     if (sequence === PASTE_END) return endBurst();
     if (state === 'bracketed') return waitForPasteEnd();
     if (NAVIGATION.has(key) && burst.length === 0) return deliver(key, false);
     if (state === 'pasting') return waitForPasteEnd();
+    if (key === 'escape') {
+      endBurst();
+      return deliver(key, false);
+    }
     // A held key must not postpone its own effect.
     if (key !== burst.at(-1)) wait(BURST_MS, endBurst);
     burst.push(key);
     if (isText(burst)) startPaste('pasting');
   }
-  const listener = (text: string | undefined, pressed: Pressed): void => {
-    // Escape, and another key at once: to readline, that is one key.
-    const [, second] = /^\x1b([^\x1b[O])$/.exec(pressed.sequence ?? '') ?? [];
-    if (second !== undefined) receive('escape', undefined);
-    receive(second ?? keyOf(text, pressed), pressed.sequence);
-  };
+  // Readline only names the keys. It gets whole sequences, so it never waits.
+  const names = new PassThrough();
+  emitKeypressEvents(names);
+  names.on('keypress', (text: string | undefined, pressed: Pressed) => receive(keyOf(text, pressed), pressed.sequence));
+  const listener = splitSequences((sequence) => {
+    if (sequence === ESCAPE) receive('escape', sequence);
+    else names.emit('data', sequence);
+  }, sequenceTimer);
   // When the terminal goes away, nobody will ever press q.
   const gone = (): void => onKey('q', false);
-  emitKeypressEvents(input as NodeJS.ReadableStream);
   input.setRawMode?.(true);
-  input.on('keypress', listener);
+  input.on('data', listener);
   input.on('end', gone);
   input.resume();
   if (onReady !== undefined) {
@@ -127,13 +123,34 @@ export function listenToKeys(input: Input, onKey: (key: string, isTypedAhead: bo
     });
   }
   return () => {
+    // By a second call, the input may have another user.
+    if (state === 'stopped') return;
     state = 'stopped';
     cancelWait();
-    input.off('keypress', listener);
+    sequenceTimer.cancel();
+    input.off('data', listener);
     input.off('end', gone);
     input.setRawMode?.(wasRaw);
     if (!wasFlowing) input.pause();
   };
+}
+
+/** After a busy spell, timers fire before the waiting input is read. This one calls back after that. */
+function inputTimer(later: Later | undefined): Timer {
+  let immediate: NodeJS.Immediate | undefined;
+  let cancelTimer: (() => void) | undefined;
+  function cancel(): void {
+    cancelTimer?.();
+    cancelTimer = undefined;
+    clearImmediate(immediate);
+  }
+  function set(milliseconds: number, callback: () => void): void {
+    cancel();
+    const afterInput = (): void => void (immediate = setImmediate(callback));
+    if (later === undefined) afterInput();
+    else cancelTimer = later(afterInput, milliseconds);
+  }
+  return { set, cancel };
 }
 
 /** A typed burst is two keys, one held key, or a key and a number, such as `l10`. Anything longer was pasted. */

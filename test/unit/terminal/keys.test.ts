@@ -28,7 +28,13 @@ async function keysFor(chunks: readonly string[], options: KeyOptions = {}): Pro
 }
 
 test.each([
-  ['a letter after Escape', '\x1bv', ['escape', '(v)']],
+  ['a letter after Escape', '\x1bv', ['escape', 'v']],
+  ['Escape twice', '\x1b\x1b', ['escape', 'escape']],
+  ['an arrow after Escape', '\x1b\x1b[A', ['escape', 'up']],
+  ['Ctrl-C after Escape', '\x1b\x03', ['ctrl-c']],
+  ['Enter after Escape', '\x1b\r', ['escape', 'return']],
+  ['Escape between two keys', 'x\x1bh', ['x', 'escape', 'h']],
+  ['Shift-Tab', '\x1b[Z', ['shift-tab']],
   ['an arrow', '\x1b[A', ['up']],
   ['a page', '\x1b[6~', ['pagedown']],
   ['a capital', 'L', ['L']],
@@ -51,6 +57,41 @@ test.each([
   ['without its end marker', ['\x1b[200~x', 'y', PAUSE]],
 ])('a paste that arrives %s is ignored, and the next key acts', async (_how, chunks) => {
   expect(await keysFor([...chunks, 'h'])).toEqual(['PASTE', 'h']);
+});
+
+test.each([
+  [['\x1b', '[', 'A'], ['up']],
+  [['\x1b', 'O', 'B'], ['down']],
+  [['\x1b[6', '~'], ['pagedown']],
+  [
+    ['\x1b', PAUSE, '[', 'C'],
+    ['escape', 'right'],
+  ],
+  [
+    ['\x1b', PAUSE, 'h'],
+    ['escape', 'h'],
+  ],
+  [
+    ['\x1b', PAUSE, '\x03'],
+    ['escape', 'ctrl-c'],
+  ],
+  [
+    ['\x1b', PAUSE, '[', PAUSE],
+    ['escape', '['],
+  ],
+])('the chunks %j are the keys %j', async (chunks, keys) => {
+  expect(await keysFor(chunks)).toEqual(keys);
+});
+
+test('Escape acts within a tenth of a second', async () => {
+  const world = new FakeWorld();
+  const times: number[] = [];
+  const stop = listenToKeys(world.io.stdin, () => times.push(world.time), { later: world.io.later });
+  await world.press('\x1b');
+  world.pass();
+  await new Promise(setImmediate);
+  stop();
+  expect(times[0]).toBeLessThan(100);
 });
 
 test('keys that were typed before the page was ready are discarded', async () => {

@@ -171,7 +171,7 @@ describe('with keys', () => {
     await playing;
     expect(world.stdin.isRaw).toBe(false);
     expect(world.stdin.isPaused()).toBe(true);
-    expect(world.stdin.listenerCount('keypress')).toBe(0);
+    expect(world.stdin.listenerCount('data')).toBe(0);
     expect(world.host.eventNames()).toEqual([]);
     expect(world.waiting).toEqual([]);
     expect(world.said).toHaveLength(1);
