@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { catchUp as putSolutions } from '../../learner/progress/replace-files.ts';
+import { catchUp as putSolutions, readBasis } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { describeKept, tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
@@ -25,8 +25,9 @@ export const catchUp: Command = {
     if (args.on('keep') && args.on('all')) throw new UsageError('--keep and --all cannot be used together');
     const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
     const keeps = args.on('keep') || (isInteractive && !args.on('all'));
+    const basis = readBasis(ROOT, prerequisitesOf(step));
     const kept = keeps ? await findPassing(step) : [];
-    const change = putSolutions(ROOT, step, new Date(), kept);
+    const change = putSolutions(ROOT, step, new Date(), kept, basis);
     for (const sentence of describeKept(kept)) process.stdout.write(`${sentence}\n`);
     const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l and ${step.number})`;
     const then = `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}`;

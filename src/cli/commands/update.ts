@@ -12,6 +12,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { importWork } from '../../learner/progress/import-work.ts';
+import { readBasis } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
@@ -150,10 +151,11 @@ async function copyFrom(folder: string, from = folder): Promise<number> {
     const handouts = `kit, web and room hand out ${describeRelease(course.released)}`;
     process.stdout.write(`Carried over ${COURSE_FILE}: ${handouts}. Run node rumor publish to upgrade your students.\n`);
   }
+  const basis = readBasis(ROOT, ALL_STEPS);
   const kept = await stepsToKeep(ROOT, folder);
   const [isSuperseded, renumbered] = [supersededIn(ROOT, folder), formerFolders(ROOT)];
   const isSkipped = (name: string): boolean => isSuperseded(name) || renumbered.has(name.split('/')[1]!);
-  const backup = importWork(ROOT, folder, new Date(), kept, isSkipped, isShipped);
+  const backup = importWork(ROOT, folder, new Date(), kept, isSkipped, isShipped, basis);
   const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
   process.stdout.write(`${what} from ${from}.\n`);
   print(followRenumbering(ROOT, folder));

@@ -20,7 +20,7 @@ import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
 import { backUpAttempts, importHistory } from './catch-up-history.ts';
-import { replace } from './replace-files.ts';
+import { refuseIfChanged, replace, type Basis } from './replace-files.ts';
 import { activeSteps, lookAt } from './written-files.ts';
 import { STATE_FILE } from './store.ts';
 import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
@@ -29,7 +29,7 @@ import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 /**
  * Copies the steps, helper files and progress, and returns the backup of the replaced steps. If `kept` is nonzero, this
  * folder keeps its progress and its started steps up to that number. Files for which `isSkipped` holds are not copied.
- * `isShipped` tells whether a copy's file is unchanged since its release.
+ * `isShipped` tells whether a copy's file is unchanged since its release. `basis` is what `kept` was decided on.
  */
 export function importWork(
   root: string,
@@ -38,6 +38,7 @@ export function importWork(
   kept = 0,
   isSkipped: (name: string) => boolean = () => false,
   isShipped: (copy: string, name: string) => boolean = () => false,
+  basis?: Basis,
 ): string | undefined {
   const refuse = (why: string): never => {
     throw new UsageError(`--from ${from}: ${why}`);
@@ -77,6 +78,7 @@ export function importWork(
     .filter(({ number }) => number > kept || here[number - 1]!.file === 'starter')
     .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'))
     .filter((step) => !seemsUntouched(root, resolve(from), step));
+  refuseIfChanged(root, basis);
   for (const name of others) {
     // Both folders have the examples. An edited version wins, and two edited versions are both kept.
     if (clashes.includes(name) && isShipped(from, `steps/${name}`)) continue;

@@ -9,14 +9,14 @@ import { stepsKeptByCatchUp } from '../model/catch-up.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { lookAt } from './written-files.ts';
 
-export function passingStepsBefore(root: string, target: Step): Promise<Step[]> {
+export function passingStepsBefore(root: string, target: Step, signal?: AbortSignal): Promise<Step[]> {
   const { tested } = loadProgress(join(root, STATE_FILE)).progress;
   return stepsKeptByCatchUp(target, lookAt(root, 'steps'), tested, (use) =>
     inCopyOfSteps(root, [], async (folder) => {
       const runner = await TestRunner.open({ root, code: folder });
       try {
         return await use({
-          passes: async (step) => isDone(await runner.run(step, { untilFailure: true })),
+          passes: async (step) => isDone(await runner.run(step, { untilFailure: true, signal })),
           useSolutions(steps) {
             buildWorkspace(folder, { sources: new Map(steps.map((step) => [step, solutionOf(root, step)])) });
             for (const step of steps) runner.invalidate(join(folder, fileOf(step)));

@@ -3,7 +3,7 @@
  * overwritten before it has been copied to `.workshop/backups/`.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
@@ -17,6 +17,8 @@ import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
+import { helpersOf } from '../../course/source/imported-files.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
@@ -27,24 +29,50 @@ export interface Change {
   readonly backup?: string;
 }
 
+/** The contents that a decision to replace files was based on, by path. A missing or unreadable file has none. */
+export type Basis = ReadonlyMap<string, Buffer | undefined>;
+
+export interface ReplaceOptions {
+  /** Files other than step files, relative to the root. */
+  readonly otherFiles?: ReadonlyMap<string, Buffer>;
+  /** Required if a question or a test run came between reading the files and replacing them. */
+  readonly basis?: Basis | undefined;
+}
+
+class FileChanged extends UsageError {}
+
+/** Reads the files of `steps`, and the helpers that they import. */
+export function readBasis(root: string, steps: readonly Step[]): Basis {
+  const files = steps.flatMap((step) => [fileIn(root, step), ...helpersIfReadable(root, step)]);
+  return new Map(files.map((file) => [file, bytesIfReadable(file)]));
+}
+
+export function refuseIfChanged(root: string, basis: Basis = new Map()): void {
+  for (const [file, before] of basis) {
+    const now = bytesIfReadable(file);
+    const isSame = now === undefined || before === undefined ? now === before : now.equals(before);
+    if (!isSame) throw new FileChanged(`nothing was replaced, because ${slashed(relative(root, file))} has just changed; try again`);
+  }
+}
+
 /** Puts the solutions of the steps before `step` into `steps/`, except for those in `kept`. */
-export function catchUp(root: string, step: Step, now: Date, kept: readonly Step[] = []): Change {
+export function catchUp(root: string, step: Step, now: Date, kept: readonly Step[] = [], basis?: Basis): Change {
   if (step === ALL_STEPS[0]) throw new UsageError('there is nothing to catch up on before step 1');
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
   const reason = { why: `catch-up to step ${step.number}`, at };
   const replaced = prerequisitesOf(step).filter((each) => !kept.includes(each));
-  return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason);
+  return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason, { basis });
 }
 
 /** Puts steps back to where they started. A learner who was further on is then at the first of them. */
-export function reset(root: string, steps: readonly Step[], now: Date): Change {
+export function reset(root: string, steps: readonly Step[], now: Date, basis?: Basis): Change {
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   const first = Math.min(...steps.map(({ number }) => number));
   const at = found && progress.current > first ? progress.current : undefined;
   const starter = (step: Step): string => currentStarter(root, step);
-  const change = replace(root, steps, starter, now, { why: 'reset', at });
+  const change = replace(root, steps, starter, now, { why: 'reset', at }, { basis });
   if (at !== undefined) moveTo(join(root, STATE_FILE), first);
   return change;
 }
@@ -57,11 +85,12 @@ export function restoreTests(root: string, steps: readonly Step[], now: Date): C
       throw new UsageError(`this copy has no original of ${file}; back it up, and copy it from your download`);
     originals.set(file, Buffer.from(original));
   }
-  return replace(root, [], () => '', now, { why: 'reset --tests' }, originals);
+  return replace(root, [], () => '', now, { why: 'reset --tests' }, { otherFiles: originals });
 }
 
 /** Puts other files in place, after a backup of those that differ: all of them, or none and a FileTrouble. */
-export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason, otherFiles: ReadonlyMap<string, Buffer> = new Map()): Change {
+export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason, { otherFiles = new Map(), basis }: ReplaceOptions = {}): Change {
+  refuseIfChanged(root, basis);
   for (const step of steps) refuseMisnamed(root, step);
   const files = steps.map((step) => [step, wanted(step)] as const);
   const different = files.filter(([step, content]) => !isThere(root, step, content));
@@ -73,10 +102,13 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
   try {
     const recordChange = trackChange(root, changed, reason);
     backup = backUp(root, changed, now, reason, others);
+    // A save during the backup would be in neither place.
+    refuseIfChanged(root, new Map([...before.map(({ file, bytes }) => [file, bytes] as const), ...(basis ?? [])]));
     for (const [step, content] of different) replaceFile(fileIn(root, step), content);
     for (const name of others) replaceFile(join(root, name), otherFiles.get(name)!);
     recordChange(backup);
   } catch (error) {
+    if (error instanceof FileChanged && backup !== undefined) dropBackup(root, backup);
     if (!(error instanceof FileTrouble)) throw error;
     if (!putBack(before)) throw new FileTrouble(`${error.message}; your previous step files are in ${backup}`);
     if (backup !== undefined) dropBackup(root, backup);
@@ -117,4 +149,21 @@ function fileIn(root: string, step: Step): string {
 
 function bytesOf(file: string): Buffer | undefined {
   return existsSync(file) ? readFileSync(file) : undefined;
+}
+
+/** A locked file is reported when it is replaced. */
+function helpersIfReadable(root: string, step: Step): string[] {
+  try {
+    return helpersOf(join(root, 'steps'), step);
+  } catch {
+    return [];
+  }
+}
+
+function bytesIfReadable(file: string): Buffer | undefined {
+  try {
+    return readFileSync(file);
+  } catch {
+    return undefined;
+  }
 }

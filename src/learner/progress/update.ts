@@ -18,7 +18,7 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { restoreFormatting } from './restore-formatting.ts';
 import { mergeStepFile, type DisplacedLines, type Merged } from './merge-starter.ts';
-import { replace, type Change } from './replace-files.ts';
+import { readBasis, replace, type Change } from './replace-files.ts';
 import { passingIn } from './test-steps.ts';
 import { wouldBreak, type Score, type SkippedStep } from './update-dry-run.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
@@ -86,7 +86,7 @@ export function outdated(root: string, before: number = STEPS.length + 1): Step[
 }
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
-export async function update(root: string, steps: readonly Step[], now: Date, score: Score = passingIn): Promise<Updated> {
+export async function update(root: string, steps: readonly Step[], now: Date, score: Score = passingIn, signal?: AbortSignal): Promise<Updated> {
   const helpers = [...new Set(steps.flatMap((step) => helpersOf(join(root, 'steps'), step)))];
   const named = (files: string[]): string[] => files.filter(isFile).map((file) => slashed(relative(root, file)));
   const files = named([...steps.map((step) => join(root, 'steps', fileOf(step))), ...helpers]);
@@ -98,26 +98,23 @@ export async function update(root: string, steps: readonly Step[], now: Date, sc
   const misnamed = steps.map((step) => misnamedIn(join(root, 'steps'), step)).find(Boolean);
   if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
   const converted = saveInUtf8(root, named(helpers));
-  const texts = new Map(steps.map((step) => [step, textOf(root, step)]));
+  const basis = readBasis(root, steps);
   const merged = new Map(steps.flatMap((step) => {
     const one = mergedFor(root, step, { comments: true });
     return one === undefined ? [] : [[step, one] as const];
   }));
   const clashing = [...merged].flatMap(([step, { text }]) => {
-    const clash = nameClash(texts.get(step)!, text);
+    const clash = nameClash(textOf(root, step), text);
     if (clash !== undefined) merged.delete(step);
     return clash === undefined ? [] : [{ ...step, clash }];
   });
   const newTexts = new Map([...merged].map(([step, { text }]) => [step, text]));
   const spared = [...clashing, ...(await wouldBreak(root, newTexts, score))];
-  const saved = steps.find((step) => textOf(root, step) !== texts.get(step));
-  if (saved !== undefined) {
-    throw new UsageError(`you saved step ${saved.number} during the update, so it stopped: run node rumor update`);
-  }
+  signal?.throwIfAborted();
   for (const { number } of spared) merged.delete(ALL_STEPS[number - 1]!);
+  const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' }, { basis });
   // A step that keeps its code must still be saved so that it can be read.
   converted.push(...saveInUtf8(root, spared.map((step) => `steps/${fileOf(step)}`)));
-  const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' });
   const left = [...merged].flatMap(([step, one]) => one.left.map((each) => ({ step, ...each })));
   return { ...change, left, spared, converted };
 }

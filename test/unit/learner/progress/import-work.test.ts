@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { importWork } from '../../../../src/learner/progress/import-work.ts';
+import { readBasis } from '../../../../src/learner/progress/replace-files.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const [STEP, HELPER, LESSON] = ['steps/02-push/push.ts', 'steps/lib/mine.ts', 'steps/02-push/README.md'] as const;
@@ -66,4 +68,13 @@ test.each([
   const folder = join(fresh, 'steps/02-push');
   const tests = readdirSync(folder).filter((name) => name.endsWith('.test.ts'));
   expect(read(folder, tests).sort()).toEqual(kept);
+});
+
+test('copies nothing if a step was saved while the two folders were being compared', () => {
+  const [old, fresh] = [workshop('old', [STEP, HELPER]), workshop('new', [STEP])];
+  const basis = readBasis(fresh, ALL_STEPS);
+  replaceFile(join(fresh, STEP), 'a fix');
+  expect(() => importWork(fresh, old, NOW, 0, undefined, undefined, basis)).toThrow(`${STEP} has just changed`);
+  expect(read(fresh, [STEP])).toEqual(['a fix']);
+  expect(existsSync(join(fresh, HELPER))).toBe(false);
 });

@@ -288,7 +288,7 @@ test('what you save while the update runs its tests is not overwritten', async (
     write(5, '// saved meanwhile');
     return DONE;
   };
-  await expect(update(root, [STEPS[4]!], NOW, savesMeanwhile)).rejects.toThrow('you saved step 5');
+  await expect(update(root, [STEPS[4]!], NOW, savesMeanwhile)).rejects.toThrow(/steps\/05-.* has just changed/);
   expect(read(5)).toBe('// saved meanwhile');
 });
 

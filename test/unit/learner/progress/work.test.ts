@@ -5,7 +5,7 @@ import { FileTrouble } from '../../../../src/platform/fs/file-errors.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { draftOf } from '../../../../src/platform/fs/replace-file.ts';
 import { backupsIn } from '../../../../src/learner/progress/backups.ts';
-import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
+import { catchUp, readBasis, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../../src/learner/progress/store.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
@@ -34,6 +34,18 @@ describe('catch up', () => {
     const { root } = learnersRepository();
     expect(() => catchUp(root, STEPS[0]!, NOW)).toThrow('there is nothing to catch up on before step 1');
   });
+});
+
+test.each(['catch-up', 'reset'])('a %s replaces nothing if a file has changed since the decision', (action) => {
+  const { root, read } = learnersRepository();
+  const steps = STEPS.slice(0, 2);
+  let basis = readBasis(root, steps);
+  const change = () => (action === 'reset' ? reset(root, steps, NOW, basis) : catchUp(root, STEPS[2]!, NOW, [], basis));
+  writeFileSync(join(root, 'steps', fileOf(STEPS[1]!)), 'a fix');
+  expect(change).toThrow('nothing was replaced, because steps/02-push/push.ts has just changed');
+  expect([read(1), read(2), backupsIn(root)]).toEqual(['mine 1', 'a fix', []]);
+  basis = readBasis(root, steps);
+  expect(numbers(change().changed)).toEqual([1, 2]);
 });
 
 describe('reset', () => {
