@@ -14,34 +14,30 @@ import { helpersOf } from '../../course/source/imported-files.ts';
 import { ownTestSources } from '../../course/source/own-test-files.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
-import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { Recording } from '../../recording/recording.ts';
 import type { Measurement } from '../../runner/claims/child.ts';
 import { measureRuns } from '../../runner/claims/measure-runs.ts';
 import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
-import { filmWorthShowing, showRun } from '../../runner/playback/show-run.ts';
+import { showRun } from '../../runner/playback/show-run.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { processIo, type Io } from '../../terminal/io.ts';
-import { PASTE_IGNORED } from '../../terminal/keys.ts';
-import { BUSY, neverTellBusy } from '../../terminal/progress.ts';
+import { neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
-import { describeKept } from '../progress/change-summary.ts';
-import { passingStepsBefore } from '../progress/passing-steps.ts';
-import { catchUp, reset, type Change } from '../progress/replace-files.ts';
+import { readBasis, type Basis } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/written-files.ts';
 import { choosingEditor } from '../progress/store.ts';
 import { describeUndoOfReset } from '../progress/undo.ts';
-import { outdated, tellLeft, tellSpared, update, type Updated } from '../progress/update.ts';
+import { outdated } from '../progress/update.ts';
 import { followRoom } from './room/ask-instructor.ts';
 import { BackgroundWork } from './work/background-work.ts';
+import { catchUpTo, resetStep, updateSteps, type FileReport } from './files/file-changes.ts';
 import { followCourse } from './files/follow-course.ts';
 import { followLearner } from './session/follow-learner.ts';
 import { followInViewer } from './actions/live-views.ts';
 import { openInEditor } from './actions/open-in-editor.ts';
-import type { Host } from './session/page.ts';
+import type { Host, RunToView } from './session/page.ts';
 import { ProgressFile } from './files/progress-file.ts';
 import { initialState } from './session/reduce.ts';
 import type { Task } from './work/scheduler.ts';
@@ -50,7 +46,6 @@ import { isPassing, isUntouched, stepOf, type SavedCode, type TestRun } from './
 import { StatusWriter } from './files/status-file.ts';
 import { offerUpdate } from './actions/step-actions.ts';
 import { Surface } from './screen/surface.ts';
-import { titled, type RunToView } from './actions/view-run.ts';
 import { watchFiles, type Watcher } from './files/watcher.ts';
 import { wantsMotion } from '../../terminal/colour.ts';
 import { readProblem, readWalkthrough } from '../../course/content/walkthroughs.ts';
@@ -90,8 +85,6 @@ export async function runWatchMode(options: WatchOptions): Promise<never> {
   return new Promise(() => undefined);
 }
 
-type FileChange = Change & Partial<Updated> & { readonly kept?: readonly Step[] };
-
 class WatchMode implements Host {
   readonly plain: boolean;
   readonly #options: WatchOptions;
@@ -101,8 +94,7 @@ class WatchMode implements Host {
   readonly #session: WatchSession;
   readonly #surface: Surface;
   readonly #work: BackgroundWork;
-  /** Without saved progress, the first start skips ahead to the first unfinished step. */
-  #isSkippingAhead: boolean;
+  #onOutcome: ((outcome: StepOutcome) => void) | undefined;
   #watcher: Watcher | undefined;
   #watched: readonly string[] = [];
   #cluster: ChildProcess | undefined;
@@ -118,8 +110,7 @@ class WatchMode implements Host {
     this.plain = options.plain;
     this.#options = options;
     this.#progress = new ProgressFile(options.code);
-    const { progress, found } = this.#progress.loaded;
-    this.#isSkippingAhead = !found && options.step === undefined;
+    const { progress } = this.#progress.loaded;
     const state = initialState(choosingEditor(progress, options.editor), options.code, wantsMotion(this.#io.env));
     const session = new WatchSession(state, this, () => this.#onChange());
     this.#session = session;
@@ -128,10 +119,10 @@ class WatchMode implements Host {
       plain: options.plain,
       view: () => this.#withWayBack(session.view),
       onKey: (key, layout, isTypedAhead) => session.press(key, layout, isTypedAhead),
-      onPaste: () => session.notify(PASTE_IGNORED),
+      notify: (text) => session.notify(text),
       onTick: (run, milliseconds) => session.play(run, milliseconds),
     });
-    this.#work = new BackgroundWork({ runner, session, onOutcome: (outcome) => this.#skipIfDone(outcome) });
+    this.#work = new BackgroundWork({ runner, session, onOutcome: (outcome) => this.#onOutcome?.(outcome) });
   }
 
   start(): void {
@@ -146,14 +137,15 @@ class WatchMode implements Host {
     if (isWelcome && this.plain) this.#io.stdout.write(`${welcomeLines().map(textOf).join('\n')}\n`);
     this.#enter(step ?? stepOf(this.#session.state));
     if (isWelcome && !this.plain) showWelcome(this.#session);
+    if (step === undefined && !this.#progress.loaded.found) this.#skipIfDone();
     this.#session.notify(this.#progress.loaded.notice);
     followRoom(ROOT, this.#session);
     followCourse(ROOT, this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
   }
 
-  request(task: Task, name?: string): void {
-    this.#work.request(task, name);
+  request(task: Task): void {
+    this.#work.request(task);
   }
 
   runTests(): void {
@@ -161,77 +153,42 @@ class WatchMode implements Host {
   }
 
   goTo(step: Step, { opensEditor } = { opensEditor: true }): void {
-    this.#isSkippingAhead = false;
     this.#enter(step);
     if (opensEditor && this.#options.open && this.#session.state.progress.openEditor)
       void openInEditor(this.#session, this.#surface, this.#io);
   }
 
-  reset(): void {
-    const step = stepOf(this.#session.state);
+  readBasis(step: Step): Basis {
+    return readBasis(ROOT, [step]);
+  }
+
+  reset(step: Step, basis: Basis): FileReport {
     this.#resetSteps.add(step);
-    void this.#changeFiles(() => reset(ROOT, [step], new Date()), 'Reset to the starter');
+    return resetStep(ROOT, step, basis);
   }
 
-  catchUp(step: Step): void {
-    this.#session.notify('Checking which of your steps pass …');
-    const change = async (): Promise<FileChange> => {
-      const kept = await passingStepsBefore(ROOT, step);
-      return { ...catchUp(ROOT, step, new Date(), kept), kept };
-    };
-    void this.#changeFiles(change, 'Caught up', step);
+  catchUp(step: Step, signal: AbortSignal): Promise<FileReport> {
+    return catchUpTo(ROOT, step, signal);
   }
 
-  updateStarters(): void {
-    this.#hasUpdated = true;
-    this.#session.notify('Testing your steps with the new code …');
-    void this.#changeFiles(() => update(ROOT, ALL_STEPS, new Date()), 'Updated the starter code');
+  async updateStarters(signal: AbortSignal): Promise<FileReport> {
+    const report = await updateSteps(ROOT, signal);
+    this.#hasUpdated ||= !signal.aborted;
+    return report;
   }
 
   findFaultyGap(signal: AbortSignal): Promise<string | undefined> {
     return this.#work.findFaultyGap(signal);
   }
 
-  view(choose: () => RunToView | Promise<RunToView>, name: string): Promise<Recording | undefined> {
-    const session = this.#session;
-    // Keys that are meant for the viewer must not change the page behind it.
-    const wait = (text: string): void => session.ask({ text, endsOnSave: true, onKey });
-    let isWanted = true;
-    const onKey = (key: string): boolean => {
-      if (key === 'q') isWanted = false;
-      else wait('The run is still being recorded. Wait a moment, or press q to cancel.');
-      return true;
-    };
-    wait(`Recording the ${name} …`);
-    return new Promise((closed) => {
-      this.request(async (signal) => {
-        let viewing: Promise<Recording> | undefined;
-        try {
-          const wanted = await choose();
-          const onBusy = (): void => (isWanted ? wait(`Recording the ${name}: ${BUSY} …`) : undefined);
-          const run = await this.#work.record(wanted.request, onBusy, signal);
-          if (!isWanted) return;
-          const recording = filmWorthShowing(run);
-          if (recording === undefined) return session.notify(run.fault?.sentence ?? 'There is nothing to view yet.');
-          // The viewer is not awaited here, so that background work continues while it is open.
-          viewing = this.#surface.lend('viewer', async () => {
-            const follow = wanted.which === 'reference solution' ? undefined : followInViewer(session);
-            const options = { plain: this.plain, keys: true, within: true, follow, ...wanted.spot };
-            const played = await showRun({ ...run, film: titled(recording, wanted) }, wanted.request, options);
-            if (played?.interrupted === true) this.quit();
-            return recording;
-          });
-        } finally {
-          isWanted = false;
-          if (session.prompt?.onKey === onKey) session.ask(undefined);
-          closed(viewing);
-        }
-      });
-    });
+  view({ request, spot, which }: RunToView, run: RecordedRun): Promise<void> {
+    const follow = which === 'reference solution' ? undefined : followInViewer(this.#session);
+    const options = { plain: this.plain, keys: true, within: true, follow, ...spot };
+    return this.takeTerminal(() => showRun(run, request, options));
   }
 
-  record(request: RunRequest, signal: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
-    return this.#work.record(request, () => undefined, signal, onGrowth);
+  record(request: RunRequest, onGrowth?: GrowthListener, onBusy?: () => void): Promise<RecordedRun> {
+    return this.#work.record(request, onGrowth, onBusy);
   }
 
   async measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement> {
@@ -248,20 +205,18 @@ class WatchMode implements Host {
     return this.#work.inspectTest(inspect, signal);
   }
 
-  takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void {
-    if (this.#surface.lent !== undefined) return;
-    this.#surface
-      .lend('viewer', () => show(this.#io))
-      .then(
-        ({ interrupted }) => interrupted && this.quit(),
-        (error: unknown) => this.#session.notify(error instanceof Error ? error.message : String(error)),
-      );
+  async takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean } | undefined>): Promise<void> {
+    try {
+      const result = await this.#surface.lend('viewer', () => show(this.#io));
+      if (result?.interrupted === true) this.quit();
+    } catch (error) {
+      this.#session.notify(error instanceof Error ? error.message : String(error));
+    }
   }
 
   /** Runs the learner's nodes as processes, until the learner quits the cluster or saves a file. */
   runCluster(): void {
-    if (this.#surface.lent !== undefined) return;
-    void this.#surface.lend('viewer', async () => {
+    void this.#surface.lend('cluster', async () => {
       this.#io.writeNow('All tests pass. Starting your cluster …\n');
       const args = [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)];
       const child = spawn(process.execPath, args, { stdio: 'inherit', env: { ...process.env, RUMOR_IN_LOOP: '1' } });
@@ -317,6 +272,7 @@ class WatchMode implements Host {
   }
 
   #enter(step: Step): void {
+    this.#cluster?.kill();
     const changed = this.#watchSteps(step);
     const lesson = {
       hints: hintsOf(ROOT, step),
@@ -343,10 +299,14 @@ class WatchMode implements Host {
     this.#work.restart(changed);
   }
 
-  #skipIfDone(outcome: StepOutcome): void {
-    const next = this.#isSkippingAhead && isDone(outcome) ? nextStep(stepOf(this.#session.state)) : undefined;
-    if (next === undefined) this.#isSkippingAhead = false;
-    else this.#enter(next);
+  /** Without saved progress, the first start skips ahead to the first unfinished step. */
+  #skipIfDone(): void {
+    const next = nextStep(stepOf(this.#session.state));
+    this.#onOutcome = this.#session.whileCurrent((outcome) => {
+      if (next === undefined || !isDone(outcome) || this.#session.prompt !== undefined) return;
+      this.#enter(next);
+      this.#skipIfDone();
+    });
   }
 
   #read(step: Step): SavedCode {
@@ -378,7 +338,7 @@ class WatchMode implements Host {
     const { state } = this.#session;
     const saved = ALL_STEPS.filter((step) => changed.includes(resolve(ROOT, this.#options.code, fileOf(step))));
     this.#test(files);
-    followLearner(this.#session, saved, isPassing(state) && !state.tests.isRunning);
+    followLearner(this.#session, saved, changed.length === 1 && isPassing(state) && !state.tests.isRunning);
   }
 
   /** A solution has the same file name as its step, so it is easy to open and edit by mistake. */
@@ -394,21 +354,5 @@ class WatchMode implements Host {
         `You saved solutions/${file}, which is the solution. Undo that edit, and work in steps/${file}.`,
       );
     });
-  }
-
-  async #changeFiles(change: () => FileChange | Promise<FileChange>, done: string, next?: Step): Promise<void> {
-    this.#isSkippingAhead = false;
-    try {
-      const { changed, backup, spared = [], left = [], kept = [] } = await change();
-      const sentences = [...describeKept(kept), ...spared.map(tellSpared), ...left.map(tellLeft)];
-      if (backup !== undefined)
-        sentences.unshift(`Your files are backed up in ${backup}; run node rumor undo to restore them.`);
-      if (changed.length > 0) sentences.unshift(`${done}: step ${changed.map(({ number }) => number).join(', ')}.`);
-      this.#enter(next ?? stepOf(this.#session.state));
-      this.#session.notify(sentences.join(' ') || 'No changes needed.');
-    } catch (error) {
-      const { message } = fileTrouble(error) ?? (error as Error);
-      this.#session.notify(`${message.charAt(0).toUpperCase()}${message.slice(1)}.`);
-    }
   }
 }

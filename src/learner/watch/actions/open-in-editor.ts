@@ -12,10 +12,9 @@ import type { Surface } from '../screen/surface.ts';
 /** Opens the current step at its first TODO. An editor without a window of its own gets the terminal until it exits. */
 export async function openInEditor(
   session: Session,
-  surface: Pick<Surface, 'lend' | 'lent'>,
+  surface: Pick<Surface, 'lend'>,
   { env, platform }: Pick<ReturnType<typeof processIo>, 'env' | 'platform'>,
 ): Promise<void> {
-  if (surface.lent !== undefined) return;
   const { progress, saved, code } = session.state;
   const file = resolve(ROOT, code, fileOf(stepOf(session.state)));
   try {

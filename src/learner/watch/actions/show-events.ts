@@ -13,7 +13,6 @@ import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 import { search } from '../work/search.ts';
 import { isPassing, phaseIn, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
-import { awaitPage } from './step-actions.ts';
 import { failingEventIn, type FailingEvent } from '../../../recording/events/failing-event.ts';
 
 interface FailureEvents extends RecordedEvents {
@@ -133,16 +132,16 @@ async function recordReplay(
 
 function open(session: Session, source: FailureSource): void {
   const { host } = session;
-  const endWait = awaitPage(session, 'Recording the events …');
-  host.request(async (signal) => {
-    const isReady = source.isReady?.(session.state) !== false;
-    const events = isReady ? await source.record(signal) : undefined;
-    if (signal.aborted || !endWait()) return;
-    if (!isReady) return session.notify('Your tests are still running. Try again.');
-    if (events === undefined) return session.notify('The test did not fail in the same way again.');
-    const options = { plain: host.plain, run: events.run, follow: followFailure(session, source, events.title) };
-    host.takeTerminal((io) => showEvents(events.navigation, io, options));
-  }, 'events');
+  session.request({
+    wait: { name: 'Opening the events', text: 'Recording the events …' },
+    run: async (signal) => (source.isReady?.(session.state) === false ? 'not ready' : source.record(signal)),
+    onDone(events) {
+      if (events === 'not ready') return session.notify('Your tests are still running. Try again.');
+      if (events === undefined) return session.notify('The test did not fail in the same way again.');
+      const options = { plain: host.plain, run: events.run, follow: followFailure(session, source, events.title) };
+      host.takeTerminal((io) => showEvents(events.navigation, io, options));
+    },
+  });
 }
 
 /** Once there is no failure to show, the view closes, which reveals the test result. */
@@ -162,6 +161,7 @@ function followFailure(session: Session, source: FailureSource, firstTitle: stri
       const notice = `${isSameFailure ? 'Your new code still fails' : 'Now another test fails'}: ${title}`;
       view.refresh({ run: events.run, navigation: { ...events.navigation, notice }, isSameFailure });
     }
+    // This work belongs to the event view, so it must outlast the page behind that.
     return followResults(session, view, () => session.host.request(refresh), source.isReady);
   };
 }

@@ -1,8 +1,9 @@
 /** The shortcuts that act on the step instead of opening a page. */
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../../course/content/steps.ts';
-import type { Session, Shortcut } from '../session/page.ts';
-import { isLastStep, isPassing, isUntouched, shownOwnFailure, stepOf } from '../session/state.ts';
-import { failingRun, runToView } from './view-run.ts';
+import type { FileReport } from '../files/file-changes.ts';
+import type { Prompt, Session, Shortcut } from '../session/page.ts';
+import { isLastStep, isPassing, isUntouched, stepOf } from '../session/state.ts';
+import { runToView, viewRun } from './view-run.ts';
 
 export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
 const UNCHANGED = 'Nothing was changed.';
@@ -12,6 +13,7 @@ export const next: Shortcut = {
   help: 'open the next step',
   isAvailable: (state) => !(isLastStep(state) && isPassing(state)),
   label: (state) => (isPassing(state) ? 'next step' : undefined),
+  needsPass: true,
   run(session) {
     const step = isPassing(session.state) ? nextStep(stepOf(session.state)) : undefined;
     if (step === undefined) session.notify(NOT_PASSING);
@@ -24,13 +26,7 @@ export const view: Shortcut = {
   help: 'open the run in the viewer',
   plainHelp: 'print the failing run, or the standard run, round by round',
   label: () => 'view',
-  run({ state, host }) {
-    // A learner's test may exceed the viewer's limits, so its run is chosen where the host reports a refusal.
-    const replay = shownOwnFailure(state)?.run?.replay;
-    if (replay !== undefined) return void host.view(() => failingRun(replay, state), 'failing run');
-    const run = runToView(state);
-    void host.view(() => run, run.which);
-  },
+  run: (session) => viewRun(session, () => runToView(session.state)),
 };
 
 export const cluster: Shortcut = {
@@ -39,6 +35,7 @@ export const cluster: Shortcut = {
   isAvailable: (state) => stepOf(state).reward === 'cluster' && isPassing(state),
   label: () => 'run your cluster',
   isHighlighted: true,
+  needsPass: true,
   run: ({ host }) => host.runCluster(),
 };
 
@@ -57,8 +54,14 @@ export const reset: Shortcut = {
   help: 'reset to the starter',
   label: (state) => (isUntouched(state) ? undefined : 'reset'),
   run(session) {
-    const question = `Reset ${fileOf(stepOf(session.state))} to the starter? Your file will be backed up.`;
-    confirm(session, { question, declined: UNCHANGED, onYes: () => session.host.reset() });
+    const step = stepOf(session.state);
+    const basis = session.host.readBasis(step);
+    confirm(session, {
+      name: `The reset of step ${step.number}`,
+      question: `Reset ${fileOf(step)} to the starter? Your file will be backed up.`,
+      declined: UNCHANGED,
+      onYes: () => showReport(session, session.host.reset(step, basis), step),
+    });
   },
 };
 
@@ -67,11 +70,17 @@ export const catchUp: Shortcut = {
   help: 'catch up using solutions',
   label: () => 'catch up',
   run(session) {
+    const name = 'The catch-up';
     const onStep = (step: Step | undefined): void => {
-      if (step === undefined || step === ALL_STEPS[0]) session.notify(UNCHANGED);
-      else session.host.catchUp(step);
+      if (step === undefined || step === ALL_STEPS[0]) return session.notify(UNCHANGED);
+      session.request({
+        wait: { name, text: 'Checking which of your steps pass …' },
+        run: (signal) => session.host.catchUp(step, signal),
+        onDone: (report) => showReport(session, report, step),
+      });
     };
     session.ask({
+      name,
       text:
         `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps that fail will be backed up ` +
         'and replaced with the solutions. Any other key cancels.',
@@ -84,50 +93,47 @@ export const catchUp: Shortcut = {
 };
 
 export function offerUpdate(session: Session): void {
+  const name = 'The update';
+  const advice = 'You can run node rumor update later.';
   confirm(session, {
+    name,
+    advice,
     question:
       'This step needs newer starter code in the earlier steps. Update them now? ' +
       'Your code in the gaps is kept, and your files will be backed up.',
-    declined: `${UNCHANGED} You can run node rumor update later.`,
-    onYes: () => session.host.updateStarters(),
+    declined: `${UNCHANGED} ${advice}`,
+    onYes: () =>
+      session.request({
+        wait: { name, advice, text: 'Testing your steps with the new code …' },
+        run: (signal) => session.host.updateStarters(signal),
+        onDone: (report) => showReport(session, report, stepOf(session.state)),
+      }),
   });
 }
 
-export interface Confirmation {
+function showReport(session: Session, { hasSucceeded, notice }: FileReport, step: Step): void {
+  if (hasSucceeded) session.host.goTo(step, { opensEditor: false });
+  session.notify(notice);
+}
+
+export interface Confirmation extends Pick<Prompt, 'name' | 'advice'> {
   readonly question: string;
   /** The notice after any key but y. */
   readonly declined: string;
-  readonly endsOnSave?: boolean;
   readonly onYes: () => void;
 }
 
-export function confirm(session: Session, { question, declined, endsOnSave, onYes }: Confirmation): void {
+export function confirm(session: Session, { name, advice, question, declined, onYes }: Confirmation): void {
   session.ask({
     text: `${question} [y/N]`,
-    endsOnSave,
+    name,
+    advice,
     onKey(key) {
       if (key === 'y') onYes();
       else session.notify(declined);
       return true;
     },
   });
-}
-
-/**
- * Shows `text` while a page is being prepared. Any key but `ignored` cancels the wait, and q does nothing more, because
- * it was meant for that page. Returns a function that ends the wait, and says whether the page is still wanted.
- */
-export function awaitPage(session: Session, text: string, ignored?: string): () => boolean {
-  function onKey(key: string): boolean {
-    if (key === ignored) awaitPage(session, text, ignored);
-    return key === ignored || key === 'q';
-  }
-  session.ask({ text, endsOnSave: true, onKey });
-  return () => {
-    const isWanted = session.prompt?.text === text;
-    if (isWanted) session.ask(undefined);
-    return isWanted;
-  };
 }
 
 /**
@@ -142,6 +148,7 @@ export function readStepNumber(session: Session, digit: string, onStep: (step: S
     return true;
   }
   session.ask({
+    name: 'Choosing a step',
     text: `Type a second digit, or press enter for step ${digit}.`,
     acceptsTypeAhead: true,
     onKey(key) {

@@ -1,19 +1,37 @@
 import { resolve } from 'node:path';
 import { gapsIn, todoIn } from '../../../course/content/gaps.ts';
 import { exportsOf, featuredScenario, kindOf } from '../../../course/content/steps.ts';
-import { argumentsOf, type Spot } from '../../../course/scenario/replay.ts';
+import { argumentsOf } from '../../../course/scenario/replay.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import type { Recording } from '../../../recording/recording.ts';
+import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { WORKLOADS, type ApplicationName } from '../../../sim/clients/workloads.ts';
-import { isPassing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import { BUSY } from '../../../terminal/progress.ts';
+import type { RunToView, Session } from '../session/page.ts';
+import { isPassing, replayOf, shownFailure, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
 
-/** A run to open in the viewer. */
-export interface RunToView {
-  readonly request: RunRequest;
-  readonly spot: Spot;
-  /** Which run it is, for the title. */
-  readonly which: 'failing run' | 'standard run' | 'experiment' | 'incident' | 'remedy' | 'reference solution';
+/** Records a run and opens the viewer on it. If `choose` throws, the learner gets a notice. */
+export function viewRun(
+  session: Session,
+  choose: () => RunToView | Promise<RunToView>,
+  onClosed?: (recording: Recording) => void,
+): void {
+  session.request({
+    wait: { name: 'Opening the viewer', text: 'Recording the run …', holdsKeys: true },
+    async run(signal, report) {
+      const wanted = await choose();
+      signal.throwIfAborted();
+      const run = await session.host.record(wanted.request, undefined, () => report(`Recording the run: ${BUSY} …`));
+      return { wanted, run };
+    },
+    onDone({ wanted, run }) {
+      const recording = filmWorthShowing(run);
+      if (recording === undefined) return session.notify(run.fault?.sentence ?? 'There is nothing to view yet.');
+      const closed = session.host.view(wanted, { ...run, film: titled(recording, wanted) });
+      void closed.then(session.whileCurrent(() => onClosed?.(recording)));
+    },
+  });
 }
 
 /**
@@ -21,7 +39,7 @@ export interface RunToView {
  * later test's run would show a different mistake.
  */
 export function runToView(state: WatchState): RunToView {
-  const replay = replayOf(shownFailure(state));
+  const replay = shownOwnFailure(state)?.run?.replay ?? replayOf(shownFailure(state));
   if (replay !== undefined) return failingRun(replay, state);
   return { request: standardRun(state), spot: {}, which: 'standard run' };
 }
@@ -48,6 +66,6 @@ function currentApplication(state: WatchState): ApplicationName {
   return names[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? names[0]!;
 }
 
-export function titled(recording: Recording, { which }: RunToView): Recording {
+function titled(recording: Recording, { which }: RunToView): Recording {
   return { ...recording, title: `${recording.title}, ${which}` };
 }

@@ -17,23 +17,23 @@ export const compareShortcut: Shortcut = {
   help: 'compare with the solution',
   label: () => 'compare',
   run(session) {
-    if (isPassing(session.state)) return open(session);
     const gap = currentGap(session.state);
+    if (isPassing(session.state)) return open(session, gap);
     confirm(session, {
+      name: 'Showing the solution',
       question: `The tests do not pass yet. Show the solution${gap === undefined ? '' : ` for ${gap}`} anyway?`,
       declined: 'The solution stays hidden.',
-      endsOnSave: true,
-      onYes: () => open(session),
+      onYes: () => open(session, gap),
     });
   },
 };
 
-function open(session: Session): void {
+function open(session: Session, gap: string | undefined): void {
   const step = stepOf(session.state);
   const solution = styledSolution(ROOT, step, 'plain');
   if (solution === undefined) return session.notify('This copy of the workshop has no solution for this step.');
   const given = solutionIfGiven(ROOT, step);
-  const solutions = { solution, reference: given === solution ? undefined : given, only: currentGap(session.state) };
+  const solutions = { solution, reference: given === solution ? undefined : given, only: gap };
   session.show(comparePage(solutions, untilSolved(session.state)));
 }
 

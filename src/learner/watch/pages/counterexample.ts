@@ -27,13 +27,11 @@ export const counterexampleShortcut: Shortcut = {
     if (findings.counterexample !== undefined && !tests.isRunning) {
       return session.show(counterexamplePage(findings.counterexample));
     }
-    session.notify('Searching small clusters for a counterexample (takes a few seconds) …');
-    session.host.request(async (signal) => {
-      const result = await search(session.state, MAX_STATES, { signal });
-      if (signal.aborted) return;
-      session.notify(undefined);
-      session.show(pageFor(result, session.state));
-    }, 'search');
+    session.request({
+      wait: { name: 'The search', text: 'Searching small clusters for a counterexample …' },
+      run: (signal) => search(session.state, MAX_STATES, { signal }),
+      onDone: (result) => session.show(pageFor(result, session.state)),
+    });
   },
 };
 

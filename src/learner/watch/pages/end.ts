@@ -21,6 +21,7 @@ export const finishShortcut: Shortcut = {
   help: 'see what to take to work',
   isAvailable: (state) => isLastStep(state) && isPassing(state),
   label: () => 'finish',
+  needsPass: true,
   run: (session) => session.show(endPage),
 };
 

@@ -16,6 +16,7 @@ import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { isAtEnd, seek } from '../../../view/playing/player.ts';
 import { next } from '../actions/step-actions.ts';
+import { viewRun } from '../actions/view-run.ts';
 
 const KEY = 'b';
 const LEAVING = [next, pageKey(['q'], undefined, (session) => session.show(undefined))];
@@ -30,6 +31,7 @@ export const experimentShortcut: Shortcut = {
   isAvailable: (state) => untriedExperiment(state) !== undefined,
   label: () => 'break it',
   isHighlighted: true,
+  needsPass: true,
   run: openExperiment,
 };
 
@@ -58,9 +60,7 @@ function openExperiment(session: Session): void {
   const experiment = all[(session.state.experimentsTried ?? 0) % all.length]!;
   session.show(predictionPage(experiment));
   // The run is recorded while the learner reads the question.
-  session.host.request(async (signal) => {
-    await session.host.record(requestFor(experiment, session.state), signal);
-  });
+  session.request({ run: () => session.host.record(requestFor(experiment, session.state)) });
 }
 
 function requestFor({ run }: Pick<Experiment, 'run'>, { code }: WatchState): RunRequest {
@@ -106,41 +106,42 @@ class ExperimentRun {
   }
 
   start(): void {
-    const page = this.#runningPage();
-    this.#session.dispatch({ type: 'predicted' });
-    this.#session.show(page);
-    this.#session.host.request((signal) => this.#run(page, signal));
+    const session = this.#session;
+    session.dispatch({ type: 'predicted' });
+    session.show(this.#runningPage());
+    const show = session.whileCurrent((recording: Recording | undefined) =>
+      session.dispatch({ type: 'recorded', run: 'experiment', recording }),
+    );
+    session.request({
+      run: async (signal) => {
+        const run = await session.host.record(requestFor(this.#experiment, session.state), show);
+        show(filmWorthShowing(run));
+        const measurement = run.fault === undefined ? await this.#measure(signal) : { fault: run.fault.sentence };
+        return { measurement, place: run.fault?.place };
+      },
+      onDone: ({ measurement, place }) => this.#conclude(measurement, place),
+    });
   }
 
-  async #run(page: Page, signal: AbortSignal): Promise<void> {
+  #conclude(measurement: Measurement, place: string | undefined): void {
     const session = this.#session;
-    const { host } = session;
-    const request = requestFor(this.#experiment, session.state);
-    const show = (recording: Recording | undefined): void => {
-      if (session.page === page) session.dispatch({ type: 'recorded', run: 'experiment', recording });
-    };
-    const run = await host.record(request, signal, show);
-    show(filmWorthShowing(run));
-    const measurement = run.fault === undefined ? await this.#measure(signal) : { fault: run.fault.sentence };
-    if (signal.aborted || session.page !== page) return;
-    if ('fault' in measurement) return session.show(this.#failurePage(measurement.fault, run.fault?.place));
+    if ('fault' in measurement) return session.show(this.#failurePage(measurement.fault, place));
     this.#conclusion = conclude(this.#experiment, this.#prediction, measurement.figures);
-    if (host.plain) return session.show(this.#explanationPage(this.#conclusion));
-    const concludeAtEnd = (): void => {
-      if (session.page !== page) return unsubscribe();
-      const player = session.state.findings.players?.experiment;
-      if (this.#isSkipped || player === undefined || isAtEnd(player)) this.#showResult();
+    if (session.host.plain) return session.show(this.#explanationPage(this.#conclusion));
+    const hasEnded = ({ findings }: WatchState): boolean => {
+      const player = findings.players?.experiment;
+      return this.#isSkipped || player === undefined || isAtEnd(player);
     };
-    const unsubscribe = session.subscribe(concludeAtEnd);
-    concludeAtEnd();
+    session.when(hasEnded, () => this.#showResult());
   }
 
   async #measure(signal: AbortSignal): Promise<Measurement> {
     const { host, state } = this.#session;
     const figures: Figure[] = [];
     for (const run of runsToMeasure(this.#experiment)) {
+      signal.throwIfAborted();
       const measurement = await host.measure(requestFor(run, state), run.readings, signal);
-      if (signal.aborted || 'fault' in measurement) return measurement;
+      if ('fault' in measurement) return measurement;
       figures.push(...measurement.figures);
     }
     return { figures };
@@ -213,9 +214,9 @@ class ExperimentRun {
   }
 
   #viewKey(label: string | undefined): Shortcut {
-    return pageKey(['v'], label, ({ host, state }) => {
+    return pageKey(['v'], label, (session) => {
       const spot = { round: this.#experiment.round ?? Infinity };
-      void host.view(() => ({ request: requestFor(this.#experiment, state), spot, which: 'experiment' }), 'experiment');
+      viewRun(session, () => ({ request: requestFor(this.#experiment, session.state), spot, which: 'experiment' }));
     });
   }
 

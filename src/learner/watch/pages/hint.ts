@@ -6,7 +6,6 @@ import { focusHints } from '../../progress/store.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../session/state.ts';
-import { awaitPage } from '../actions/step-actions.ts';
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../../course/content/steps.ts';
 
@@ -55,13 +54,15 @@ function withSeries(session: Session, use: (series: Series) => void): void {
   const finish = (): void => use({ gap: hintGap(session.state), hints: currentHints(session.state) });
   const hasChoice = Object.keys(lesson.shuffled).length > 1;
   if (!hasChoice || located?.source === saved.source || hintedTest(session.state) === undefined) return finish();
-  // A second h must not start a second search, or skip a hint.
-  const endWait = awaitPage(session, 'Looking for the gap that causes this failure …', 'h');
-  session.host.request(async (signal) => {
-    const gap = await session.host.findFaultyGap(signal);
-    if (signal.aborted) return;
-    session.dispatch({ type: 'located', gap });
-    if (endWait()) finish();
+  session.request({
+    wait: { name: 'The hint', text: 'Looking for the gap that causes this failure …' },
+    run: (signal) => session.host.findFaultyGap(signal),
+    onDone(gap) {
+      // The failure on the screen may have been that of the previous save.
+      if (hintedTest(session.state) === undefined) return session.notify('That failure is gone since your last save.');
+      session.dispatch({ type: 'located', gap });
+      finish();
+    },
   });
 }
 

@@ -6,9 +6,9 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { chooseIncidentCode } from '../../incidents/choose-code.ts';
 import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../incidents/pages.ts';
 import { textBlock } from '../screen/layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { pageKey, type Page, type RunToView, type Session, type Shortcut } from '../session/page.ts';
 import { isPassing, stepOf } from '../session/state.ts';
-import type { RunToView } from '../actions/view-run.ts';
+import { viewRun } from '../actions/view-run.ts';
 import { menuOf } from '../../../terminal/bindings.ts';
 
 export const incidentsShortcut: Shortcut = {
@@ -17,8 +17,10 @@ export const incidentsShortcut: Shortcut = {
   isAvailable: (state) => stepOf(state).reward === 'incidents' && isPassing(state),
   label: () => 'diagnose incidents',
   isHighlighted: true,
+  needsPass: true,
   // As a request, so that a typo in an incident's files becomes a notice.
-  run: (session) => session.host.request(() => session.show(incidentList(readIncidents(ROOT)))),
+  run: (session) =>
+    session.request({ run: () => readIncidents(ROOT), onDone: (all) => session.show(incidentList(all)) }),
 };
 
 /** What is shown of an incident in place of its briefing. */
@@ -45,7 +47,7 @@ function incidentPage(all: readonly Incident[], incident: Incident, section?: Se
   const show = (session: Session, next?: Section): void => session.show(incidentPage(all, incident, next));
   const watch = (session: Session, key: string): void => {
     const remedy = incident.remedies.find(({ letter }) => letter === key);
-    void play(session, incident, remedy, (next) => show(session, next));
+    play(session, incident, remedy, (next) => show(session, next));
   };
   const hintsShown = (section?.hintsShown ?? 0) + 1;
   const letters = incident.remedies.map(({ letter }) => letter);
@@ -75,13 +77,12 @@ function incidentPage(all: readonly Incident[], incident: Incident, section?: Se
   };
 }
 
-async function play(
+function play(
   session: Session,
   incident: Incident,
   remedy: Remedy | undefined,
   show: (section?: Section) => void,
-): Promise<void> {
-  const { page } = session;
+): void {
   const name = remedy === undefined ? 'incident' : 'remedy';
   let fallbackNote: string | undefined;
   const choose = async (): Promise<RunToView> => {
@@ -92,9 +93,9 @@ async function play(
       which: note === undefined ? name : 'reference solution',
     };
   };
-  const recording = await session.host.view(choose, name);
-  // A save during the run closes the page, to show the test result.
-  if (recording === undefined || recording.fault !== undefined || session.page !== page) return;
-  show(remedy && { lines: (columns) => remedyPage(incident, remedy, recording, columns) });
-  session.notify(fallbackNote);
+  viewRun(session, choose, (recording) => {
+    if (recording.fault !== undefined) return;
+    show(remedy && { lines: (columns) => remedyPage(incident, remedy, recording, columns) });
+    session.notify(fallbackNote);
+  });
 }

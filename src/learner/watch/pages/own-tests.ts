@@ -7,7 +7,7 @@ import { textBlock, type TextBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { showOwnEvents } from '../actions/show-events.ts';
 import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
-import { failingRun } from '../actions/view-run.ts';
+import { failingRun, viewRun } from '../actions/view-run.ts';
 
 const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
   passed: line('  ok ', 'good'),
@@ -54,17 +54,17 @@ function ownTestsPage(index: number): Page {
     bindings: [
       onFailure('f', 'next failure', (session) => session.show(ownTestsPage(index + 1))),
       onFailure('e', 'events', showOwnEvents),
-      onFailure('v', 'view', viewRun),
+      onFailure('v', 'view', viewFailure),
     ],
     staysOpen: () => true,
     content: (state) => contentOf(state, selected(state)),
   };
 }
 
-function viewRun(session: Session, failure: OwnTest): void {
+function viewFailure(session: Session, failure: OwnTest): void {
   const replay = failure.run?.replay;
   if (replay === undefined) session.notify('This test has no cluster run to view.');
-  else void session.host.view(() => failingRun(replay, session.state), 'failing run');
+  else viewRun(session, () => failingRun(replay, session.state));
 }
 
 function contentOf(state: WatchState, failure: OwnTest | undefined): TextBlock[] {

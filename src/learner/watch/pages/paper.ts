@@ -20,28 +20,31 @@ export const paperShortcut: Shortcut = {
   isAvailable: (state) => stepOf(state).reward === 'paper' && isPassing(state),
   label: () => 'compare with paper',
   isHighlighted: true,
-  run: (session) => session.host.request((signal) => measure(session, signal), 'paper'),
+  needsPass: true,
+  run: measure,
 };
 
-async function measure(session: Session, signal: AbortSignal): Promise<void> {
-  const announce = (time: string): void =>
-    session.notify(`Running ${5 * TRIALS} simulations of your code, which takes ${time} …`);
-  announce('a few seconds');
+function measure(session: Session): void {
+  const describe = (time: string): string => `Running ${5 * TRIALS} simulations of your code, which takes ${time} …`;
   const request = {
     code: resolve(ROOT, session.state.code),
     trials: TRIALS,
     seed: 1,
     decays: ['feedback-counter'] as const,
   };
-  const onBusy = (): void => announce(`longer: ${BUSY}`);
-  const onSlow = (time: string): void => announce(`${time}. The bonus task in step 01 speeds this up`);
-  const { tables, fault } = await runLab(request, undefined, onBusy, createTimeEstimator(onSlow), signal);
-  if (signal.aborted) return;
-  const [table] = tables;
-  if (fault !== undefined || table === undefined)
-    return session.notify(fault?.sentence ?? 'There was nothing to measure.');
-  session.notify(undefined);
-  session.show({ key: 'g', content: (_state, { compact }) => [textBlock(figureLines(table, compact))] });
+  session.request({
+    wait: { name: 'The comparison', text: describe('a few seconds') },
+    run(signal, report) {
+      const onBusy = (): void => report(describe(`longer: ${BUSY}`));
+      const onSlow = (time: string): void => report(describe(`${time}. The bonus task in step 01 speeds this up`));
+      return runLab(request, undefined, onBusy, createTimeEstimator(onSlow), signal);
+    },
+    onDone({ tables: [table], fault }) {
+      if (fault !== undefined || table === undefined)
+        return session.notify(fault?.sentence ?? 'There was nothing to measure.');
+      session.show({ key: 'g', content: (_state, { compact }) => [textBlock(figureLines(table, compact))] });
+    },
+  });
 }
 
 function figureLines({ rows }: LabTable, compact: boolean): Line[] {

@@ -15,12 +15,11 @@ export const scorecardShortcut: Shortcut = {
   label: () => 'scorecard',
   isHighlighted: true,
   run(session) {
-    session.notify('Running all five levels with each design, which takes a few seconds …');
-    session.host.request(async (signal) => {
-      const scorecard = await measureScorecard(resolve(ROOT, session.state.code), SEED, signal);
-      if (signal.aborted) return;
-      session.notify(undefined);
-      session.show({ key: 'g', content: (_state, { columns }) => [textBlock(scorecardLines(scorecard, columns))] });
-    }, 'scorecard');
+    session.request({
+      wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
+      run: (signal) => measureScorecard(resolve(ROOT, session.state.code), SEED, signal),
+      onDone: (scorecard) =>
+        session.show({ key: 'g', content: (_state, { columns }) => [textBlock(scorecardLines(scorecard, columns))] }),
+    });
   },
 };

@@ -75,7 +75,7 @@ export function showWelcome(session: Session): void {
   session.show(page);
   session.ask({
     text: 'Press any key to start step 1.',
-    endsOnSave: true,
+    name: undefined,
     onKey(key) {
       session.show(undefined);
       return key !== 'q';

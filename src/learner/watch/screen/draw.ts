@@ -23,7 +23,7 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const title = view.page?.title;
   const header = [...(title === undefined ? headerLines(view.state, columns, compact) : sentence(title)), ...rule];
   const prompt = view.prompt && sentence(view.prompt.text);
-  const notice = view.notice === undefined ? [] : sentence(view.notice);
+  const notice = [view.canceled, view.notice].flatMap((text) => (text === undefined ? [] : sentence(text)));
   // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.
   const height = compact ? rows : rows - 1;
   const available = Math.max(0, height - header.length - rule.length - (prompt?.length ?? 1));

@@ -45,6 +45,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   addIfChanged(missedBugLines);
   const { page } = now;
   if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));
+  if (now.canceled !== undefined && now.canceled !== before?.canceled) lines.push(line(now.canceled));
   if (now.prompt !== undefined && now.prompt.text !== before?.prompt?.text) lines.push(line(now.prompt.text));
   if (now.notice !== undefined && now.notice !== before?.notice) lines.push(line(now.notice));
   // A terminal would break long lines in the middle of a word.

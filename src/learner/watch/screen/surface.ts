@@ -1,6 +1,6 @@
 import { colourLevel, knowsUnicode } from '../../../terminal/colour.ts';
 import type { processIo } from '../../../terminal/io.ts';
-import { listenToKeys } from '../../../terminal/keys.ts';
+import { listenToKeys, PASTE_IGNORED } from '../../../terminal/keys.ts';
 import { paint, painter } from '../../../terminal/paint.ts';
 import { openScreen, type Screen } from '../../../terminal/screen.ts';
 import { drawScreen } from './draw.ts';
@@ -11,7 +11,7 @@ import { FrameClock } from '../../../view/playing/clock.ts';
 import type { RunName } from '../session/state.ts';
 
 /** A program that takes over the terminal for a while. */
-export type Borrower = 'viewer' | 'editor';
+export type Borrower = 'viewer' | 'cluster' | 'editor';
 
 export interface SurfaceOptions {
   readonly io: ReturnType<typeof processIo>;
@@ -20,7 +20,7 @@ export interface SurfaceOptions {
   readonly view: () => View;
   /** `layout` is that of the page on the screen. */
   readonly onKey: (key: string, layout: Layout | undefined, isTypedAhead: boolean) => void;
-  readonly onPaste: () => void;
+  readonly notify: (text: string) => void;
   /** Plays the run that is on the screen. See `FrameClock`. */
   readonly onTick: (run: RunName, milliseconds: number) => number;
 }
@@ -69,8 +69,12 @@ export class Surface {
     if (lines.length > 0) io.stdout.write(`${paint(lines, colourLevel(io.env, io.stdout))}\n`);
   }
 
-  /** Gives up the terminal until `use` has finished. */
-  async lend<T>(borrower: Borrower, use: () => Promise<T>): Promise<T> {
+  /** Gives up the terminal until `use` has finished. If it already has another user, `use` is not called. */
+  async lend<T>(borrower: Borrower, use: () => Promise<T>): Promise<T | undefined> {
+    if (this.#lent !== undefined) {
+      this.#options.notify(`The ${borrower} did not start, because the ${this.#lent} was using the terminal.`);
+      return undefined;
+    }
     this.close();
     this.#lent = borrower;
     try {
@@ -104,7 +108,8 @@ export class Surface {
   }
 
   #listen(): () => void {
-    const { io, onKey, onPaste } = this.#options;
+    const { io, onKey, notify } = this.#options;
+    const onPaste = (): void => notify(PASTE_IGNORED);
     this.#isReady = false;
     const onReady = (): void => {
       this.#isReady = true;

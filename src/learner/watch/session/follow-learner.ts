@@ -1,6 +1,6 @@
 import { nextStep, type Step } from '../../../course/content/steps.ts';
 import type { Session } from './page.ts';
-import { isPassing, stepOf } from './state.ts';
+import { hasResult, isPassing, stepOf } from './state.ts';
 
 /**
  * Responds to a save of other steps' files, after the current step's tests have restarted. Saving the next step moves
@@ -21,8 +21,7 @@ export function followLearner(session: Session, saved: readonly Step[], wasPassi
   const directions = `To go there, press l and type ${other.number}.`;
   session.notify(`You saved step ${other.number}, but this is step ${current.number}. ${directions}`);
   if (!isNext) return;
-  const unsubscribe = session.subscribe(({ type }) => {
-    if (type === 'tested' || type === 'testing' || type === 'entered') unsubscribe();
-    if (type === 'tested' && isPassing(session.state)) move();
+  session.when(hasResult, () => {
+    if (isPassing(session.state) && session.prompt === undefined) move();
   });
 }

@@ -1,17 +1,18 @@
 /** What a page implements, and what it may use. To add a page, register its shortcut in `shortcuts.ts`. */
 import type { Reading } from '../../../course/claims/claims.ts';
 import type { Step } from '../../../course/content/steps.ts';
+import type { Spot } from '../../../course/scenario/replay.ts';
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
-import type { Recording } from '../../../recording/recording.ts';
 import type { Measurement } from '../../../runner/claims/child.ts';
 import type { GrowthListener, RecordedRun } from '../../../runner/playback/record.ts';
 import type { StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Io } from '../../../terminal/io.ts';
+import type { Basis } from '../../progress/replace-files.ts';
+import type { FileReport } from '../files/file-changes.ts';
 import type { Block } from '../screen/layout.ts';
 import type { WatchEvent } from './reduce.ts';
 import type { Task } from '../work/scheduler.ts';
 import type { WatchState } from './state.ts';
-import type { RunToView } from '../actions/view-run.ts';
 import type { Binding } from '../../../terminal/bindings.ts';
 
 export interface Viewport {
@@ -44,6 +45,8 @@ export interface Shortcut extends Binding<WatchState, Session> {
   readonly isHighlighted?: boolean;
   /** Any other key clears the notice. */
   readonly keepsNotice?: boolean;
+  /** If the pass on the screen is that of the previous save, the key waits for the new code to pass too. */
+  readonly needsPass?: boolean;
   /** It stays in the menu of a modal page. */
   readonly isAlwaysListed?: boolean;
 }
@@ -56,14 +59,35 @@ export function pageKey(keys: readonly string[], label: string | undefined, run:
 /** A question that replaces the menu and takes the next key. */
 export interface Prompt {
   readonly text: string;
-  /** Whether a save withdraws the question. */
-  readonly endsOnSave?: boolean;
+  /** The subject of the notice that it was canceled, such as "The reset". Undefined if that needs no notice. */
+  readonly name: string | undefined;
+  /** A sentence to add to that notice. */
+  readonly advice?: string | undefined;
   /** It continues the previous key, so its answer may be typed before it is shown. */
   readonly acceptsTypeAhead?: boolean;
   /** Returns false to pass the key on to the page. */
   onKey(key: string): boolean;
 }
 
+/** What replaces the menu while the learner waits. Escape or q cancels the wait. */
+export interface Wait extends Pick<Prompt, 'text' | 'name' | 'advice'> {
+  /** Other keys are ignored, because they are meant for the screen that is about to open. */
+  readonly holdsKeys?: boolean;
+}
+
+/** Slow work for a key or a page. It starts once the saved code has its first test result. */
+export interface Request<Result> {
+  /** Leave it out if the open page shows the progress itself. */
+  readonly wait?: Wait;
+  /** `report` replaces the text of the wait. */
+  run(signal: AbortSignal, report: (text: string) => void): Promise<Result> | Result;
+  onDone?(result: Result): void;
+}
+
+/**
+ * Whatever is passed to `ask`, `request`, `when` or `whileCurrent` belongs to the step, the source and the page of that
+ * moment. The session drops it when one of them changes, so the callbacks need no checks of their own.
+ */
 export interface Session {
   readonly state: WatchState;
   readonly host: Host;
@@ -80,26 +104,42 @@ export interface Session {
   scrollTo(position: number): void;
   /** Shows a sentence until the next key or save. */
   notify(text: string | undefined): void;
-  ask(prompt: Prompt | undefined): void;
+  /** A question or a wait cancels the one before it. */
+  ask(prompt: Prompt): void;
+  request<Result>(request: Request<Result>): void;
+  /** Calls `action` once, as soon as `condition` holds. */
+  when(condition: (state: WatchState) => boolean, action: () => void): void;
+  /** Wraps a callback, so that it does nothing once it has been dropped. */
+  whileCurrent<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void;
+}
+
+/** A run to open in the viewer. */
+export interface RunToView {
+  readonly request: RunRequest;
+  readonly spot: Spot;
+  /** Which run it is, for the title. */
+  readonly which: 'failing run' | 'standard run' | 'experiment' | 'incident' | 'remedy' | 'reference solution';
 }
 
 /** What a session needs from the outside world. */
 export interface Host {
   readonly plain: boolean;
-  /** Runs work that the learner is waiting for. The next save aborts it. A `name` prevents duplicates. */
-  request(task: Task, name?: string): void;
+  /** Schedules work, which the next test run aborts. Pages use `Session.request` instead. */
+  request(task: Task): void;
   runTests(): void;
   /** Does nothing if the examples already run after each save. */
   runExamples(): void;
   goTo(step: Step, options?: { readonly opensEditor: boolean }): void;
-  reset(): void;
-  catchUp(step: Step): void;
-  updateStarters(): void;
+  readBasis(step: Step): Basis;
+  reset(step: Step, basis: Basis): FileReport;
+  /** This and the update write nothing once `signal` is aborted. */
+  catchUp(step: Step, signal: AbortSignal): Promise<FileReport>;
+  updateStarters(signal: AbortSignal): Promise<FileReport>;
   findFaultyGap(signal: AbortSignal): Promise<string | undefined>;
-  /** Records a run and opens the viewer on it. Resolves when the viewer closes, with nothing if it never opened. */
-  view(choose: () => RunToView | Promise<RunToView>, name: string): Promise<Recording | undefined>;
-  /** The same request is recorded only once per save. */
-  record(request: RunRequest, signal: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun>;
+  /** Opens the viewer, and resolves when it closes. */
+  view(wanted: RunToView, run: RecordedRun): Promise<void>;
+  /** The same request is recorded only once per save, so only the next test run aborts it. */
+  record(request: RunRequest, onGrowth?: GrowthListener, onBusy?: () => void): Promise<RecordedRun>;
   measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement>;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;

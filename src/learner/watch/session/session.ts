@@ -1,15 +1,16 @@
 import type { Layout } from '../screen/layout.ts';
-import type { Host, Page, Prompt, Session } from './page.ts';
+import type { Host, Page, Prompt, Request, Session, Shortcut, Wait } from './page.ts';
 import { openingPage } from '../pages/walkthrough.ts';
 import { resultPage } from '../pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
 import { bindingsOn } from '../actions/shortcuts.ts';
-import { isPassing, stepOf, type RunName, type WatchState } from './state.ts';
+import { hasResult, isPassing, stepOf, type RunName, type WatchState } from './state.ts';
 import { NOT_PASSING } from '../actions/step-actions.ts';
 import { bindingFor } from '../../../terminal/bindings.ts';
 import { advance, stillFor } from '../../../view/playing/player.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
+const STILL_WAITING = 'The next screen is not ready yet. Wait a moment, or press q to cancel.';
 
 /** Everything that the screen is drawn from. */
 export interface View {
@@ -18,15 +19,22 @@ export interface View {
   readonly page?: Page;
   readonly scroll: number;
   readonly notice?: string;
+  /** Says which question or wait was dropped. Its cause often has a notice too. */
+  readonly canceled?: string;
   readonly prompt?: Prompt;
 }
 
-/** Routes keys and events to the pages. It does no I/O itself. */
+/** Routes keys and events to the pages, and drops what they have made outdated. It does no I/O itself. */
 export class WatchSession implements Session {
   readonly host: Host;
   readonly #onChange: () => void;
   readonly #listeners = new Set<(event: WatchEvent) => void>();
   #view: View;
+  /** Aborted and replaced when the step, the source or the page changes. */
+  #context = new AbortController();
+  /** Set while the prompt is a wait instead of a question. */
+  #wait: AbortController | undefined;
+  #lastKey: string | undefined;
   /** The cluster starts by itself only the first time that its step turns from failing to passing. */
   #hasPassed = false;
 
@@ -55,15 +63,12 @@ export class WatchSession implements Session {
   dispatch(event: WatchEvent): void {
     const before = this.state;
     const state = reduce(before, event);
-    this.#update({ state, ...this.#pagesAfter(event, state) });
+    const isFirstPass = event.type === 'tested' && isPassing(state) && !this.#hasPassed;
+    if (isFirstPass || event.type === 'entered') this.#hasPassed = isFirstPass;
+    this.#update({ state, ...this.#pagesAfter(event, state) }, reasonToCancel(event));
+    const startCluster = this.whileCurrent(() => this.#startCluster());
     for (const listener of this.#listeners) listener(event);
-    if (event.type === 'entered') this.#hasPassed = false;
-    if (event.type !== 'tested' || !isPassing(state) || this.#hasPassed) return;
-    this.#hasPassed = true;
-    if (stepOf(state).reward !== 'cluster' || before.tests.outcome === undefined) return;
-    // In plain mode, nothing may take over the screen unasked.
-    if (this.host.plain) this.notify('Press g to run your nodes as real processes, then try killing one.');
-    else this.host.runCluster();
+    if (isFirstPass && stepOf(state).reward === 'cluster' && before.tests.outcome !== undefined) startCluster();
   }
 
   subscribe(listener: (event: WatchEvent) => void): () => void {
@@ -87,24 +92,75 @@ export class WatchSession implements Session {
     this.#update({ notice });
   }
 
-  ask(prompt: Prompt | undefined): void {
-    this.#update({ prompt });
+  ask(prompt: Prompt): void {
+    this.#update({ ...this.#cancelPrompt(), prompt });
+  }
+
+  request<Result>({ wait, run, onDone }: Request<Result>): void {
+    const work = wait === undefined ? new AbortController() : this.#startWait(wait);
+    const context = this.#context.signal;
+    const abort = (): void => work.abort();
+    const report = (text: string): void => {
+      if (this.#wait === work) this.#update({ prompt: { ...this.prompt!, text: withCancelKey(text) } });
+    };
+    if (wait === undefined) context.addEventListener('abort', abort);
+    this.host.request(async (scheduled) => {
+      if (work.signal.aborted) return;
+      scheduled.addEventListener('abort', abort);
+      let result: Result;
+      try {
+        const answer = run(work.signal, report);
+        // An immediate answer opens its page before the next key of the same burst arrives.
+        result = answer instanceof Promise ? await answer : answer;
+      } catch (error) {
+        if (work.signal.aborted) return;
+        throw error;
+      } finally {
+        context.removeEventListener('abort', abort);
+        this.#endWait(work);
+      }
+      if (!work.signal.aborted) onDone?.(result);
+    });
+  }
+
+  when(condition: (state: WatchState) => boolean, action: () => void): void {
+    if (condition(this.state)) return action();
+    const { signal } = this.#context;
+    const unsubscribe = this.subscribe(() => {
+      if (signal.aborted) return unsubscribe();
+      if (!condition(this.state)) return;
+      unsubscribe();
+      action();
+    });
+  }
+
+  whileCurrent<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
+    const { signal } = this.#context;
+    return (...args) => {
+      if (!signal.aborted) callback(...args);
+    };
   }
 
   /** `layout` is that of the screen, which plain mode does not have. */
   press(key: string, layout?: Layout, isTypedAhead = false): void {
     if (key === 'ctrl-c') return this.host.quit();
     const { prompt, page, home } = this.#view;
+    this.#lastKey = key;
+    const question = this.#wait === undefined ? prompt : undefined;
+    if (question === undefined && prompt?.onKey(key) === true) return;
     // Answering a question, quitting and spending a hint each need a look at the page first.
-    const needsLook = prompt === undefined ? key === 'q' || key === 'h' : prompt.acceptsTypeAhead !== true;
+    const needsLook = question === undefined ? key === 'q' || key === 'h' : question.acceptsTypeAhead !== true;
     if (isTypedAhead && needsLook) return this.notify(TOO_EARLY);
     const binding = bindingFor(bindingsOn(page ?? home, this.state, layout), key, this.state);
-    if (prompt !== undefined || binding?.keepsNotice !== true) this.#update({ notice: undefined, prompt: undefined });
-    if (prompt?.onKey(key) === true || binding === undefined) return;
+    // A late answer to a canceled question has no binding, and must leave the explanation on the screen.
+    const canceled = binding === undefined ? this.#view.canceled : undefined;
+    if (question !== undefined) this.#update({ notice: undefined, canceled: undefined, prompt: undefined });
+    else if (binding?.keepsNotice !== true) this.#update({ notice: undefined, canceled });
+    if (question?.onKey(key) === true || binding === undefined) return;
     // A page that was only printed cannot be closed, so its key prints it again.
     const closesPage = key === page?.key && !this.host.plain && page.bindings?.includes(binding) !== true;
     if (closesPage) this.show(undefined);
-    else binding.run(this, key);
+    else this.#run(binding, key);
   }
 
   /** Plays a run for some time. Returns for how long its picture will then stay as it is. */
@@ -116,22 +172,89 @@ export class WatchSession implements Session {
     return stillFor(player);
   }
 
+  #run(binding: Shortcut, key: string): void {
+    const isOldPass = isPassing(this.state) && !hasResult(this.state);
+    if (binding.needsPass !== true || !isOldPass) return binding.run(this, key);
+    const wait = this.#startWait({
+      name: `Your last command (${key})`,
+      text: 'Waiting for the tests of your last save …',
+    });
+    this.when(hasResult, () => {
+      if (wait.signal.aborted) return;
+      this.#endWait(wait);
+      if (isPassing(this.state)) binding.run(this, key);
+      else this.notify(NOT_PASSING);
+    });
+  }
+
+  /** Nothing may take over the screen unasked in plain mode, or while the learner is doing something else. */
+  #startCluster(): void {
+    if (!this.host.plain && this.prompt === undefined && this.page === undefined) this.host.runCluster();
+    else this.notify('Press g to run your nodes as real processes, then try killing one.');
+  }
+
+  #startWait(wait: Wait): AbortController {
+    const startedBy = this.#lastKey;
+    const onKey = (key: string): boolean => {
+      if (key === 'q' || key === 'escape') this.#update(this.#cancelPrompt());
+      else if (wait.holdsKeys === true) this.#update({ prompt: { ...this.prompt!, text: STILL_WAITING } });
+      // Repeating the key must not start the work over.
+      else return key === startedBy;
+      return true;
+    };
+    this.ask({ ...wait, text: withCancelKey(wait.text), onKey });
+    this.#wait = new AbortController();
+    return this.#wait;
+  }
+
+  #endWait(wait: AbortController): void {
+    if (this.#wait !== wait) return;
+    this.#wait = undefined;
+    this.#update({ prompt: undefined });
+  }
+
+  /** Stops the work that the prompt waits for, and returns the changes to the view. */
+  #cancelPrompt(reason?: string): Partial<View> {
+    const { name, advice = '' } = this.prompt ?? {};
+    this.#wait?.abort();
+    this.#wait = undefined;
+    const because = reason === undefined ? '' : `, because ${reason}`;
+    return { prompt: undefined, canceled: name && `${name} was canceled${because}. ${advice}`.trim() };
+  }
+
   #pagesAfter(event: WatchEvent, state: WatchState): Partial<View> {
-    const { page, prompt, notice } = this.#view;
+    const { page, notice } = this.#view;
     const closed = { page: undefined, scroll: 0 };
-    const kept = prompt?.endsOnSave === true ? undefined : prompt;
-    if (event.type === 'entered') return { ...closed, home: openingPage(state, this) ?? resultPage, prompt: kept };
+    if (event.type === 'entered') return { ...closed, home: openingPage(state, this) ?? resultPage };
     if (event.type === 'testing' && event.isSave) {
-      const cleared = { home: resultPage, notice: undefined, prompt: kept };
+      const cleared = { home: resultPage, notice: undefined, canceled: undefined };
       return page?.staysOpen?.(state) === true ? cleared : { ...cleared, ...closed };
     }
-    if (event.type !== 'tested') return {};
+    if (event.type !== 'tested' && event.type !== 'testing') return {};
     const current = notice === NOT_PASSING && isPassing(state) ? undefined : notice;
     return page?.staysOpen?.(state) === false ? { ...closed, notice: current } : { notice: current };
   }
 
-  #update(changes: Partial<View>): void {
+  /** Every change of the view comes through here. `reason` says why the step or its test run is a new one. */
+  #update(changes: Partial<View>, reason?: string): void {
+    const shown = this.page ?? this.#view.home;
     this.#view = { ...this.#view, ...changes };
+    if (reason !== undefined || shown !== (this.page ?? this.#view.home)) {
+      this.#context.abort();
+      this.#context = new AbortController();
+      if (this.prompt !== undefined)
+        this.#view = { ...this.#view, ...this.#cancelPrompt(reason ?? 'the page changed') };
+    }
     this.#onChange();
   }
+}
+
+function reasonToCancel(event: WatchEvent): string | undefined {
+  if (event.type === 'entered') return `step ${event.step} was opened`;
+  if (event.type !== 'testing') return undefined;
+  return event.isSave ? 'a file was saved' : 'the tests restarted';
+}
+
+function withCancelKey(text: string): string {
+  return `${text} (q cancels)`;
 }

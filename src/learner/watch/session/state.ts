@@ -113,6 +113,11 @@ export function phaseIn(state: WatchState, shown: Pick<Visit, 'isOpening' | 'exp
   return phaseOf({ ...tests, experiments: lesson.experiments, experimentsTried, ...shown });
 }
 
+/** Whether the result on the screen describes the latest save. */
+export function hasResult({ tests }: WatchState): boolean {
+  return !tests.isRunning || tests.early !== undefined;
+}
+
 export function isPassing(state: WatchState): boolean {
   return phaseIn(state).kind === 'passed';
 }

@@ -45,8 +45,6 @@ export class BackgroundWork {
   readonly #lifetime = new AbortController();
   readonly #recordings = new Recordings();
   readonly #language = new LanguageChecker(ROOT);
-  /** The names of the requests that are running. */
-  #requests = new Set<string>();
   /** The step whose examples the learner has asked to run. */
   #examplesStep: Step | undefined;
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
@@ -65,7 +63,6 @@ export class BackgroundWork {
   restart(changed: readonly string[]): void {
     this.#scheduler.cancel();
     this.#recordings.forget();
-    this.#requests = new Set();
     for (const file of changed) this.#runner.invalidate(file);
     const step = stepOf(this.#session.state);
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
@@ -85,32 +82,17 @@ export class BackgroundWork {
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
   }
 
-  /** A request with a `name` is ignored while another with that name is running. */
-  request(task: Task, name?: string): void {
-    const running = this.#requests;
-    if (name === undefined) return this.#scheduler.schedule('foreground', task);
-    if (running.has(name)) return;
-    running.add(name);
-    this.#scheduler.schedule('foreground', async (signal) => {
-      try {
-        await task(signal);
-      } finally {
-        running.delete(name);
-      }
-    });
+  request(task: Task): void {
+    this.#scheduler.schedule('foreground', task);
   }
 
-  record(
-    request: RunRequest,
-    onBusy: () => void,
-    signal: AbortSignal,
-    onGrowth?: GrowthListener,
-  ): Promise<RecordedRun> {
-    return this.#recordings.of(request, onBusy, signal, onGrowth);
+  record(request: RunRequest, onGrowth?: GrowthListener, onBusy: () => void = () => undefined): Promise<RecordedRun> {
+    return this.#recordings.of(request, onBusy, onGrowth);
   }
 
   async findFaultyGap(signal: AbortSignal): Promise<string | undefined> {
-    await this.#lastTestRun;
+    await this.#testsFinished;
+    signal.throwIfAborted();
     const { state } = this.#session;
     const step = stepOf(state);
     const tryCode = (source: string): Promise<StepOutcome> =>
@@ -135,6 +117,7 @@ export class BackgroundWork {
   /** Ends every child process at once. */
   abandon(): void {
     this.#scheduler.cancel();
+    this.#recordings.forget();
     this.#lifetime.abort();
     this.#language.close();
     this.#runner.abandon();
@@ -160,6 +143,8 @@ export class BackgroundWork {
           };
       const finished = this.#runTests(step, { ...early, onBusy }, signal).then((outcome) => {
         showOutcome(outcome);
+        // The result may have opened another step.
+        if (signal.aborted) return;
         this.#scheduler.schedule('background', () => this.#saveResult(outcome));
         this.#onOutcome(outcome);
       });
@@ -204,7 +189,7 @@ export class BackgroundWork {
     const request = standardRun(this.#session.state);
     const onGrowth: GrowthListener = (recording) =>
       this.#dispatch({ type: 'recorded', run: 'standard', recording }, signal);
-    const recorded = this.record(request, () => this.#dispatch({ type: 'busy' }, signal), signal, onGrowth);
+    const recorded = this.record(request, onGrowth, () => this.#dispatch({ type: 'busy' }, signal));
     // The next save needs a test process. Starting it would delay a quick simulation, but must not wait for a slow one.
     const prepare = (): void => void setImmediate(() => this.#runner.prepare());
     Promise.race([recorded, sleep(SPARE_DELAY_MS)]).then(prepare, prepare);

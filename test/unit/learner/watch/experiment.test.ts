@@ -79,7 +79,8 @@ describe('an experiment', () => {
     await watch.finish();
     expect(watch.words()).toContain('20 of 40 replicas still returned the old value');
     watch.after('v');
-    const { request, spot } = await watch.host.view.mock.lastCall![0]();
+    await settled();
+    const [{ request, spot }] = watch.host.view.mock.lastCall!;
     expect(request).toMatchObject({ code: join(ROOT, 'steps'), scenario: { faults: [{ at: 14, until: 30 }] } });
     expect(spot).toEqual({ round: 29 });
   });

@@ -35,6 +35,7 @@ export const BROKEN: StepOutcome = {
   tests: [],
   trouble: { message: 'Syntax error: Expected )' },
 };
+export const REPLACED = { hasSucceeded: true, notice: 'Replaced.' };
 
 export const tested = (outcome: StepOutcome): WatchEvent => ({ type: 'tested', outcome });
 export const failing = (test = FAILURE): WatchEvent => ({ type: 'failing', test });
@@ -80,9 +81,10 @@ export function openSession({
     request: vi.fn<Host['request']>((task) => void task(new AbortController().signal)),
     runTests: vi.fn(),
     goTo: vi.fn(),
-    reset: vi.fn(),
-    catchUp: vi.fn(),
-    updateStarters: vi.fn(),
+    readBasis: vi.fn<Host['readBasis']>(() => new Map()),
+    reset: vi.fn<Host['reset']>(() => REPLACED),
+    catchUp: vi.fn<Host['catchUp']>(async () => REPLACED),
+    updateStarters: vi.fn<Host['updateStarters']>(async () => REPLACED),
     findFaultyGap: vi.fn<Host['findFaultyGap']>(async () => undefined),
     view: vi.fn<Host['view']>(async () => undefined),
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),

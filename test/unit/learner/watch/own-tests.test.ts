@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { OwnTest } from '../../../../src/runner/tests/own-tests.ts';
-import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
+import { FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 
 function failure(title: string, seed: number): OwnTest {
   const run = { seed, replay: `node rumor play 2 --seed ${seed} --round 4 --node 1` };
@@ -31,8 +31,12 @@ test('once the step passes, the first failure is explained, and progress is unch
 
 test('the list opens the run of any failure', async () => {
   const { host } = openSession({ code: 'solutions' }).after(tested(RED), OWN, 'm', 'f', 'v');
-  const [choose] = host.view.mock.calls[0]!;
-  expect(await choose()).toMatchObject({ request: { scenario: { seed: 8 } }, spot: { round: 4, node: 1 } });
+  host.record.mockResolvedValue({ printed: '', film: recording() });
+  await new Promise(setImmediate);
+  expect(host.view.mock.lastCall![0]).toMatchObject({
+    request: { scenario: { seed: 8 } },
+    spot: { round: 4, node: 1 },
+  });
 });
 
 test('the examples run on request, and appear only in the list', () => {

@@ -167,7 +167,7 @@ describe('hints', () => {
 
   test('q cancels the search for a hint, without quitting or spending the hint', async () => {
     const watch = openSession({ step: 5, lesson, source: solution }).after(failureIn('answer'), 'h', 'q');
-    await expect.poll(() => watch.session.state.located).toBeDefined();
+    await new Promise(setImmediate);
     expect([watch.host.quit.mock.calls, watch.session.state.progress.hints]).toEqual([[], {}]);
   });
 
@@ -245,11 +245,6 @@ describe('confirmations', () => {
     expect(watch.after('b').screen()).toContain('Press b for the reference solution');
   });
 
-  test('a save withdraws the question about the solution, but not one about files', () => {
-    expect(openSession().after('d').save().screen()).not.toContain('[y/N]');
-    expect(openSession().after('x').save().screen()).toContain('[y/N]');
-  });
-
   test('Ctrl-C quits even during a question', () => {
     expect(openSession().after('x', 'ctrl-c').host.quit).toHaveBeenCalledOnce();
   });
@@ -292,14 +287,18 @@ describe('pages', () => {
     expect(position('down', 'l')).toBe(0);
   });
 
-  test('an incident has its own keys, and q goes back one level at a time', () => {
-    const watch = openSession({ step: 7 }).after(tested({ ...GREEN, step: 7 }), 'g', '1');
+  test('an incident has its own keys, and q goes back one level at a time', async () => {
+    const watch = openSession({ step: 7, code: 'solutions' }).after(tested({ ...GREEN, step: 7 }), 'g', '1');
     expect(watch.screen()).toMatch(/Incident 1[^]*try a remedy/);
     expect(watch.resize(81, 10).screen()).toMatch(/more lines.*try a remedy.*e explanation/);
     expect(watch.resize(60, 8).after('end').words()).toContain('try a remedy, e explanation');
     expect(watch.resize(80, 40).after('h', 'h').screen()).toContain('Hint 2 of');
     expect(watch.after('q').screen()).toContain('Incident 1');
-    expect(watch.after('a').host.view).toHaveBeenCalledWith(expect.any(Function), 'remedy');
+    watch.host.record.mockResolvedValue({ printed: '', film: recording() });
+    watch.host.view.mockReturnValue(new Promise(() => undefined));
+    watch.after('a');
+    await new Promise(setImmediate);
+    expect(watch.host.view.mock.lastCall![0].which).toBe('remedy');
     expect(watch.after('q').screen()).toContain('open an incident');
     expect(watch.after('q').session.page).toBeUndefined();
   });
