@@ -159,7 +159,7 @@ test('reference code is never stopped by the clock', async () => {
         });
       }
     };
-    window.setTimeout = (then, delay, ...rest) => setTimeout(then, isTrusted && delay === 15_000 ? 0 : delay, ...rest);
+    window.setTimeout = (then, delay, ...rest) => setTimeout(then, isTrusted && delay === 1000 ? 0 : delay, ...rest);
   }`);
   await slow.goto(`${url}#5?play=5 --round 3`);
   await expectText(slow, '#simulation .round', 'Round 3 of');

@@ -168,8 +168,7 @@ test('a hang that has no loop is stopped, and the next edit runs', async () => {
   await expectText(page, '#status', 'Next: write');
   await page.clock.install();
   await replaceCode(page, 'const f = (n: number): number => n && f(n - 1) + f(n - 1); f(99);');
-  await page.clock.fastForward(11_000);
-  await expectText(page, '#tests', 'runaway recursion');
+  while (!(await page.innerText('#tests')).includes('runaway recursion')) await page.clock.fastForward(1000);
   await replaceCode(page, solutionOf(ROOT, STEPS[0]!));
   await expectText(page, '#tests', 'Step 1 is done');
 });

@@ -2,8 +2,8 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
-import type { Lesson } from '../protocol.ts';
-import { closeDialog, showDialog } from './dom.ts';
+import type { Files, Lesson } from '../protocol.ts';
+import { closeDialog, showDialog, showOutdatedDialog, waitInDialog } from './dom.ts';
 import { emit } from './events.ts';
 import { backups, currentFiles, replaceWork, workOn, lessonOf, type Snapshot, type Work } from './store.ts';
 import { lastPassing, testResults, tryStep, writtenSteps } from './testing.ts';
@@ -12,26 +12,40 @@ import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../src/learner/mo
 
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
-export function applyChanges(reason: string, changes: Snapshot, others?: Snapshot): void {
-  replaceWork(reason, changes, others);
+/** Returns false, and says why, if the code is no longer `basis`. */
+export function applyChanges(reason: string, basis: Files, changes: Snapshot, others?: Snapshot): boolean {
+  if (!replaceWork(reason, basis, changes, others)) {
+    showOutdatedDialog();
+    return false;
+  }
   closeDialog();
   emit('workReplaced');
+  return true;
+}
+
+interface CatchUpPlan {
+  readonly target: Step;
+  readonly replaced: readonly Lesson[];
 }
 
 /** Replaces the earlier steps that fail. If none does, it offers to move on from the open step. */
-export async function catchUp(lesson: Lesson): Promise<void> {
-  const waiting = el('p', { class: 'dim' }, 'Testing your steps…');
-  showDialog(`Catch up to step ${lesson.number}`, waiting);
-  let target: Step = lesson;
-  let replaced = await replacedBy(target);
-  if (replaced.length === 0) {
-    target = stepBeyond(lesson) ?? lesson;
-    replaced = await replacedBy(target);
-  }
-  if (waiting.checkVisibility()) offerCatchUp(lesson, target, replaced);
+export function catchUp(lesson: Lesson): Promise<void> {
+  const basis = currentFiles();
+  return waitInDialog(
+    { name: 'Catch-up', title: `Catch up to step ${lesson.number}`, text: 'Testing your steps…' },
+    () => planCatchUp(lesson),
+    (plan) => offerCatchUp(lesson, plan, basis),
+  );
 }
 
-function offerCatchUp(lesson: Lesson, target: Step, replaced: readonly Lesson[]): void {
+async function planCatchUp(lesson: Lesson): Promise<CatchUpPlan> {
+  const replaced = await replacedBy(lesson);
+  if (replaced.length > 0) return { target: lesson, replaced };
+  const target = stepBeyond(lesson) ?? lesson;
+  return { target, replaced: await replacedBy(target) };
+}
+
+function offerCatchUp(lesson: Lesson, { target, replaced }: CatchUpPlan, basis: Files): void {
   const isMovingOn = target.number !== lesson.number;
   const title = `${isMovingOn ? 'Move on' : 'Catch up'} to step ${target.number}`;
   const withheld = replaced.find(({ solution }) => solution === undefined);
@@ -43,7 +57,7 @@ function offerCatchUp(lesson: Lesson, target: Step, replaced: readonly Lesson[])
   }
   function confirm(): void {
     const changes = Object.fromEntries(replaced.map((each) => [each.path, caughtUp(each)]));
-    if (replaced.length > 0) applyChanges('catch-up', changes);
+    if (replaced.length > 0 && !applyChanges('catch-up', basis, changes)) return;
     if (isMovingOn) location.hash = `#${target.number}`;
   }
   if (replaced.length === 0) {
@@ -84,7 +98,8 @@ function caughtUp(lesson: Lesson): Work {
 }
 
 export function reset({ number, path, starter }: Lesson): void {
-  const confirm = (): void => applyChanges('reset', { [path]: { source: starter, caughtUp: false } });
+  const basis = currentFiles();
+  const confirm = (): boolean => applyChanges('reset', basis, { [path]: { source: starter, caughtUp: false } });
   showDialog(`Reset step ${number}`, BACKUP_NOTE, button('Restore the starter', confirm, 'primary'));
 }
 
@@ -105,6 +120,7 @@ export function undo(): void {
 }
 
 function restoreRow(label: string, steps: Snapshot, others?: Snapshot): HTMLElement {
-  const restore = button('Restore', () => applyChanges('undo', steps, others));
+  const basis = currentFiles();
+  const restore = button('Restore', () => applyChanges('undo', basis, steps, others));
   return el('p', { class: 'row' }, restore, label);
 }

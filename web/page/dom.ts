@@ -11,6 +11,30 @@ export function showDialog(title: string, ...content: (Node | string)[]): void {
   byId('dialog').scrollTop = 0;
 }
 
+/**
+ * Shows a dialog while `run` works, and passes its result to `onDone`. Closing or replacing the dialog, as opening
+ * another page does, drops the result. Long work can ask `isWanted` in order to stop early.
+ */
+export async function waitInDialog<Result>(
+  { name, title = name, text }: { readonly name: string; readonly title?: string; readonly text: string },
+  run: (isWanted: () => boolean) => Promise<Result>,
+  onDone: (result: Result) => void,
+): Promise<void> {
+  const waiting = el('p', { class: 'dim' }, text);
+  const isWanted = (): boolean => waiting.checkVisibility();
+  showDialog(title, waiting, 'To cancel, close this dialog.');
+  try {
+    const result = await run(isWanted);
+    if (isWanted()) onDone(result);
+  } catch (error) {
+    if (isWanted()) showDialog(`${name} failed`, `${asSentence((error as Error).message)} Nothing was changed.`);
+  }
+}
+
+export function showOutdatedDialog(): void {
+  showDialog('Nothing was replaced', 'Your code has just changed, probably in another tab. Check it, and try again.');
+}
+
 export function closeDialog(): void {
   byId<HTMLDialogElement>('dialog').close();
 }

@@ -56,6 +56,9 @@ function openRoute(): void {
     history.replaceState(null, '', `#${page}`);
   closeDialog();
   if (page === previous && route.section !== undefined) return showSection(route.section);
+  emit('pageClosed');
+  cancelTests();
+  closeFailureEvents();
   discardFigures();
   closeGuide();
   document.body.classList.toggle('welcome', step === undefined);
@@ -102,7 +105,6 @@ function openPage(step: Lesson, article: Article | undefined): void {
   save('article', article?.id ?? '');
   document.title = `${(article ?? step).title} · Rumor Has It`;
   byId('page-title').textContent = (article ?? step).title;
-  closeFailureEvents();
   const front = article ? 'lesson' : 'guide';
   selectPanel(front);
   showPane(front);
@@ -134,7 +136,6 @@ function openStep(step: Lesson): void {
 
 function openStop(step: Lesson): void {
   lesson = undefined;
-  cancelTests();
   document.title = `${step.title} · Rumor Has It`;
   byId('menu-title').textContent = step.title;
   byId<HTMLAnchorElement>('write').href = linkToTask(step.number);
@@ -161,7 +162,7 @@ function showProgress(): void {
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
-  if (lesson === undefined) return;
+  if (lesson === undefined || page === WELCOME) return showProgress();
   if (editorText() !== workOn(lesson).source) openEditor(lesson);
   showProgress();
   scheduleTests(lesson);

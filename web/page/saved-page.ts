@@ -2,10 +2,11 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import type { Lesson } from '../protocol.ts';
-import { closeDialog, saveFile, showDialog, table } from './dom.ts';
+import { closeDialog, saveFile, showDialog, showOutdatedDialog, table } from './dom.ts';
 import { emit } from './events.ts';
 import {
   allItems,
+  currentFiles,
   editTimeKey,
   isStarter,
   keepDeclinedWork,
@@ -88,11 +89,13 @@ export function restoreSavedWork(): void {
 
 /** Local files may share one storage, and either version may be the newer one. */
 function askAboutConflicts(conflicts: readonly Conflict[], others: Snapshot, restoredKey: string): void {
+  const basis = currentFiles();
   function takeFromFile(chosen: readonly Conflict[]): void {
     const declined = conflicts.filter((conflict) => !chosen.includes(conflict));
     if (declined.length > 0) keepDeclinedWork(stepsInFile(declined));
     if (chosen.length > 0) {
-      replaceWork('import', stepsInFile(chosen), { ...otherFiles(), ...others });
+      if (!replaceWork('import', basis, stepsInFile(chosen), { ...otherFiles(), ...others }))
+        return showOutdatedDialog();
       // The work keeps its date, or it would look newer than a later copy of the page.
       for (const { lesson, fileTime } of chosen) save(editTimeKey(lesson), fileTime);
       emit('workReplaced');

@@ -151,7 +151,7 @@ export function adoptImportedSteps(): void {
   const { steps, others } = separateSteps(otherFiles());
   if (Object.keys(steps).length === 0) return;
   const isStarted = Object.keys(steps).some((path) => workOn(lessonAt(path)!).source !== lessonAt(path)!.starter);
-  if (isStarted) return replaceWork('import', steps, others);
+  if (isStarted) return void replaceWork('import', currentFiles(), steps, others);
   for (const [path, work] of Object.entries(steps)) save(path, work);
   if (!hasUnsavedWork()) save(OTHER_FILES, others);
 }
@@ -185,8 +185,12 @@ export function keepDeclinedWork(steps: Snapshot): void {
   save('backups', [{ reason: 'import', time: Date.now(), steps, isDeclined: true }, ...backups()]);
 }
 
-/** Replaces steps, and the set of other files if given, after backing them up. */
-export function replaceWork(reason: string, changes: Snapshot, others?: Snapshot): void {
+/**
+ * Replaces steps, and the set of other files if given, after backing them up. `basis` is the code that the decision was
+ * based on. If that has changed since, nothing is replaced, and the result is false.
+ */
+export function replaceWork(reason: string, basis: Files, changes: Snapshot, others?: Snapshot): boolean {
+  if (JSON.stringify(basis) !== JSON.stringify(currentFiles())) return false;
   const affected = lessons.filter(({ path }) => path in changes);
   const steps = Object.fromEntries(affected.map((lesson) => [lesson.path, workOn(lesson)]));
   save('backups', [{ reason, time: Date.now(), steps, others: others && otherFiles() }, ...backups()]);
@@ -198,4 +202,5 @@ export function replaceWork(reason: string, changes: Snapshot, others?: Snapshot
     if (lesson === undefined) save(key, value);
     else saveWork(lesson, value as Work);
   }
+  return true;
 }

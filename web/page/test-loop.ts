@@ -18,7 +18,6 @@ import { awaitedStep } from '../../src/learner/model/phase.ts';
 const TYPING_PAUSE_MS = 350;
 const runner = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
 let typingTimer: number | undefined;
-let latestRun = 0;
 
 /** Cancels the running test, whose result would be out of date. */
 export function scheduleTests(lesson: Lesson): void {
@@ -30,24 +29,23 @@ export function cancelTests(): void {
   stopSurvey();
   clearTimeout(typingTimer);
   runner.cancel();
-  latestRun++;
 }
 
 export async function runTests(lesson: Lesson): Promise<void> {
   cancelTests();
-  const run = latestRun;
+  const { signal } = runner;
   showStatus('Testing…', 'dim');
   emit('testsStarted');
   try {
     const files = currentFiles();
     const report = await testStep(lesson, runner);
-    if (run !== latestRun) return;
+    signal.throwIfAborted();
     noteInVisit({ outcome: report.outcome, awaited: awaitedStep(lesson, writtenSteps(), report.outcome) });
     showReport(lesson, report);
     if (report.gapLine !== undefined && firstFailure(report.outcome) !== undefined) openAtFailure(report.gapLine);
     offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
     emit('codeSettled', report.outcome);
-    const isCurrent = (): boolean => run === latestRun;
+    const isCurrent = (): boolean => !signal.aborted;
     void followResult(report, (input) => runner.call('inspectTest', files, lesson.number, input), isCurrent);
     await addNotices(lesson, report, isCurrent);
   } catch (error) {

@@ -3,11 +3,11 @@ import { lessons, workers } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
-import type { IntakeApi, Lesson } from '../protocol.ts';
+import type { Files, IntakeApi, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
-import { asSentence, closeDialog, saveFile, showDialog, table } from './dom.ts';
-import { isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
+import { asSentence, closeDialog, saveFile, showDialog, table, waitInDialog } from './dom.ts';
+import { currentFiles, isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 import { savePage } from './saved-page.ts';
@@ -56,6 +56,7 @@ async function preview(
   warnings: HTMLElement,
   total: HTMLElement,
 ): Promise<void> {
+  const basis = currentFiles();
   const scores = new Map<number, Score>();
   for (const { lesson, cell } of results) {
     if (!cell.checkVisibility()) return;
@@ -67,7 +68,7 @@ async function preview(
       cell.className = isDone(score.run) ? 'good' : 'bad';
     }
     const isChanged = lastPassing(lesson).source !== workOn(lesson).source;
-    if (isChanged && !isDone((await testStep(lesson)).outcome)) warnings.append(regression(lesson));
+    if (isChanged && !isDone((await testStep(lesson)).outcome)) warnings.append(regression(lesson, basis));
   }
   const points = [...scores.values()].flatMap((score) => score.points ?? []);
   const bound = points.length < scores.size ? 'at least ' : '';
@@ -88,39 +89,52 @@ function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
 }
 
 /** Lessons ask learners to break working code, and it is easy to forget to undo that. */
-function regression(lesson: Lesson): HTMLElement {
+function regression(lesson: Lesson, basis: Files): HTMLElement {
   const restore = button('Restore the passing version', () => {
-    applyChanges('undo', { [lesson.path]: lastPassing(lesson) });
-    download();
+    if (applyChanges('undo', basis, { [lesson.path]: lastPassing(lesson) })) download();
   });
   return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but fails now. `, restore);
 }
 
+type Imported = Awaited<ReturnType<IntakeApi['read']>>;
+
 /** Takes an archive or loose step files. */
-export async function importFiles(files: readonly File[]): Promise<void> {
+export function importFiles(files: readonly File[]): Promise<void> {
   const names = files.map(({ name }) => name).join(', ');
+  const basis = currentFiles();
+  return waitInDialog(
+    { name: 'Import', text: `Reading ${names}…` },
+    () => readUploads(files, names),
+    (found) => applyImport(found, basis),
+  );
+}
+
+async function readUploads(files: readonly File[], names: string): Promise<Imported> {
   try {
     if (files.reduce((sum, { size }) => sum + size, 0) > MAX_UPLOAD_BYTES) throw new Error('the limit is 200 MB');
     const uploads = await Promise.all(
       files.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
     );
-    const found = await intake.call('read', uploads);
-    const steps: Record<string, Work> = {};
-    const others: Record<string, Work> = {};
-    for (const [path, file] of Object.entries(found.files)) {
-      const lesson = lessonAt(path);
-      const group = lesson ? steps : others;
-      // Without a record, the grader treats the reference solution as caught up too.
-      group[path] = { caughtUp: file.source === lesson?.solution, ...file };
-    }
-    applyChanges('import', steps, { ...otherFiles(), ...others });
-    const imported = Object.keys(steps).map((path) => lessonAt(path)!.file);
-    const notes = found.notes.map(asSentence);
-    if (Object.keys(others).length > 0) {
-      notes.push(`These files cannot be edited here, but Download includes them: ${Object.keys(others).join(', ')}.`);
-    }
-    showDialog('Import complete', `Imported ${imported.join(', ')}. Undo restores your previous code.`, ...notes);
+    return await intake.call('read', uploads);
   } catch (error) {
-    showDialog('Import failed', `Cannot import ${names}: ${(error as Error).message}. Nothing was changed.`);
+    throw new Error(`Cannot import ${names}: ${(error as Error).message}`, { cause: error });
   }
+}
+
+function applyImport(found: Imported, basis: Files): void {
+  const steps: Record<string, Work> = {};
+  const others: Record<string, Work> = {};
+  for (const [path, file] of Object.entries(found.files)) {
+    const lesson = lessonAt(path);
+    const group = lesson ? steps : others;
+    // Without a record, the grader treats the reference solution as caught up too.
+    group[path] = { caughtUp: file.source === lesson?.solution, ...file };
+  }
+  if (!applyChanges('import', basis, steps, { ...otherFiles(), ...others })) return;
+  const imported = Object.keys(steps).map((path) => lessonAt(path)!.file);
+  const notes = found.notes.map(asSentence);
+  if (Object.keys(others).length > 0) {
+    notes.push(`These files cannot be edited here, but Download includes them: ${Object.keys(others).join(', ')}.`);
+  }
+  showDialog('Import complete', `Imported ${imported.join(', ')}. Undo restores your previous code.`, ...notes);
 }

@@ -5,7 +5,7 @@ import { originOf } from '../../src/course/source/starter-origin.ts';
 import { mergeStepFile, tellLeft, type Merged } from '../../src/learner/progress/merge-starter.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
-import { byId, showDialog } from './dom.ts';
+import { byId, showDialog, waitInDialog } from './dom.ts';
 import { language } from './editor/language.ts';
 import { on } from './events.ts';
 import { bestRun } from './score-preview.ts';
@@ -39,19 +39,31 @@ function mergedFor(lesson: Lesson): Merged | undefined {
   return merged?.text === source ? undefined : merged;
 }
 
-async function update(): Promise<void> {
-  const waiting = el('p', { class: 'dim' }, 'Testing your steps with the new code…');
-  showDialog(TITLE, waiting);
-  const original = currentFiles();
+interface UpdatePlan {
+  readonly basis: Files;
+  readonly changes: Readonly<Record<string, Work>>;
+  readonly notes: readonly string[];
+}
+
+function update(): Promise<void> {
+  return waitInDialog(
+    { name: 'Update', title: TITLE, text: 'Testing your steps with the new code…' },
+    planUpdate,
+    applyUpdate,
+  );
+}
+
+async function planUpdate(isWanted: () => boolean): Promise<UpdatePlan> {
+  const basis = currentFiles();
   const changes: Record<string, Work> = {};
   const notes: string[] = [];
-  let files = original;
+  let files = basis;
   for (const lesson of lessons) {
     const merged = mergedFor(lesson);
     if (merged === undefined) continue;
     const updated = { ...files, [lesson.path]: merged.text };
     const harm = await harmOf(lesson, files, updated);
-    if (!waiting.checkVisibility()) return;
+    if (!isWanted()) break;
     if (harm !== undefined) {
       notes.push(`${lesson.file} was not changed, because ${harm}. Copy your code, Reset the step, and paste it back.`);
       continue;
@@ -60,15 +72,13 @@ async function update(): Promise<void> {
     changes[lesson.path] = { ...workOn(lesson), source: merged.text };
     notes.push(`Updated ${lesson.file}.`, ...merged.left.map((lines) => tellLeft({ step: lesson, ...lines })));
   }
-  if (lessons.some((lesson) => workOn(lesson).source !== original[lesson.path])) {
-    return showDialog(TITLE, 'Your code changed in another tab, so nothing was updated. Try again.');
-  }
-  if (files !== original) {
-    applyChanges('update', changes);
-    notes.push('Your previous code is backed up, and Undo restores it.');
-  }
-  offerUpdate();
-  showDialog(TITLE, ...notes);
+  return { basis, changes, notes };
+}
+
+function applyUpdate({ basis, changes, notes }: UpdatePlan): void {
+  if (Object.keys(changes).length === 0) return showDialog(TITLE, ...notes);
+  if (!applyChanges('update', basis, changes)) return;
+  showDialog(TITLE, ...notes, 'Your previous code is backed up, and Undo restores it.');
 }
 
 /** Why the learner is better off without the update to this step, if they are. */

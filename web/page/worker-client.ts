@@ -5,8 +5,12 @@ const NO_RESPONSE =
   'If this device is just slow or busy, try again.';
 /** How long a cancelled call gets to end by itself. A worker that survives keeps its compiled code. */
 const CANCEL_GRACE_MS = 300;
+/** A time limit is counted in ticks, so that a tab's sleep uses up only one of them, however long it lasts. */
+const TICK_MS = 1000;
 
 export class CancelledError extends Error {}
+
+class TimeoutError extends Error {}
 
 export class WorkerError extends Error {
   /** The file with a syntax error, if that was the cause. */
@@ -42,8 +46,14 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
 
   call<K extends keyof Api>(method: K, ...args: Parameters<Api[K]>): Promise<Awaited<ReturnType<Api[K]>>> {
     const { signal } = this.#calls;
+    const send = (): Promise<unknown> => this.#send({ kind: 'call', method: String(method), args }, signal);
     const result = this.#queue
-      .then(() => this.#send({ kind: 'call', method: String(method), args }, signal))
+      .then(send)
+      .catch((error: unknown) => {
+        // A browser can suspend a worker while the page keeps running, so one timeout proves nothing.
+        if (error instanceof TimeoutError && !signal.aborted) return send();
+        throw error;
+      })
       .finally(() => signal.throwIfAborted());
     this.#queue = result.catch(() => {});
     return result as Promise<Awaited<ReturnType<Api[K]>>>;
@@ -61,21 +71,22 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
     let timer: number | undefined;
     let isTrusted = false;
     const reply = new Promise((resolve, reject) => {
-      const stop = (message: string): void => {
+      const stop = (error: Error): void => {
         worker.terminate();
         worker.onmessage = null;
         this.#worker = undefined;
-        reject(new Error(message));
+        reject(error);
       };
       const stopAfter = (milliseconds: number): void => {
         clearTimeout(timer);
-        timer = window.setTimeout(stop, milliseconds, NO_RESPONSE);
+        if (milliseconds <= 0) return stop(new TimeoutError(NO_RESPONSE));
+        timer = window.setTimeout(stopAfter, Math.min(milliseconds, TICK_MS), milliseconds - TICK_MS);
       };
       signal.onabort = () => {
         worker.postMessage({ kind: 'cancel' } satisfies Request);
         stopAfter(CANCEL_GRACE_MS);
       };
-      worker.onerror = ({ message }) => stop(message || 'The browser could not start a Web Worker.');
+      worker.onerror = ({ message }) => stop(new Error(message || 'The browser could not start a Web Worker.'));
       worker.onmessage = ({ data }: MessageEvent<Reply>) => {
         if (data.kind === 'result') return resolve(data.value);
         if (data.kind === 'error') return reject(new WorkerError(data.message, data.uncompiled));

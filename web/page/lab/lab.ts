@@ -33,6 +33,7 @@ export function setUpLab(): void {
     stop('Cancelled.');
     field.focus();
   };
+  on('pageClosed', () => worker.cancel());
   on('edited', markOutdated);
   on('workReplaced', markOutdated);
 }

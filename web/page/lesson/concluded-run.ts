@@ -1,6 +1,6 @@
 /** A figure that ends on a measured conclusion, after which the learner can change the run. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
-import type { PageRecording } from '../../protocol.ts';
+import type { Files, PageRecording } from '../../protocol.ts';
 import type { LinkedRun } from '../route.ts';
 import { describeError } from '../syntax-error.ts';
 import { addFigure, type Figure, type FigureOptions } from './figure.ts';
@@ -18,7 +18,7 @@ export interface RunContext extends Pick<FigureOptions, 'isOnTour'> {
 interface Options extends RunContext {
   /** The round that the conclusion is about, if it is not the last. */
   readonly round?: number | undefined;
-  readonly conclude: (recording: PageRecording) => Promise<(Node | string)[]>;
+  readonly conclude: (files: Files, recording: PageRecording) => Promise<(Node | string)[]>;
 }
 
 /** It shows a still picture of the network until `start`. */
@@ -68,9 +68,10 @@ export class ConcludedRun {
     if (hadFocus) conclusion.focus({ preventScroll: true });
     // The picture already says where the code failed.
     if (recording.fault !== undefined) return;
+    const isCurrent = (): boolean => figure.stage.recording === recording && !figure.isChanged;
     try {
-      const sentences = await this.#options.conclude(recording);
-      if (figure.stage.recording !== recording || figure.isChanged) return;
+      const sentences = await this.#options.conclude(figure.files, recording);
+      if (!isCurrent()) return;
       figure.showResult(this.#options.round ?? Infinity);
       this.#followFigure();
       // The question is about the run as it is, so changes wait for its answer.
@@ -78,7 +79,8 @@ export class ConcludedRun {
       conclusion.replaceChildren(...sentences);
       if (conclusion.closest('#guide')) conclusion.scrollIntoView({ block: 'nearest' });
     } catch (error) {
-      conclusion.replaceChildren(await describeError(error));
+      const message = await describeError(error);
+      if (isCurrent()) conclusion.replaceChildren(message);
     }
   }
 }

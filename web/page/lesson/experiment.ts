@@ -2,9 +2,8 @@
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
-import type { PageRecording } from '../../protocol.ts';
+import type { Files, PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { currentFiles } from '../store.ts';
 import { ConcludedRun, type RunContext } from './concluded-run.ts';
 
 const LETTERS = 'abc';
@@ -35,8 +34,8 @@ export function renderExperiment(experiment: Experiment, context: ExperimentCont
     context.onPredicted?.(letter);
   }
 
-  async function conclude(): Promise<(Node | string)[]> {
-    const conclusion = await recorder.call('conclude', currentFiles(), experiment, prediction, codeFlag(context));
+  async function conclude(files: Files): Promise<(Node | string)[]> {
+    const conclusion = await recorder.call('conclude', files, experiment, prediction, codeFlag(context));
     return [el('strong', {}, conclusion.result), ` ${conclusion.verdict} ${conclusion.explanation}`];
   }
 
@@ -46,8 +45,8 @@ export function renderExperiment(experiment: Experiment, context: ExperimentCont
 }
 
 export function renderFinale(context: RunContext = {}, opensAtResult = false): HTMLElement {
-  async function conclude(recording: PageRecording): Promise<Node[]> {
-    const baseline = await recorder.call('play', currentFiles(), FINALE.baseline + codeFlag(context));
+  async function conclude(files: Files, recording: PageRecording): Promise<Node[]> {
+    const baseline = await recorder.call('play', files, FINALE.baseline + codeFlag(context));
     return [el('strong', {}, concludeFinale(recording, baseline))];
   }
   const run = new ConcludedRun({ args: FINALE.run, view: 'values' }, { ...context, conclude });

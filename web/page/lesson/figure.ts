@@ -13,7 +13,7 @@ import type { ViewName } from '../../../src/recording/recording.ts';
 import { describeError } from '../syntax-error.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
 import type { Playhead } from '../../../src/canvas/model/playhead.ts';
-import type { PageRecording } from '../../protocol.ts';
+import type { Files, PageRecording } from '../../protocol.ts';
 import type { LinkedRun } from '../route.ts';
 
 const HELP = matchMedia('(pointer: coarse)').matches
@@ -81,7 +81,6 @@ export function addFigure({ view, ...command }: LinkedRun, caption: string, opti
 
 /** Call this before the lesson is replaced. */
 export function discardFigures(): void {
-  recorder.cancel();
   observer.disconnect();
   figures.clear();
 }
@@ -104,6 +103,8 @@ export class Figure {
   #recorded = '';
   /** The learner has changed the run, so what the lesson says about it no longer applies. */
   isChanged = false;
+  /** The code of the run on screen, which the learner may have edited since. */
+  files: Files = {};
 
   constructor({ view: firstView, ...command }: LinkedRun, caption: string, options: FigureOptions) {
     const { onEnd, onMove, allowsChanges = false, isOnTour = false, isHeld = false } = options;
@@ -219,6 +220,8 @@ export class Figure {
     this.stage.element.ariaBusy = 'true';
     try {
       const recording = await recorder.call('play', files, this.#command.args, this.#view);
+      if (inputs !== this.#recorded) return;
+      this.files = files;
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
       this.stage.show({ ...recording, author }, this.#startOf(recording, from));

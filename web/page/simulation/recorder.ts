@@ -1,14 +1,18 @@
 import { workers } from 'generated:page';
 import { SCENARIO_FILE, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
 import type { Files, RunnerApi } from '../../protocol.ts';
+import { on } from '../events.ts';
 import { currentFiles } from '../store.ts';
 import { WorkerClient } from '../worker-client.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { hasPassed } from '../testing.ts';
 import type { Stage } from './stage.ts';
 
+/** Its calls belong to the open page, and are cancelled with it. */
 export function createRecorder(): WorkerClient<RunnerApi> {
-  return new WorkerClient<RunnerApi>(workers.runner, 15_000);
+  const recorder = new WorkerClient<RunnerApi>(workers.runner, 15_000);
+  on('pageClosed', () => recorder.cancel());
+  return recorder;
 }
 
 /** The learner's code, and the command's scenario file. */

@@ -120,7 +120,6 @@ export function quotedRun(quoted: PlayCommand): PlayCommand {
 
 /** Prepares the step's standard run or the incident's symptom, which is recorded when the panel is shown. */
 export function resetSimulation(lesson: Lesson, article?: Article): void {
-  recorder.cancel();
   inspector.close();
   openLesson = lesson;
   autoplay = 'unedited';
