@@ -51,7 +51,7 @@ async function saveInAnotherTab(page: Page): Promise<void> {
 }
 
 async function expectNewerCode(page: Page): Promise<void> {
-  expect(await page.evaluate(`localStorage.getItem('${STEP_KEY}')`)).toContain('// newer');
+  expect(await page.evaluate(`localStorage.getItem('${STEP_KEY}')`)).toContain('"source":"// newer"');
   await expectText(page, 'dialog', 'Nothing was replaced');
 }
 
@@ -103,7 +103,10 @@ test.each([
   ['only the worker sleeps', 11, 1000],
 ])('correct code passes if %s during its tests', async (_what, jumps, milliseconds) => {
   const page = await open();
-  await hold(page, 'test', () => replaceCode(page, SOLUTION));
+  // The reference solution itself has no time limit.
+  await replaceCode(page, `${SOLUTION}\nexport const mine = 1;`);
+  await expectText(page, '#tests', 'Step 1 is done');
+  await hold(page, 'test', () => page.keyboard.press('ControlOrMeta+Enter'));
   for (let jump = 0; jump < jumps; jump++) await page.clock.fastForward(milliseconds);
   await page.evaluate('release()');
   await page.waitForSelector('#status:not(.dim)');
