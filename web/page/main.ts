@@ -55,8 +55,7 @@ function openRoute(): void {
     history.replaceState(null, '', `#${page}`);
   closeDialog();
   if (page === previous && route.section !== undefined) return showSection(route.section);
-  discardFigures();
-  closeGuide();
+  closePage();
   document.body.classList.toggle('welcome', step === undefined);
   document.body.classList.toggle('incident', article !== undefined);
   byId('welcome').hidden = step !== undefined;
@@ -84,6 +83,7 @@ function openRoute(): void {
 }
 
 function closePage(): void {
+  emit('pageClosed');
   cancelTests();
   closeFailureEvents();
   discardFigures();
@@ -161,7 +161,7 @@ function showProgress(): void {
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
-  if (lesson === undefined) return;
+  if (lesson === undefined || page === WELCOME) return showProgress();
   if (editorText() !== workOn(lesson).source) openEditor(lesson);
   showProgress();
   scheduleTests(lesson);
