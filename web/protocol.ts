@@ -132,7 +132,7 @@ export interface RunnerApi {
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
   /** Repeats an experiment's run to measure it, with `flags` added to its command. */
-  conclude: (files: Files, experiment: Experiment, prediction: string, flags?: string) => Promise<Conclusion>;
+  conclude: (files: Files, experiment: Experiment, prediction: string) => Promise<Conclusion>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
   inspect: (files: Files, args: string, view: ViewName, inspection: Inspection) => Promise<NodeHistory>;
   inspectTest: (files: Files, step: number, inspect: string) => Promise<readonly NodeHistory[]>;

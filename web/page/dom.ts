@@ -4,6 +4,11 @@ export function byId<T extends HTMLElement = HTMLElement>(id: string): T {
   return document.getElementById(id) as T;
 }
 
+/** Safari has `checkVisibility` only from version 17.4. */
+export function isShown(element: Element): boolean {
+  return element.getClientRects().length > 0;
+}
+
 export function showDialog(title: string, ...content: (Node | string)[]): void {
   byId('dialog-title').textContent = title;
   byId('dialog-body').replaceChildren(...content.map((part) => (typeof part === 'string' ? el('p', {}, part) : part)));
@@ -21,7 +26,7 @@ export async function waitInDialog<Result>(
   onDone: (result: Result) => void,
 ): Promise<void> {
   const waiting = el('p', { class: 'dim' }, text);
-  const isWanted = (): boolean => waiting.checkVisibility();
+  const isWanted = (): boolean => isShown(waiting);
   showDialog(title, waiting, 'To cancel, close this dialog.');
   try {
     const result = await run(isWanted);

@@ -1,5 +1,5 @@
 /** Arranges the panels in the column beside the code, and those below it. A small screen has one pane. */
-import { byId, onPress, press } from './dom.ts';
+import { byId, isShown, onPress, press } from './dom.ts';
 import { emit, on } from './events.ts';
 import { load, save } from './store.ts';
 import { updateHistory } from './route.ts';
@@ -66,7 +66,7 @@ function fitFailure(): void {
   const panel = byId(resultPanel);
   const failure = panel.querySelector('.failure, .violation, .gap-task, .waiting, .success .row');
   if (failure === null || failure.closest('.success') !== null) failureHeight = 0;
-  if (failure?.checkVisibility()) {
+  if (failure !== null && isShown(failure)) {
     // The lab scrolls its choices out of view on purpose.
     const start = (panel.querySelector('#lab-form') ?? panel).getBoundingClientRect().top;
     const scrolled = resultPanel === 'lab' ? 0 : panel.scrollTop;

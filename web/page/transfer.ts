@@ -6,7 +6,7 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, IntakeApi, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
-import { asSentence, closeDialog, saveFile, showDialog, table, waitInDialog } from './dom.ts';
+import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDialog } from './dom.ts';
 import { currentFiles, isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
@@ -59,7 +59,7 @@ async function preview(
   const basis = currentFiles();
   const scores = new Map<number, Score>();
   for (const { lesson, cell } of results) {
-    if (!cell.checkVisibility()) return;
+    if (!isShown(cell)) return;
     const score = await scoreOf(lesson, scores);
     scores.set(lesson.number, score);
     cell.textContent = statusOf(lesson, score);

@@ -52,10 +52,10 @@ serve<RunnerApi>(
   cancel,
 );
 
-async function concludeExperiment(experiment: Experiment, prediction: string, flags = ''): Promise<Conclusion> {
+async function concludeExperiment(experiment: Experiment, prediction: string): Promise<Conclusion> {
   const figures: Figure[] = [];
   for (const { run, readings } of runsToMeasure(experiment))
-    figures.push(...(await measure(run.join(' ') + flags, readings)));
+    figures.push(...(await measure(run.join(' '), readings)));
   return conclude(experiment, prediction, figures);
 }
 

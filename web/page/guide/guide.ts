@@ -3,7 +3,7 @@ import { failingEventIn } from '../../../src/recording/events/failing-event.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { Lesson, TestReport } from '../../protocol.ts';
-import { byId } from '../dom.ts';
+import { byId, isShown } from '../dom.ts';
 import { on } from '../events.ts';
 import { enlargeGuide, selectPanel, sidePanel } from '../layout.ts';
 import { partsOf, type Material } from './parts.ts';
@@ -139,6 +139,6 @@ function render(): boolean {
 /** A dot on the guide's tab says that it has changed behind another panel. */
 function markTab(hasChanged: boolean): void {
   const { classList } = document.body;
-  if (panel.checkVisibility()) classList.remove('guide-changed');
+  if (isShown(panel)) classList.remove('guide-changed');
   else if (hasChanged) classList.add('guide-changed');
 }

@@ -155,7 +155,7 @@ function eventPart(event: FailingEvent): Part {
 /** The page cannot start real processes, so the cluster's step ends on the finale. */
 function runParts({ lesson, hasSeenRun: opensAtResult }: Material): Part[] {
   if (lesson.reward === 'cluster') {
-    return [heading(FINALE.title), { key: 'run', render: () => renderFinale({}, opensAtResult) }];
+    return [heading(FINALE.title), { key: 'run', render: () => renderFinale(opensAtResult) }];
   }
   return [heading('Your code in a cluster'), { key: 'run', render: () => renderStandardRun(lesson, opensAtResult) }];
 }
@@ -169,7 +169,7 @@ function experimentPart({ experiments }: Lesson, experiment: Experiment): Part {
   const index = experiments.indexOf(experiment);
   const onPredicted = (): void => moveOn({ experimentsTried: index + 1 });
   const render = (): HTMLElement =>
-    el('div', { class: 'experiment' }, ...renderExperiment(experiment, { onPredicted }));
+    el('div', { class: 'experiment' }, ...renderExperiment(experiment, onPredicted));
   return { key: `experiment ${index}`, render };
 }
 

@@ -3,19 +3,9 @@ import { button, el } from '../../../src/canvas/draw/controls.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import type { LinkedRun } from '../route.ts';
 import { describeError } from '../syntax-error.ts';
-import { addFigure, type Figure, type FigureOptions } from './figure.ts';
+import { addFigure, type Figure } from './figure.ts';
 
-export interface Action {
-  readonly label: string;
-  readonly run: () => void;
-}
-
-export interface RunContext extends Pick<FigureOptions, 'isOnTour'> {
-  /** Presents what the learner can do next, in place of a link. Undefined means that the run has nothing left. */
-  readonly offer?: (action: Action | undefined) => void;
-}
-
-interface Options extends RunContext {
+interface Options {
   /** The round that the conclusion is about, if it is not the last. */
   readonly round?: number | undefined;
   readonly conclude: (files: Files, recording: PageRecording) => Promise<(Node | string)[]>;
@@ -30,28 +20,18 @@ export class ConcludedRun {
   constructor(run: LinkedRun, options: Options) {
     this.#options = options;
     this.figure = addFigure(run, '', {
-      isOnTour: options.isOnTour,
       isHeld: true,
       allowsChanges: true,
       // After an edit, the figure records the run again, and reaches its end at once.
-      onEnd: () => void this.#conclude().then(() => options.offer?.(undefined)),
+      onEnd: () => void this.#conclude(),
       onMove: () => this.#followFigure(),
     });
   }
 
   start(): void {
-    const { offer } = this.#options;
-    const skip: Action = { label: 'Skip to the result', run: () => this.#skip() };
-    if (offer === undefined) this.conclusion.append(button(skip.label, skip.run, 'link'));
-    else offer(skip);
+    this.conclusion.append(button('Skip to the result', () => this.figure.skipToEnd(), 'link'));
     this.conclusion.querySelector('button')?.focus({ preventScroll: true });
     this.figure.release();
-  }
-
-  #skip(): void {
-    // A run that cannot be recorded never ends, which must not stop the tour.
-    if (this.figure.stage.run === undefined) this.#options.offer?.(undefined);
-    this.figure.skipToEnd();
   }
 
   #followFigure(): void {

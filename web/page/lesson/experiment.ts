@@ -4,21 +4,15 @@ import type { Experiment } from '../../../src/course/content/experiments.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { ConcludedRun, type RunContext } from './concluded-run.ts';
+import { ConcludedRun } from './concluded-run.ts';
 
 const LETTERS = 'abc';
 const recorder = createRecorder();
 
-export interface ExperimentContext extends RunContext {
-  /** A letter that the learner has already chosen. It is empty if they went on without a prediction. */
-  readonly prediction?: string | undefined;
-  readonly onPredicted?: (prediction: string) => void;
-}
-
-export function renderExperiment(experiment: Experiment, context: ExperimentContext = {}): HTMLElement[] {
+export function renderExperiment(experiment: Experiment, onPredicted?: () => void): HTMLElement[] {
   const { title, question, round } = experiment;
   let prediction = '';
-  const run = new ConcludedRun({ args: experiment.run.join(' ') }, { ...context, round, conclude });
+  const run = new ConcludedRun({ args: experiment.run.join(' ') }, { round, conclude });
   const prompt = el('p', {}, el('strong', {}, `Experiment: ${title}.`), ` ${question.text}`);
   const labels = question.answers.map((answer, index) => `${LETTERS[index]}) ${answer}`);
   const buttons = labels.map((label, index) => button(label, () => predict(LETTERS[index]!)));
@@ -27,34 +21,28 @@ export function renderExperiment(experiment: Experiment, context: ExperimentCont
   function predict(letter: string): void {
     prediction = letter;
     answers.hidden = true;
-    run.figure.caption.textContent = letter && `You predicted ${labels[LETTERS.indexOf(letter)]}.`;
+    run.figure.caption.textContent = `You predicted ${labels[LETTERS.indexOf(letter)]}.`;
     run.start();
     // The question stays in view above its run.
     prompt.scrollIntoView();
-    context.onPredicted?.(letter);
+    onPredicted?.();
   }
 
   async function conclude(files: Files): Promise<(Node | string)[]> {
-    const conclusion = await recorder.call('conclude', files, experiment, prediction, codeFlag(context));
+    const conclusion = await recorder.call('conclude', files, experiment, prediction);
     return [el('strong', {}, conclusion.result), ` ${conclusion.verdict} ${conclusion.explanation}`];
   }
 
-  if (context.prediction === undefined) context.offer?.({ label: 'Run without guessing', run: () => predict('') });
-  else predict(context.prediction);
   return [prompt, answers, run.figure.element, run.conclusion];
 }
 
-export function renderFinale(context: RunContext = {}, opensAtResult = false): HTMLElement {
+export function renderFinale(opensAtResult: boolean): HTMLElement {
   async function conclude(files: Files, recording: PageRecording): Promise<Node[]> {
-    const baseline = await recorder.call('play', files, FINALE.baseline + codeFlag(context));
+    const baseline = await recorder.call('play', files, FINALE.baseline);
     return [el('strong', {}, concludeFinale(recording, baseline))];
   }
-  const run = new ConcludedRun({ args: FINALE.run, view: 'values' }, { ...context, conclude });
+  const run = new ConcludedRun({ args: FINALE.run, view: 'values' }, { conclude });
   run.start();
   if (opensAtResult) run.figure.skipToEnd();
   return el('div', { class: 'experiment' }, el('p', {}, FINALE.setting), run.figure.element, run.conclusion);
-}
-
-function codeFlag({ isOnTour }: RunContext): string {
-  return isOnTour === true ? ' --code solutions' : '';
 }

@@ -65,15 +65,12 @@ export interface FigureOptions {
   readonly onMove?: () => void;
   /** It will be opened to changes, so a drag draws a line. */
   readonly allowsChanges?: boolean;
-  /** It runs the reference solution, and does not lead to the Simulation panel. */
-  readonly isOnTour?: boolean | undefined;
   /** Until `release`, it shows the network just before the first fault, and gives nothing else away. */
   readonly isHeld?: boolean;
 }
 
 export function addFigure({ view, ...command }: LinkedRun, caption: string, options: FigureOptions = {}): Figure {
-  const quoted = options.isOnTour === true ? withFlag(command, 'code', 'solutions') : quotedRun(command);
-  const figure = new Figure({ ...quoted, view }, caption, options);
+  const figure = new Figure({ ...quotedRun(command), view }, caption, options);
   figures.set(figure.stage.element, figure);
   observer.observe(figure.stage.element);
   return figure;
@@ -107,7 +104,7 @@ export class Figure {
   files: Files = {};
 
   constructor({ view: firstView, ...command }: LinkedRun, caption: string, options: FigureOptions) {
-    const { onEnd, onMove, allowsChanges = false, isOnTour = false, isHeld = false } = options;
+    const { onEnd, onMove, allowsChanges = false, isHeld = false } = options;
     const sentence = el('span', { role: 'status' }, caption);
     let ended: Stage['run'];
     this.caption = sentence;
@@ -118,7 +115,7 @@ export class Figure {
     this.stage = new Stage({
       node: (node) => {
         if (this.#isLive) this.#change((each, round) => toggleNode(each, node, round));
-        else if (!isOnTour && !this.#isHeld) this.explore(node);
+        else if (!this.#isHeld) this.explore(node);
       },
       ...(allowsChanges && { cut: (line) => this.#change(cutAlong(line, this.stage.run!)) }),
       moved: () => {
@@ -144,7 +141,6 @@ export class Figure {
     this.stage.showLoading();
     this.stage.element.classList.add('screen');
     const explore = button('Explore', () => this.explore(), 'choice', `Explore: ${caption || 'this run'}`);
-    explore.hidden = isOnTour;
     this.#reset.hidden = true;
     this.#partition.hidden = true;
     const controls = el('figcaption', {}, sentence, ...(allowsChanges ? [this.#partition, this.#reset] : []), explore);
