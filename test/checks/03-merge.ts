@@ -277,7 +277,7 @@ check('returns exactly the new updates, in arrival order', () => {
     expected: versions(right),
     because: isReordered
       ? 'step 04 spreads updates in this order: first in, first out'
-      : 'a stale update says nothing about the next one, and only new updates are spread',
+      : 'each incoming update is judged on its own, and the result lists exactly the new ones',
   }));
   const newest = [color(5, 4, 'a'), color(5, 4, 'c'), color(9, 4, 'f'), ...right];
   ensure(known.size === newest.length && newest.every((one) => isSame(known.get(one.key), one)), () => ({

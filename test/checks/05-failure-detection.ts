@@ -718,6 +718,7 @@ check('spreads the same membership update, whichever node detects the failure', 
     about: NO_EVENT,
     expected: "identical updates, with the key 'dead/1' and writer 1",
     because: 'if the two differ, one replaces the other, counts as news, and spreads all over again',
+    rule: 'the update names the dead peer, and is the same whichever node writes it',
   });
 });
 

@@ -279,6 +279,7 @@ check('refutes a suspicion with a higher incarnation', () => {
       did: `then held ${knownOf(one, 3)}`,
       expected: stored(right),
       because: heard.value === 'alive' ? because : (whyOtherRefutation(one.node.read('member/3'), heard) ?? because),
+      rule: 'refute both suspect and dead, by spreading alive with an incarnation one higher than the one you heard',
     });
   }
   const timers = one.timers.set.length;

@@ -467,7 +467,7 @@ function whyOtherLeave(sent: { readonly message: unknown } | undefined): string 
   const { type, updates } = Object(sent.message) as { type?: string; updates?: Update[] };
   if (type !== 'push') return 'a leave message is a rumor, so send it as an encoded push';
   if (updates?.length !== 1) return 'a leave message has only that one update, so that it fits a datagram in a cluster of any size';
-  if (updates[0]?.key !== OWN.key || updates[0].value !== 'dead') return 'the update says that this node itself is dead';
+  if (updates[0]?.key !== OWN.key || updates[0].value !== 'dead') return 'a leave message must say that this node itself is dead';
   return 'peers would ignore an older incarnation, and a newer one would count against the node when it rejoins';
 }
 

@@ -32,7 +32,7 @@ export const play: Command = {
   flags: {
     ...RUN_FLAGS,
     ...LEVEL_FLAGS,
-    code: codeFlag,
+    code: { ...codeFlag, help: codeFlag.help.replace('the default', 'the default once begun') },
     about: { type: 'string', value: 'N', help: "with --node: trace that node's belief about this peer" },
     plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
     json: { type: 'boolean', help: 'print only the trace, as JSON Lines' },
