@@ -44,6 +44,8 @@ export interface Marked extends RunResult {
   readonly criteria?: Share & { readonly baseline: number };
   readonly required: Share;
   readonly further: Share;
+  /** The functions that still have their TODO. In a begun step, they are scored as if they did nothing. */
+  readonly unwritten?: readonly string[];
 }
 
 export interface StepResult {

@@ -100,10 +100,12 @@ test("Download previews the grader's points, and says which step is waiting", as
   const page = await openWith({
     [path(1)]: { source: solution(1), caughtUp: true, attempt: ATTEMPT },
     [path(2)]: { source: starterOf(solution(2), 2, 1), caughtUp: false },
+    [path(3)]: { source: starterOf(solution(3), 3, 1), caughtUp: false },
     [path(4)]: { source: solution(4), caughtUp: false },
   });
   await page.click('#download');
-  await expectText(page, 'dialog', `Total: at least 2.8 of ${10 * REQUIRED_STEPS.length} points`);
+  await expectText(page, 'dialog', `Total: at least 10.6 of ${10 * REQUIRED_STEPS.length} points`);
+  await expectText(page, 'dialog', 'with merge unwritten (6 of 10 points)');
   expect(await page.innerText('dialog')).toMatch(/01 .*attempt counts \(2.8 of[^]*04 .*waiting.* step 03 passes/);
 });
 

@@ -4,9 +4,10 @@ import { withoutMarks } from '../../src/course/content/gaps.ts';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import { mark, type Marked } from '../../src/grade/result.ts';
 import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
+import { scoreAttempt } from '../../src/grade/scoring/unwritten-gaps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
-import { allWork, currentFiles, isStarter, lessonAt, lessonOf, workOn } from './store.ts';
+import { allWork, currentFiles, isStarter, lessonAt, lessonOf, startersOf, workOn } from './store.ts';
 import { TEST_TIMEOUT_MS } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 
@@ -25,7 +26,7 @@ export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score
   const { source, caughtUp, attempt } = workOn(lesson);
   const graded = caughtUp ? attempt : source;
   if (graded === undefined || isStarter(lesson, graded)) return { points: 0 };
-  const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles());
+  const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles(), runAsGraded);
   const waitsFor = dependenciesOf(lesson).find((step) => {
     const other = earlier.get(step.number)?.run;
     return lessonOf(step).solution === undefined && (other === undefined || !isDone(other));
@@ -36,14 +37,20 @@ export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score
 }
 
 /** The better of two runs: on the learner's earlier steps, and on their released solutions. */
-export async function bestRun(lesson: Lesson, files: Files): Promise<Marked> {
-  const own = await runAsWritten(lesson, files);
+export async function bestRun(lesson: Lesson, files: Files, run = runAsWritten): Promise<Marked> {
+  const own = await run(lesson, files);
   const solutions = dependenciesOf(lesson)
     .map(lessonOf)
     .flatMap(({ path, solution }) => (solution === undefined ? [] : [[path, solution] as const]));
   if (isDone(own) || solutions.length === 0) return own;
-  const reference = await runAsWritten(lesson, { ...files, ...Object.fromEntries(solutions) });
+  const reference = await run(lesson, { ...files, ...Object.fromEntries(solutions) });
   return reference.points >= own.points ? reference : own;
+}
+
+function runAsGraded(lesson: Lesson, files: Files): Promise<Marked> {
+  const rubric = RUBRICS[lesson.folder] ?? { scored: [] };
+  const attempt = { source: files[lesson.path]!, starters: startersOf(lesson), rubric };
+  return scoreAttempt(attempt, (source) => runAsWritten(lesson, { ...files, [lesson.path]: source }));
 }
 
 async function runAsWritten({ number, folder, path }: Lesson, files: Files): Promise<Marked> {
@@ -51,7 +58,7 @@ async function runAsWritten({ number, folder, path }: Lesson, files: Files): Pro
   try {
     // The runner fills only the gaps that have markers.
     const { outcome } = await runner.call('test', { ...files, [path]: withoutMarks(files[path]!) }, number);
-    const tests = outcome.tests.map(({ title, passed, further }) => ({ title, passed, further }));
+    const tests = outcome.tests.map(({ title, passed, further, message }) => ({ title, passed, further, message }));
     return mark({ tests, trouble: outcome.trouble && { message: outcome.trouble.message } }, rubric);
   } catch (error) {
     return mark({ tests: [], trouble: { message: (error as Error).message } }, rubric);

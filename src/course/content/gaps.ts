@@ -9,7 +9,7 @@
  * cannot drift apart, and a step can be reset without git.
  */
 import { RENAMED_TASKS } from './renamed-tasks.ts';
-import { withoutComments } from './without-comments.ts';
+import { blankComments, withoutComments } from './without-comments.ts';
 
 /** Editing often joins a marker with a neighboring line, so code may precede either one. A commented-out line has none. */
 const START = /^(?!\s*(?:\*|\/\/(?! ---)))(\s*)(.*?)\/\/ --- your code starts here(?:: ?)?(.*?)(?: *-*\s*| ---+\s*(\S.*))$/;
@@ -141,6 +141,25 @@ export function todoIn({ lines }: Gap): string | undefined {
 /** Does the code throw a TODO anywhere, with or without marks around it? */
 export function hasTodo(code: string): boolean {
   return THROWN.test(withoutComments(code));
+}
+
+/** A statement that throws a TODO, from offset `start` up to `end`. */
+export interface Todo {
+  readonly message: string;
+  /** In the current wording, like the task of a {@link Gap}. */
+  readonly task: string;
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Finds every TODO outside comments, with or without markers around it. */
+export function findTodos(code: string): Todo[] {
+  return [...blankComments(code).matchAll(new RegExp(THROWN, 'g'))].map((match) => {
+    const message = match[2]!;
+    const wording = message.replace(/^TODO step \d+: /, '');
+    const task = RENAMED_TASKS.get(wording) ?? wording;
+    return { message, task, start: match.index, end: match.index + match[0].length };
+  });
 }
 
 /** The line of the first TODO that is still there. */

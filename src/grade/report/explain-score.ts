@@ -8,9 +8,14 @@ export const BASELINE_RULE =
 /** For students, who need the reason but not the arithmetic. */
 export const POINTS_RULE = 'Some tests pass even for code that does nothing, so not every passing test earns points.';
 
-/** For example, `9 of 15 tests pass`. */
-export function explainTests({ required }: Marked): string {
-  return `${required.passed} of ${required.of} tests pass`;
+/** For example, `11 of 15 tests pass with merge unwritten`. */
+export function explainTests(run: Marked): string {
+  return `${run.required.passed} of ${run.required.of} tests pass${mentionUnwritten(run)}`;
+}
+
+/** Continues a count of tests. It is empty if every gap is written. */
+export function mentionUnwritten({ unwritten }: Marked): string {
+  return unwritten === undefined ? '' : ` with ${new Intl.ListFormat('en').format(unwritten)} unwritten`;
 }
 
 /** For the instructor's reports: `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10: 4 of 10 points`. */

@@ -77,9 +77,8 @@ function detailsOf(step: StepResult): string[] {
   if (run.refusal !== undefined) return lines;
   const { passed, of } = run.further;
   const bonusPassed = Math.max(passed, step.own.further.passed, step.reference.further.passed);
-  lines.push(
-    `${explainTests(run)}.${bonusPassed > 0 ? ` Bonus tests, which earn no points: ${bonusPassed} of ${of}.` : ''}`,
-  );
+  const bonus = bonusPassed > 0 ? ` Bonus tests, which earn no points: ${bonusPassed} of ${of}.` : '';
+  lines.push(...wrap(`${explainTests(run)}.${bonus}`, NOTE_COLUMNS));
   if (run === step.own) return [...lines, ...describeFailure('First failure', run, '')];
   if (step.lacksEarlier) return [...lines, ...describeFailure('First failure', run, step.folder)];
   return [

@@ -1,6 +1,7 @@
 import type { Step } from '../../course/content/steps.ts';
 import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
+import { reachedTodo } from '../scoring/unwritten-gaps.ts';
 
 /** A part of a class: one person in so many, beginning with the `index`th. */
 export interface Shard {
@@ -50,9 +51,12 @@ export function worthTelling(result: SubmissionResult): ReturnType<typeof firstF
 }
 
 /** Why a run is not done: trouble, or the first required test that fails. */
-export function failureOf({ trouble, tests }: Marked): { readonly text: string; readonly place?: string } | undefined {
+export function failureOf({ trouble, tests, unwritten }: Marked): { readonly text: string; readonly place?: string } | undefined {
   if (trouble !== undefined) return { text: trouble.message, place: trouble.place };
-  const test = tests.find(({ passed, further }) => !passed && !further);
+  const failed = tests.filter(({ passed, further }) => !passed && !further);
+  // Reports name the unwritten gaps anyway, so a mistake in a written one is more useful.
+  const mistake = unwritten && failed.find((each) => each.message !== undefined && !reachedTodo(each));
+  const test = mistake ?? failed[0];
   if (test === undefined) return undefined;
   return { text: [test.title, ...(test.message === undefined ? [] : [test.message])].join('\n'), place: test.place };
 }

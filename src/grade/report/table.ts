@@ -2,7 +2,7 @@ import { line, type Line } from '../../terminal/line.ts';
 import { columnsOf, padTo } from '../../terminal/width.ts';
 import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
-import { BASELINE_RULE, explainScore, isPartial, listTests } from './explain-score.ts';
+import { BASELINE_RULE, explainScore, isPartial, listTests, mentionUnwritten } from './explain-score.ts';
 import { furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 
@@ -44,7 +44,7 @@ function testCounts({ results }: Report): Line[] {
   const rows = results.flatMap(({ name, steps }) => {
     const counts = steps.filter(isPartial).map((step) => {
       const { passed, of } = countedRun(step).required;
-      return `${passed} of ${of} in ${step.folder.slice(0, 2)}`;
+      return `${passed} of ${of} in ${step.folder.slice(0, 2)}${mentionUnwritten(countedRun(step))}`;
     });
     return counts.length === 0 ? [] : [line(`  ${listed(name)}: ${counts.join(', ')}`)];
   });

@@ -23,6 +23,8 @@ import { RUBRICS, untestedCriteria, type Rubric } from './rubrics.ts';
 import { locateTest } from '../../course/content/declared-tests.ts';
 import { readerOf } from '../../course/content/test-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
+import { withoutProse } from './surrounding-prose.ts';
+import { IDLE_ANSWERS, scoreAttempt } from './unwritten-gaps.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -174,9 +176,6 @@ async function checkSolution(bench: Bench, cell: Cell, step: Step): Promise<read
   return right.tests.map(({ title }) => title);
 }
 
-/** Answers of code that does nothing. */
-export const IDLE_ANSWERS = ['[]', 'undefined', 'false'];
-
 /** What everybody starts from, but with an answer in each gap in place of the TODO. */
 export function idleOf(starter: string, answer: string): string {
   return starter.replace(/throw new Error\('TODO [^\n]*/g, `return ${answer} as never;`);
@@ -194,8 +193,10 @@ const OWN_FILE: Authorship = { graded: 'file', flags: [] };
 /** Grades one submission. Whatever is wrong with it ends up in the result. */
 export async function judge(bench: Bench, handedIn: Submission): Promise<SubmissionResult> {
   const started = performance.now();
-  const submission = withoutProvided(withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies))), bench.provided.sources);
-  const own = await compileAll(submission.files);
+  const received = withoutProvided(withResumedAttempts(withLooseHelpers(await withMisplacedWork(handedIn, bench.copies))), bench.provided.sources);
+  const compiled = await compileAll(received.files);
+  const submission = await withoutProse(received, compiled);
+  const own = submission === received ? compiled : await compileAll(submission.files);
   const authorship = new Map(bench.steps.map((step) => [step, bench.reference.has(fileOf(step)) ? authorshipOf(step, submission, own, bench) : OWN_FILE]));
   const attempts = beforeCatchUp(submission, bench);
   const attemptModules = [...authorship.values()].some(({ graded }) => graded === 'attempt') ? await compileAll(attempts.files) : own;
@@ -273,15 +274,20 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
   if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
-  const rubric = rubricOf(bench, step);
+  const starters = [currentStarter(ROOT, step), ...bench.starters.get(file)!];
+  const scoreOn = (modules: Modules): Promise<Marked> =>
+    scoreAttempt({ source: text, starters, rubric: rubricOf(bench, step) }, async (source) => {
+      const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
+      return explain(await runUnit(bench, cell, step, tested), tested);
+    });
   const complete = new Map([...bench.provided.modules, ...own]);
   // An earlier step that imports its solution is that solution, as after catching up.
   const theirs = withReference(complete, bench.reference, filesBefore(step).filter((name) => importsSolution(name, own)));
-  const first = mark(explain(await runUnit(bench, cell, step, theirs), theirs), rubric);
+  const first = await scoreOn(theirs);
   const mixed = onReference(bench, step, complete);
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
-  const second = settled ? first : mark(explain(await runUnit(bench, cell, step, mixed), mixed), rubric);
+  const second = settled ? first : await scoreOn(mixed);
   const refused = first.refusal ?? second.refusal;
   const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));

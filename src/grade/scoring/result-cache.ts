@@ -89,8 +89,11 @@ function parsed(line: Buffer, key: string): CellResult | undefined {
   }
 }
 
+/** Raise this when the scoring rules change, so that no result from before the change is reused. */
+const SCORING_VERSION = 2;
+
 /** Names a unit of work by everything that its result depends on. */
 export function keyOf(fingerprint: string, step: string, modules: Readonly<Record<string, string>>): string {
   const sorted = Object.entries(modules).sort(([a], [b]) => (a < b ? -1 : 1));
-  return createHash('sha256').update(JSON.stringify([fingerprint, step, sorted])).digest('hex');
+  return createHash('sha256').update(JSON.stringify([SCORING_VERSION, fingerprint, step, sorted])).digest('hex');
 }

@@ -46,9 +46,9 @@ test.each([
 
 test.each([
   [4, 4.6],
-  [6, 6.2],
-  [7, 1],
-  [8, 0.4],
+  [6, 6.8],
+  [7, 3],
+  [8, 5],
 ])('step %i without its second gap earns %d points', async (step, points) => {
   expect(await pointsFor(step, (solution) => starterOf(solution, step, 1))).toBe(points);
 });

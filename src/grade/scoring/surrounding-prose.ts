@@ -1,0 +1,126 @@
+/**
+ * Separates a pasted step file from the message around it, such as a greeting or the rest of a fence. Patterns only
+ * propose where the file begins and ends, and the compiler decides. A syntax error in the code remains an error.
+ */
+import { gapNames } from '../../course/content/gap-functions.ts';
+import { ALL_STEPS, exportsOf, fileOf, type Step } from '../../course/content/steps.ts';
+import { blankComments } from '../../course/content/without-comments.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { compileModule, type Compiled } from '../sandbox/compile.ts';
+import type { Submission } from '../submissions/take-in.ts';
+
+const HEADER = /\/\*\*\s{1,16}\* Step \d\d: /;
+const DECLARATION = [
+  /import (?:type )?(?:[{*'"]|\w+ from )/,
+  /export (?:[{*]|(?:async|class|const|default|enum|function|interface|let|type|var)\b)/,
+  /(?:class|const|enum|(?:async )?function|interface|let|type|var) (?:[{[]|[\w$]+ ?(?:[=:;<({]|extends|implements|$))/,
+]
+  .map(({ source }) => source)
+  .join('|');
+const DECLARATION_LINE = new RegExp(String.raw`^[ \t]{0,8}(?:${DECLARATION})`, 'm');
+/** Code begins on its own line, after a fence, or after a sentence. An import may follow anything. */
+const START_OF_CODE = new RegExp(
+  `(?<=^[ \\t\`"]{0,8}|[\`~]{3}\\w{0,10} ?|[.:!?] [\`"]?)(?:/[/*]|${DECLARATION})|import (?:type )?\\{`,
+  'm',
+);
+/** Other lines of code, including half-written ones. Any line that matches none of these counts as prose. */
+const STATEMENTS = [
+  /^(?:[)}\]]|;$|#!|.use strict|\*\/|\/\*|(?:await|declare|throw|void) )/,
+  /^[\w$.]+(?: =|\((?!.*\) \w))/,
+  /^[a-z].*[=({].*[;{}]$/,
+];
+/** Text without any of these cannot change how the step behaves, even if it parses, as "Thanks, Ann" does. */
+const SIDE_EFFECT = /[={}]|\S\(|^[a-z][\w.]* \(|\+\+|--\w|\w--|\b(?:new|delete) /m;
+const MAX_LINE_LENGTH = 300;
+const MAX_ENDS_TRIED = 8;
+
+const UNCLEAR =
+  'has other text around its code, and it is unclear which part is the file. Remove everything except the code to test';
+
+/** Returns the same object if no file has prose around it. `modules` are the submission's compiled files. */
+export async function withoutProse(
+  submission: Submission,
+  modules: ReadonlyMap<string, Compiled>,
+): Promise<Submission> {
+  let result = submission;
+  for (const step of ALL_STEPS) {
+    const name = fileOf(step);
+    const text = submission.files.get(name);
+    if (text === undefined) continue;
+    const compiled = modules.get(name)!;
+    const exceedsLimits = compiled.map === undefined && compiled.brokenLine === undefined;
+    if (exceedsLimits || /^<{7} /m.test(text)) continue;
+    const code = await codeIn(text, step, compiled);
+    if (code === text) continue;
+    const files = new Map(result.files);
+    if (code === undefined) {
+      files.delete(name);
+      result = { ...result, files, unread: new Map(result.unread).set(name, UNCLEAR) };
+    } else {
+      const note = [result.note ?? [], `${name} was graded without the text around its code`].flat().join('; ');
+      result = { ...result, files: files.set(name, code), note };
+    }
+  }
+  return result;
+}
+
+/** The step's file, with its line numbers kept. Undefined if prose and code are mixed. */
+async function codeIn(text: string, step: Step, whole: Compiled): Promise<string | undefined> {
+  const { brokenLine } = whole;
+  // In a quoted email, no line begins like code.
+  if (brokenLine !== undefined && text.includes('export ') && !DECLARATION_LINE.test(text)) return undefined;
+  const start = startOfFile(text);
+  const before = blankComments(text.slice(0, start));
+  const hasGreeting = startsWithProse(before) && !before.includes('*/');
+  if (!hasGreeting || (brokenLine === undefined && SIDE_EFFECT.test(before))) {
+    return withoutClosingText(text, step, whole);
+  }
+  const rest = before.replace(/.+/g, '') + text.slice(start);
+  return withoutClosingText(rest, step, await compileModule(fileOf(step), rest));
+}
+
+/** The header comment, unless the learner has deleted it or put code above it. */
+function startOfFile(text: string): number {
+  const header = text.search(HEADER);
+  if (header !== -1 && !DECLARATION_LINE.test(text.slice(0, header))) return header;
+  return Math.max(0, text.search(START_OF_CODE));
+}
+
+async function withoutClosingText(text: string, step: Step, whole: Compiled): Promise<string | undefined> {
+  const { brokenLine } = whole;
+  const code = blankComments(text);
+  const upToError = code.split('\n').slice(0, brokenLine).join('\n');
+  const lineOfError = upToError.lastIndexOf('\n') + 1;
+  const header = text.search(HEADER);
+  const isAboveFile = lineOfError <= header || (header === -1 && lineOfError < code.search(DECLARATION_LINE));
+  const isProse = startsWithProse(upToError.slice(lineOfError)) && !code.includes('*/');
+  if (brokenLine !== undefined && isAboveFile && isProse) return undefined;
+
+  const ends = [...upToError.matchAll(/\}(?!;)|;|[)\]'"\d](?=\r?\n|```)/g)].map(({ index }) => index + 1);
+  for (const end of ends.slice(-MAX_ENDS_TRIED)) {
+    const after = code.slice(end);
+    if (!startsWithProse(after)) continue;
+    if (brokenLine === undefined && (SIDE_EFFECT.test(after) || DECLARATION_LINE.test(after))) continue;
+    const compiled = await compileModule(fileOf(step), text.slice(0, end));
+    if (compiled.tooMuch) break;
+    if (compiled.map === undefined) continue;
+    // Without a semicolon, the text may have continued the last statement.
+    if (brokenLine === undefined && !whole.code.startsWith(compiled.code) && !after.includes('```')) continue;
+    if (!DECLARATION_LINE.test(after)) return `${text.slice(0, end)}\n`;
+    // More code follows: either a quotation after the file, or the rest of a file with an error in it.
+    return isWholeFile(code.slice(0, end), step) ? undefined : text;
+  }
+  return text;
+}
+
+function startsWithProse(text: string): boolean {
+  const line = /\S.*/.exec(text)?.[0].slice(0, MAX_LINE_LENGTH).trimEnd();
+  if (line === undefined || DECLARATION_LINE.test(line)) return false;
+  return line.endsWith('?') || !STATEMENTS.some((pattern) => pattern.test(line));
+}
+
+function isWholeFile(code: string, step: Step): boolean {
+  const words = new Set(code.match(/\w+/g));
+  return [...exportsOf(step), ...gapNames(knownStarters(ROOT, step)[0] ?? '')].every((name) => words.has(name));
+}
