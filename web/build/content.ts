@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { walkthroughsIn } from '../../src/canvas/walkthrough/script.ts';
 import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
+import { limitedLesson } from '../../src/course/content/hints.ts';
 import { filesIn, hasSolutions, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
@@ -12,7 +13,7 @@ import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Article, Files, Lesson } from '../protocol.ts';
 import type { Reference } from './reference.ts';
-import { isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
+import { hintLimitOf, isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
 import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
 import { leakFinder } from '../../src/classroom/publish/leaks.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
@@ -30,7 +31,8 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
   const course = readCourse(ROOT);
   const released = ALL_STEPS.filter((each) => reference.solution(each) !== undefined).length;
   const walkthrough = await walkthroughOf(step);
-  const markdown = readText(ROOT, `steps/${step.folder}/README.md`);
+  const hints = hintLimitOf(course, step);
+  const markdown = limitedLesson(ROOT, step, hints);
   return {
     ...step,
     path: `steps/${fileOf(step)}`,
@@ -41,7 +43,7 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     experiments: parseExperiments(markdown),
     walkthrough,
     starter: reference.starter(step),
-    starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder)),
+    starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder), hints),
     isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
     references: reference.versions(step),

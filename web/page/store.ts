@@ -1,4 +1,5 @@
 /** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
+import { restoreComments } from '../../src/course/source/withheld-comments.ts';
 import { lessons } from 'generated:page';
 import type { Step } from '../../src/course/content/steps.ts';
 import type { StepRecord } from '../../src/course/content/submission-record.ts';
@@ -115,13 +116,14 @@ export function rememberStarter(lesson: Lesson): void {
   if (!seen.includes(lesson.starter)) save(`starters:${lesson.number}`, [lesson.starter, ...seen]);
 }
 
-/** Every known version of a step's starter, the current one first. */
-export function startersOf(lesson: Lesson): string[] {
-  return [...new Set([lesson.starter, ...seenStarters(lesson), ...lesson.starters])];
+/** Every known version of a step's starter, the current one first. `source` supplies any withheld comments. */
+export function startersOf(lesson: Lesson, source = ''): string[] {
+  const published = lesson.starters.map((starter) => restoreComments(starter, source));
+  return [...new Set([lesson.starter, ...seenStarters(lesson), ...published])];
 }
 
 export function isStarter(lesson: Lesson, source: string): boolean {
-  return startersOf(lesson).includes(source);
+  return startersOf(lesson, source).includes(source);
 }
 
 export function lessonOf({ number }: Step): Lesson {

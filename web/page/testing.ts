@@ -91,7 +91,7 @@ export function writtenSteps(): readonly Written[] {
     const source = files[lesson.path]!.replaceAll('\r\n', '\n');
     chain = checksum(chain + source);
     allReference &&= lesson.references.includes(source);
-    const file = classifyFile(source, lesson.references, startersOf(lesson));
+    const file = classifyFile(source, lesson.references, startersOf(lesson, source));
     return { fingerprint: `${chain} ${lesson.testsChecksum}`, file, allReference };
   });
   described = { key, steps };

@@ -33,7 +33,7 @@ function mergedFor(lesson: Lesson): Merged | undefined {
   const { source } = workOn(lesson);
   if (source === lesson.starter) return undefined;
   if (isStarter(lesson, source)) return { text: lesson.starter, left: [] };
-  const before = originOf(source, startersOf(lesson));
+  const before = originOf(source, startersOf(lesson, source));
   if (before === lesson.starter) return undefined;
   const merged = mergeStepFile(source, before, lesson.starter);
   return merged?.text === source ? undefined : merged;

@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { zipEntries } from '../../grade/archives/zip.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { isSameRepository } from '../../platform/process/git.js';
@@ -45,7 +46,7 @@ export async function leaksInHandouts(root: string, course: Course): Promise<str
   ];
 }
 
-export function courseWarnings(root: string, { folder }: Course): string[] {
+export function courseWarnings(root: string, { folder, released }: Course): string[] {
   const warnings: string[] = [];
   if (!existsSync(folder)) warnings.push(`the student edition is no longer in ${folder}, so it was not checked`);
   const [remote, manifest] = [addressOf(folder), readManifest(folder)];
@@ -61,6 +62,9 @@ export function courseWarnings(root: string, { folder }: Course): string[] {
     warnings.push(`the slides tell students to clone ${address}, which has all the solutions; ${advice}`);
   } else if (opening.includes('{folder}') && !opening.includes('{repository}')) {
     warnings.push("replace {folder} in slides/content/opening.md with the name of the student edition's repository");
+  }
+  if (released < ALL_STEPS.length && existsSync(join(root, 'dist', 'slides'))) {
+    warnings.push('the deck in dist/slides contains unreleased solutions, so do not share it');
   }
   return warnings;
 }

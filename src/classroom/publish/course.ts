@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, posix, relative, resolve } from 'node:path';
 import { HINT_LIMITS, HINTS_FILE, limitedHintsFile, type HintLimit } from '../../course/content/hints.ts';
 import { filesIn } from '../../course/content/material.ts';
-import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -79,6 +79,11 @@ export function limitedHints(root: string, course: Course | undefined): Map<stri
     }
   }
   return files;
+}
+
+/** A step's hints are released with its solution. */
+export function hintLimitOf(course: Course | undefined, step: Step): HintLimit {
+  return course === undefined || step.number <= course.released ? 'all' : (course.hints ?? 'all');
 }
 
 /** Takes over the course of an older copy. If both copies have one, whatever either withholds stays withheld. */

@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
+import { limitedLesson, type HintLimit } from '../../course/content/hints.ts';
 import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
 import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 import { currentStarter, EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import type { Manifest, PublishedStep } from '../../course/source/edition.ts';
+import { restoreComments, withholdComments } from '../../course/source/withheld-comments.ts';
 import { addBaselines, openBench, setUp } from '../../grade/scoring/judge.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -15,7 +17,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import { KNOWN, repositoryFiles } from '../kit/repository-files.ts';
 import { leakFinder, leaksIn, type LeakFinder } from './leaks.ts';
 import { recordDemos } from './record-demos.ts';
-import { addressOf, isExcluded, limitedHints, type Course } from './course.ts';
+import { addressOf, isExcluded, hintLimitOf, limitedHints, type Course } from './course.ts';
 import { studentPages } from './student-pages.ts';
 import { editedSteps, validateHelpers } from './validate-course.ts';
 
@@ -40,11 +42,15 @@ export async function editionFiles(course: Course, previous?: Manifest): Promise
   for (const [name, text] of limitedHints(ROOT, course)) {
     if (files.has(name)) files.set(name, Buffer.from(text));
   }
+  for (const step of ALL_STEPS) {
+    const [name, limit] = [`steps/${step.folder}/README.md`, hintLimitOf(course, step)];
+    if (files.has(name) && limit !== 'all') files.set(name, Buffer.from(limitedLesson(ROOT, step, limit)));
+  }
   const withheld = all.filter((name) => !files.has(name));
   for (const [name, page] of studentPages(files, withheld)) files.set(name, page);
   files.set('package.json', withEditionFolder(readText(ROOT, 'package.json')));
   const repository = addressOf(folder) ?? previous?.repository;
-  files.set(MANIFEST_FILE, json({ ...(await manifestFor(released, findLeak, previous)), repository }));
+  files.set(MANIFEST_FILE, json({ ...(await manifestFor(course, findLeak, previous)), repository }));
 
   const leaks = leaksIn(files, findLeak);
   if (leaks.length > 0) throw new UsageError(`nothing was written, because ${leaks.join(', and ')}`);
@@ -71,7 +77,7 @@ export function isForStudents(name: string, released: number): boolean {
   return KNOWN.includes(name.split('/')[0]!) && !FOR_AUTHORS.test(name);
 }
 
-async function manifestFor(released: number, findLeak: LeakFinder, previous?: Manifest): Promise<Manifest> {
+async function manifestFor(course: Course, findLeak: LeakFinder, previous?: Manifest): Promise<Manifest> {
   const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
   const bench = await setUp(ALL_STEPS, store);
   await addBaselines(bench, ALL_STEPS);
@@ -82,25 +88,33 @@ async function manifestFor(released: number, findLeak: LeakFinder, previous?: Ma
       const fix = `Check its imports with node rumor verify --step ${step.number}`;
       throw new UsageError(`test/${step.folder}.test.ts: no tests ran, so students could not pass this step. ${fix}`);
     }
-    const starters = startersToPublish(step, findLeak, previous);
+    const starters = startersToPublish(step, findLeak, previous, hintLimitOf(course, step));
     const published = { starters, tests: titles[step.folder]!, baseline: baselines[step.folder]! };
     const formerFolders = formerFoldersOf(step, previous);
     steps[step.folder] = formerFolders.length === 0 ? published : { ...published, formerFolders };
   }
   // Whatever would make `grade` refuse the class stops the edition instead.
   await openBench(editedSteps(ROOT), store);
-  return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps };
+  return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released: course.released, steps };
 }
 
 /** Every starter that a student may have begun with, the current one first. */
-export function startersToPublish(step: Step, findLeak: LeakFinder, previous?: Manifest): string[] {
+export function startersToPublish(
+  step: Step,
+  findLeak: LeakFinder,
+  previous: Manifest | undefined,
+  hints: HintLimit,
+): string[] {
+  const known = knownStarters(ROOT, step);
   const published = previous?.steps[previousFolderOf(step, previous)]?.starters ?? [];
   const versions = new Set([
-    ...knownStarters(ROOT, step),
-    ...published.map((each) => withStepNumber(each, step.number)),
+    ...known,
+    ...published.map((each) => restoreComments(withStepNumber(each, step.number), known.join('\n'))),
   ]);
   // An old starter may provide code that has since become a gap.
-  return [...versions].filter((starter) => findLeak(starter) === undefined);
+  const starters = [...versions].filter((starter) => findLeak(starter) === undefined);
+  if (hints === 'all') return starters;
+  return [...new Set(starters.map((starter) => withholdComments(starter, known[0] ?? '')))];
 }
 
 /** A step counts as renumbered if only the number in its folder's name has changed. */

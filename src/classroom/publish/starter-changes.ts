@@ -22,9 +22,10 @@ export function describeStarterGains(root: string, { folder, released }: Course)
   const starters = steps.flatMap((step) => {
     const name = `steps/${fileOf(step)}`;
     const published = previous?.steps[previousFolderOf(step, previous)]?.starters[0];
-    const before = published ?? (shipped.has(name) ? shippedStarter(root, step, shipped.get(name)!) : '');
+    const original = shipped.has(name) ? shippedStarter(root, step, shipped.get(name)!) : '';
+    const before = published ?? original;
     if (before === undefined) return [`${name} differs from the workshop's starter. Check that it reveals no answer.`];
-    return describeGains(name, withStepNumber(before, step.number), currentStarter(root, step));
+    return describeGains(name, withStepNumber(before, step.number), currentStarter(root, step), original);
   });
   const helpers = solutionHelpers(root, steps).flatMap((helper) => {
     const name = `steps/${helper}`;
@@ -49,9 +50,13 @@ function* versionsOfStarter(root: string, step: Step): Generator<string | undefi
   for (const commit of commits) yield gitOutput(root, ['show', `${commit}:./${name}`]);
 }
 
-function describeGains(name: string, before: string, after: string): string[] {
+/** Lines from the workshop's `original` starter need no review, even if they are new to this edition. */
+function describeGains(name: string, before: string, after: string, original = ''): string[] {
   const linesOf = (text: string): string[] => text.split(/\r?\n/).filter((line) => line.trim() !== '');
-  const gained = diffComm(linesOf(before), linesOf(after)).flatMap(({ buffer2 = [] }) => buffer2);
+  const gainedOver = (text: string): string[] =>
+    diffComm(linesOf(text), linesOf(after)).flatMap(({ buffer2 = [] }) => buffer2);
+  const byInstructor = new Set(gainedOver(original));
+  const gained = gainedOver(before).filter((line) => byInstructor.has(line));
   if (gained.length === 0) return [];
   const heading = `${name} gains these lines. Before you hand it out, check that they reveal no answer:`;
   return [heading, ...gained.map((line) => `  + ${printableName(line.replaceAll('\t', '  '))}`)];

@@ -28,6 +28,7 @@ import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
 const NO_CLONE_ADDRESS = 'the slides have no clone address; see "Set the clone address" in docs/slides.md';
+const NO_LEAKS = "Found no unreleased solution in the student edition, browser edition, kit or room's pages.";
 /** Several steps, such as `1-5` or `1,3`. */
 const RANGE = /^\d\d?([-,]\d\d?)+$/;
 
@@ -148,7 +149,7 @@ async function checkCourse(json: boolean): Promise<number> {
   if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides, handouts, warnings }, null, 2)}\n`);
   if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
   for (const problem of handouts) say(`\nProblem: ${problem}\n`);
-  if (course !== undefined && handouts.length === 0) say('\nNo handout contains an unreleased solution.\n');
+  if (course !== undefined && handouts.length === 0) say(`\n${NO_LEAKS}\n`);
   for (const warning of warnings) say(`\nWarning: ${warning}\n`);
   if (bad > 0) say(`\nFound problems in ${bad} of ${checks.length} steps.\n`);
   if (ready) say('\nAll checks passed. To check this machine, run node rumor doctor\n');

@@ -53,6 +53,16 @@ export function limitedHintsFile(root: string, step: Step, limit: Exclude<HintLi
   return [`# Hints for step ${labelOf(step.number)}\n`, ...sections].join('\n');
 }
 
+/** A sentence that tells the learner to get a hint. */
+const HINT_OFFER = /(?:^|(?<=[.?!]) )(?=[A-Z])[^.?!\n]*(?:[Aa]sk for a hint|`h` for (?:a )?hint|rumor hint)[^.\n]*\./gm;
+
+/** The step's lesson, which offers no hints if `limit` leaves none. */
+export function limitedLesson(root: string, step: Step, limit: HintLimit): string {
+  const lesson = readText(root, `steps/${step.folder}/README.md`);
+  if (limit === 'all' || hintsOf(root, step).some((hint) => isAllowed(hint, limit))) return lesson;
+  return lesson.replace(HINT_OFFER, '');
+}
+
 /** The heading lines of the hints that `limit` withholds. */
 export function withheldHeadings(root: string, step: Step, limit: HintLimit): string[] {
   const withheld = partsOf(root, step).filter((part) => NUMBERED.test(part.title) && !isAllowed(part, limit));

@@ -1,8 +1,12 @@
 const STRING_OR_COMMENT = /((['"`])(?:\\.|(?!\2)[^\\\n])*\2)|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
 
+export function replaceComments(code: string, replace: (comment: string) => string): string {
+  return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? replace(text));
+}
+
 /** Code with its comments taken out. Every line keeps its number. */
 export function withoutComments(code: string): string {
-  return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/.+/g, ''));
+  return replaceComments(code, (text) => text.replace(/.+/g, ''));
 }
 
 /** Removes both comments and strings, preserving line numbers. */
@@ -12,7 +16,7 @@ export function withoutText(code: string): string {
 
 /** Replaces comments with spaces, so that every offset stays the same. */
 export function blankComments(code: string): string {
-  return code.replace(STRING_OR_COMMENT, (text, string: string | undefined) => string ?? text.replace(/./g, ' '));
+  return replaceComments(code, (text) => text.replace(/./g, ' '));
 }
 
 /** Replaces both comments and strings with spaces. */

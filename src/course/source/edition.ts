@@ -9,6 +9,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { starterOf } from '../content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
 import { fileOf, labelOf, ALL_STEPS, type Step } from '../content/steps.ts';
+import { restoreComments } from './withheld-comments.ts';
 
 export const EDITION_FOLDER = 'edition';
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
@@ -77,11 +78,15 @@ export function knownSolutions(root: string, step: Step): string[] {
   return solution === undefined ? [] : [solution, ...earlierSolutionsOf(root, step)];
 }
 
-/** Every known version of a step's starter, the current one first. Empty if solutions were deleted by hand. */
-export function knownStarters(root: string, step: Step): string[] {
+/**
+ * Every known version of a step's starter, the current one first. Empty if solutions were deleted by hand.
+ *
+ * @param source the file to compare them with, which supplies any comments that the edition withholds
+ */
+export function knownStarters(root: string, step: Step, source = ''): string[] {
   const derived = knownSolutions(root, step).map((each) => starterOf(each, step.number));
   const published = readManifest(root)?.steps[step.folder]?.starters ?? [];
-  return [...new Set([...derived, ...published])];
+  return [...new Set([...derived, ...published.map((starter) => restoreComments(starter, source))])];
 }
 
 /** The current starter of a step, whether or not its solution is released. */

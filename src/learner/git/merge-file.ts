@@ -67,7 +67,7 @@ export function isStarter(root: string, name: string, bytes: Buffer): boolean {
   // Deriving the starters takes time, and every starter has a TODO.
   if (step === undefined || !bytes.includes('TODO')) return false;
   const text = bytes.toString().replaceAll('\r\n', '\n');
-  return knownStarters(root, step).some((starter) => starter.replaceAll('\r\n', '\n') === text);
+  return knownStarters(root, step, text).some((starter) => starter.replaceAll('\r\n', '\n') === text);
 }
 
 /** A sentence about the second file that {@link mergeFile} returned, if any. */

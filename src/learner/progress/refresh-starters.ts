@@ -4,12 +4,13 @@ import { readText } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { isFile } from '../../course/source/imported-files.ts';
+import { restoreComments } from '../../course/source/withheld-comments.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { followRenumbering } from './renumbered-steps.ts';
 
 /**
  * A student edition delivers corrected starters in its manifest, so even a new clone can have old ones in `steps/`.
- * Replaces those that the learner has not edited. They need no backup, because the manifest keeps every version.
+ * Replaces those that the learner has not edited. They need no backup, because they hold no work.
  */
 export function refreshStarters(root: string): void {
   // A student who pulls and skips `update` must not begin a renumbered step again.
@@ -19,7 +20,8 @@ export function refreshStarters(root: string): void {
     const [current, ...earlier] = manifest?.steps[step.folder]?.starters ?? [];
     const name = `steps/${fileOf(step)}`;
     if (current === undefined || !isFile(join(root, name))) continue;
-    if (earlier.includes(readText(root, name))) replaceFile(join(root, name), current);
+    const text = readText(root, name);
+    if (earlier.some((starter) => restoreComments(starter, text) === text)) replaceFile(join(root, name), current);
   }
 }
 

@@ -32,10 +32,10 @@ export function followRenumbering(root: string, from = root): string[] {
   for (const [folder, step] of formerFolders(root)) {
     const [source, target] = [`steps/${folder}/${step.file}`, `steps/${fileOf(step)}`];
     if (!isFile(join(from, source))) continue;
-    const starters = knownStarters(root, step);
+    const isStarter = (text: string): boolean => knownStarters(root, step, text).includes(text);
     const work = withStepNumber(readText(from, source), step.number);
-    if (starters.includes(work)) continue;
-    if (isFile(join(root, target)) && !starters.includes(readText(root, target))) {
+    if (isStarter(work)) continue;
+    if (isFile(join(root, target)) && !isStarter(readText(root, target))) {
       sentences.push(`${folder} is now ${step.folder}. Both have your work, so only ${target} counts.`);
       continue;
     }

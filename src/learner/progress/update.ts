@@ -143,7 +143,7 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   // Nothing else of ours could read it.
   const inUtf8 = isUtf16(join(root, 'steps', fileOf(step))) ? { text: mine, left: [] } : undefined;
   const today = solutionIfGiven(root, step);
-  const [now, ...starters] = knownStarters(root, step);
+  const [now, ...starters] = knownStarters(root, step, mine);
   if (now === undefined) return inUtf8;
   const earlier = earlierSolutionsOf(root, step);
   // A step that nobody has begun gets the new comments too: they say what its gaps are for.

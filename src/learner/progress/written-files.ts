@@ -85,7 +85,7 @@ function classify(root: string, step: Step, text: string | undefined): Classifie
   if (last !== undefined && last.text === text && last.reference === reference) return last;
   const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
   // Deriving the starters takes time, and every starter has a TODO.
-  const starters = text?.includes('TODO') === true ? knownStarters(root, step) : [];
+  const starters = text?.includes('TODO') === true ? knownStarters(root, step, text) : [];
   const result = { text, reference, file: classifyFile(text, references, starters), isReference: references.includes(text ?? '') };
   classified.set(path, result);
   return result;

@@ -9,7 +9,7 @@ import {
   releasedThrough,
   saveCourse,
 } from '../../../src/classroom/publish/course.ts';
-import { leaksInBuilds } from '../../../src/classroom/publish/check-handout-leaks.ts';
+import { courseWarnings, leaksInBuilds } from '../../../src/classroom/publish/check-handout-leaks.ts';
 import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
 import { checkStaleExclusions, exclusions, handoutNotes } from '../../../src/classroom/publish/handout-notes.ts';
 import { hintFinder, leakFinder } from '../../../src/classroom/publish/leaks.ts';
@@ -19,10 +19,11 @@ import { describeStarterGains } from '../../../src/classroom/publish/starter-cha
 import { studentPages } from '../../../src/classroom/publish/student-pages.ts';
 import { validateHelpers } from '../../../src/classroom/publish/validate-course.ts';
 import { writeEdition } from '../../../src/classroom/publish/write-edition.ts';
+import { limitedLesson } from '../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/variants.ts';
-import { currentStarter } from '../../../src/course/source/edition.ts';
+import { currentStarter, MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../src/course/source/edition.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../support/cli.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
@@ -165,7 +166,7 @@ test('an exclusion that matches nothing is a warning, and an error if a new file
   expect(check('docs/final.md')).toEqual([]);
 });
 
-test("a first edition shows what an unreleased starter gains over the workshop's", () => {
+test("an edition shows only what an unreleased starter gains over the workshop's", () => {
   const step = ALL_STEPS.at(-1)!;
   const [name, starter] = [`steps/${fileOf(step)}`, currentStarter(ROOT, step)];
   const root = folderWith({
@@ -176,6 +177,9 @@ test("a first edition shows what an unreleased starter gains over the workshop's
   const gains = (released: number) => describeStarterGains(root, { folder: join(root, 'none'), released });
   expect(gains(step.number - 1)).toEqual([expect.stringContaining(`${name} gains`), '  + const answer = 42;']);
   expect(gains(step.number)).toEqual([]);
+  const steps = { [step.folder]: { starters: ['// An older release'], tests: [], baseline: [] } };
+  const folder = folderWith({ [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, released: 0, steps }) });
+  expect(describeStarterGains(root, { folder, released: step.number - 1 })).toEqual(gains(step.number - 1));
   replaceFile(join(root, name), currentStarter(root, step));
   expect(gains(step.number - 1)).toEqual([expect.stringContaining("differs from the workshop's starter")]);
 });
@@ -206,4 +210,16 @@ test('a page that was built before the hints were limited is reported', () => {
   const course = { released: 1, folder: root, hints: 'questions' } as const;
   expect(leaksInBuilds(root, course)).toEqual([expect.stringContaining('unreleased hints')]);
   expect(hintFinder(root, course)(limitedHints(root, course).get(HINTS_PATH)!)).toBeUndefined();
+});
+
+test('a lesson offers hints only if it has some', () => {
+  for (const step of ALL_STEPS) expect(limitedLesson(ROOT, step, 'none')).not.toMatch(/\bhints?\b/i);
+  expect(limitedLesson(ROOT, ALL_STEPS[4]!, 'none')).toContain('worth asking as proxies?\n');
+  expect(limitedLesson(ROOT, ALL_STEPS[4]!, 'questions')).toContain('ask for a hint');
+});
+
+test('a built deck gets a warning until every solution is released', () => {
+  const root = folderWith({ 'dist/slides/index.html': '' });
+  expect(courseWarnings(root, { folder: root, released: 3 })).toEqual([expect.stringContaining('do not share')]);
+  expect(courseWarnings(root, { folder: root, released: ALL_STEPS.length })).toEqual([]);
 });
