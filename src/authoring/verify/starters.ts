@@ -28,7 +28,7 @@ export function compareStarter(root: string, step: Step): Finding[] {
   if (line === -1 && found.length === starter.length) return [];
   const at = line === -1 ? found.length : line;
   const expected = starter[at] === undefined ? 'the end of the file' : JSON.stringify(starter[at]);
-  return [{ where: `${where}:${at + 1}`, problem: `differs from the starter derived from the solution: expected ${expected} here` }];
+  return [{ where: `${where}:${at + 1}`, problem: `differs from the starter derived from the solution: expected ${expected} here; run npm run regenerate starters` }];
 }
 
 /** Gives a newly added step its starter. */

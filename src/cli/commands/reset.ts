@@ -1,7 +1,8 @@
 import { pickStep } from '../../course/content/pick-step.ts';
 import { reset as putStarters, restoreTests } from '../../learner/progress/replace-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { describeTestSource } from '../../course/source/edited-tests.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
@@ -16,12 +17,15 @@ export const reset: Command = {
     const { positionals } = args;
     if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${ALL_STEPS.length}, or all`);
     const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], ALL_STEPS)];
-    if (args.on('tests'))
-      tellChange(
-        restoreTests(ROOT, positionals[0] === 'all' ? ALL_STEPS : steps, new Date()),
-        "the course's version again",
-      );
+    if (args.on('tests')) resetTests(positionals[0] === 'all' ? ALL_STEPS : steps);
     else tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },
 };
+
+function resetTests(steps: readonly Step[]): void {
+  const change = restoreTests(ROOT, steps, new Date());
+  const source = describeTestSource(ROOT, steps);
+  if (change.others?.length) tellChange(change, 'restored', { then: source });
+  else process.stdout.write(`Nothing was changed. ${source}\n`);
+}

@@ -38,6 +38,29 @@ export function describeEditedTests(step: Step, edited: readonly EditedTest[]): 
   return `${first.file} differs from the course's. ${advice}`;
 }
 
+/** Says what unedited tests were compared with. Git cannot tell a learner's pushed edit from an instructor's. */
+export function describeTestSource(root: string, steps: readonly Step[]): string {
+  const changed = [...publishedChecksums(root, steps)].filter(
+    ([file, published]) => sumOf(readIfThere(join(root, file))) !== published,
+  );
+  if (changed.length === 0) {
+    const source = existsSync(join(root, CHECKSUMS_FILE)) ? "your instructor's edition" : "the workshop's release";
+    return `The tests match ${source}.`;
+  }
+  if (!existsSync(join(root, '.git'))) return 'The tests match the ones that came with this copy.';
+  const branch = lastPulled(root)?.branch;
+  const name = branch && git(root, 'rev-parse', '--abbrev-ref', branch)?.trim();
+  const lines = [`The tests match your last commit${name === undefined ? '' : ` in common with ${name}`}.`];
+  for (const [file, published] of changed) {
+    lines.push(`${file} differs there from the workshop's release.`);
+    const revision = revisionWith(root, file, published);
+    if (revision === undefined) continue;
+    lines.push("If that edit is yours and not your instructor's, run this, then commit and push:");
+    lines.push(`  git restore --source=${revision.slice(0, 12)} -- ${file}`);
+  }
+  return lines.join('\n');
+}
+
 /** Keeps a copy of each test file that is still as published. */
 export function keepCourseTests(root: string): void {
   for (const [file, published] of publishedChecksums(root, ALL_STEPS)) {
@@ -82,13 +105,25 @@ function findOriginal(root: string, file: string, published: string): string | u
   const copy = readIfThere(join(root, copyOf(published)));
   const textAt = (revision: string): string | undefined => git(root, 'show', `${revision}:./${file}`);
   if (!existsSync(join(root, CHECKSUMS_FILE))) {
-    // Without a student edition, an instructor publishes a change by pushing it.
-    const pulled = git(root, 'merge-base', 'HEAD', '@{upstream}') ?? git(root, 'merge-base', 'HEAD', 'origin/HEAD');
-    return textAt(pulled?.trim() ?? 'HEAD') ?? copy;
+    return textAt(lastPulled(root)?.commit ?? 'HEAD') ?? copy;
   }
   if (copy !== undefined) return copy;
+  const revision = revisionWith(root, file, published);
+  return revision && textAt(revision);
+}
+
+function revisionWith(root: string, file: string, sum: string): string | undefined {
   const revisions = git(root, 'rev-list', `-${MAX_REVISIONS}`, 'HEAD', '--', file)?.match(/\w+/g) ?? [];
-  return revisions.map(textAt).find((text) => sumOf(text) === published);
+  return revisions.find((revision) => sumOf(git(root, 'show', `${revision}:./${file}`)) === sum);
+}
+
+/** Without a student edition, an instructor publishes a change by pushing it. */
+function lastPulled(root: string): { readonly branch: string; readonly commit: string } | undefined {
+  for (const branch of ['@{upstream}', 'origin/HEAD']) {
+    const commit = git(root, 'merge-base', 'HEAD', branch)?.trim();
+    if (commit !== undefined) return { branch, commit };
+  }
+  return undefined;
 }
 
 function sumOf(text = ''): string {

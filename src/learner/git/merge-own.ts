@@ -45,7 +45,7 @@ export function mergeOwn(root: string, incoming: string, address: string): strin
     }
     if (names.length === 0) return changeTree(root, tree, resolved);
     const advice =
-      `git could not merge your commits from ${address}: they conflict with your work here in ${names.join(', ')}.\n` +
+      `git could not merge the commits from ${address}: they conflict with your work here in ${names.join(', ')}.\n` +
       'Commit your work, pull, and resolve any conflicts. Then update again:';
     throw new UpdateStopped(withCommands(advice, commandsToPull(root, incoming), PULL));
   }
@@ -62,7 +62,7 @@ export function mergeOwn(root: string, incoming: string, address: string): strin
   const changed = changedFiles(root, working.from, working.to);
   const backedUp = backUpReplaced(root, changed);
   applyMerge(root, changed, working, staged, { from: head, to: commit });
-  return [`Merged your commits from ${address}.`, ...backedUp];
+  return [`Merged the new commits from ${address}.`, ...backedUp];
 }
 
 /** Git refuses to pull over uncommitted or untracked files, and fails to commit if there are none. */

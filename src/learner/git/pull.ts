@@ -10,6 +10,7 @@ import { mergeOwn } from './merge-own.ts';
 import { hasWithdrawnEdition, leftoverFiles, withdrawnCommits } from './rewritten-course.ts';
 
 const NAME_THE_COURSE = 'run git remote add course COURSE_URL, and update again';
+const IF_OWN_REPOSITORY = `If that is your own repository instead of the course's, ${NAME_THE_COURSE}.`;
 const LOCKED = /\.lock': File exists|cannot lock references/;
 const OFFLINE = /could not resolve|unreachable|no route|timed out|failed to connect|no answer/i;
 
@@ -54,7 +55,7 @@ function pull(root: string, report: Report): boolean {
   finishPull(root, report);
   if (fetchedCommits(root).length === 0) {
     report(mergeOwn(root, commit, address));
-    report([`Checked only ${address}, which seems to be your own. For the course's updates, ${NAME_THE_COURSE}.`]);
+    report([`Checked only ${address}.`, IF_OWN_REPOSITORY]);
     return false;
   }
   if (hasOwn && !isAncestor(root, own.ref, commit)) report(mergeOwn(root, own.ref, addressOf(root, own)));
@@ -63,7 +64,7 @@ function pull(root: string, report: Report): boolean {
   const isNew = courseBase(root, commit) !== commit || hasWithdrawnEdition(root, commit);
   if (isNew) report([`Merged commit ${commit.slice(0, 7)} of ${address}.`, ...mergeCourse(root, commit, 'refuse')]);
   else report([course.isKnown ? `You have the latest commit of ${address}.` : `Found nothing new in ${address}.`]);
-  if (!course.isKnown) report([`If that is your own repository instead of the course's, ${NAME_THE_COURSE}.`]);
+  if (!course.isKnown) report([IF_OWN_REPOSITORY]);
   const leftovers = leftoverFiles(root, withdrawn, commit);
   if (leftovers.length === 0) return course.isKnown || isNew;
   backUpWork(root);

@@ -86,7 +86,7 @@ export const catchUp: Shortcut = {
 export function offerUpdate(session: Session): void {
   confirm(session, {
     question:
-      'This step needs newer starter code in the earlier steps. Update them now? ' +
+      'Newer starter code is available for the earlier steps. Update them now? ' +
       'Your code in the gaps is kept, and your files will be backed up.',
     declined: `${UNCHANGED} You can run node rumor update later.`,
     onYes: () => session.host.updateStarters(),

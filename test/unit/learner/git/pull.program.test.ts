@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parseRecord, serializeRecord } from '../../../../src/course/content/submission-record.ts';
-import { CHECKSUMS_FILE, MANIFEST_FILE } from '../../../../src/course/source/edition.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { describeTestSource } from '../../../../src/course/source/edited-tests.ts';
+import { CHECKSUMS_FILE, MANIFEST_FILE, RELEASE_LIST } from '../../../../src/course/source/edition.ts';
 import { checkRepository, inspectRepository, watchRepository } from '../../../../src/learner/git/repository-state.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { checksum } from '../../../../src/platform/fs/checksum.ts';
@@ -144,7 +146,7 @@ test.each(twoComputers)(
 
     if (isOverlapping) {
       const before = stateOf(lab);
-      expect(() => lab.pull()).toThrow(/^nothing was changed, because git could not merge your commits/);
+      expect(() => lab.pull()).toThrow(/^nothing was changed, because git could not merge the commits/);
       expect(stateOf(lab)).toEqual(before);
       return;
     }
@@ -277,6 +279,26 @@ test("a clone that does not record the course keeps the student's gaps, and says
   course.commit({ [STEP]: stepWith("throw new Error('TODO step 03: reworded');") });
   expect(student.pull()).toContain(`Kept your ${STEP}`);
   expect(student.pull()).toMatch(/^Found nothing new in .*\nIf that is your own repository/);
+});
+
+test.each(['a helper', 'the same author'])("commits with %s are not called the learner's", (sign) => {
+  const [course, student] = startCourse({ isRecorded: false });
+  if (sign === 'the same author') student.git('config', 'user.email', 'instructor@example.org');
+  course.commit(sign === 'a helper' ? { [HELPER]: 'given' } : NEWS);
+  expect(student.pull()).toMatch(/^Merged the new commits from [^]*\nIf that is your own repository/);
+});
+
+test('a pushed edit of a test is named, with a command that restores it', () => {
+  const [course] = startCourse();
+  const file = 'test/03-merge.test.ts';
+  course.commit({ [file]: 'given', [RELEASE_LIST]: `${checksum(Buffer.from('given'))} ${file}\n` });
+  const student = new Repository('clone', hostCopy(course, 'fork').root);
+  student.commit({ [file]: 'edited' });
+  student.git('push');
+  const message = describeTestSource(student.root, ALL_STEPS);
+  expect(message).toMatch(/in common with origin.*\ntest.03-merge.test.ts differs/);
+  student.run(message.split('\n').at(-1)!);
+  expect(describeTestSource(student.root, ALL_STEPS)).toBe("The tests match the workshop's release.");
 });
 
 test('a conflicting version from a repository that may be the course is backed up and named', () => {
