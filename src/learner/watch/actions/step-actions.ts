@@ -99,7 +99,7 @@ export function offerUpdate(session: Session): void {
     name,
     advice,
     question:
-      'This step needs newer starter code in the earlier steps. Update them now? ' +
+      'Newer starter code is available for the earlier steps. Update them now? ' +
       'Your code in the gaps is kept, and your files will be backed up.',
     declined: `${UNCHANGED} ${advice}`,
     onYes: () =>
