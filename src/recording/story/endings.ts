@@ -56,7 +56,7 @@ export function rumorEnding(recording: Recording, last: Frame): string {
   const lost = countLostValues(recording, last);
   if (lost > 0) return `The run ends with the rumor on ${share}. Another ${counted(lost, 'node')} had it, but lost it.`;
   const { writes, faults } = recording.scenario;
-  const hasWriterCrashed = faults.some((fault) => fault.kind === 'crash' && fault.node === writes[0]?.node);
+  const hasWriterCrashed = faults.some((fault) => fault.type === 'crash' && fault.node === writes[0]?.node);
   if (knowing === 0 && hasWriterCrashed) return 'The node that started the rumor crashed, and no live node has it.';
   if (knowing > 1 && spreading === 0 && features.includes('decay')) {
     return `The rumor reached ${share} before they all stopped spreading it. It missed ${counted(susceptible, 'node')}.`;
