@@ -78,9 +78,14 @@ test('answers a digest with its newer updates, and requests the ones it lacks', 
   expect(answerTo({ key: 'color', version: 1, writer: 4 })).toEqual([reply]);
   expect(answerTo({ key: 'color', version: 2, writer: 1 })).toEqual([reply]); // The writer breaks the tie.
   expect(answerTo()).toEqual([reply]); // The digest lacks "color".
-  const [delta] = ofType('delta', answerTo({ key: 'color', version: 3, writer: 4 })); // The peer is ahead.
-  expect(delta?.message.wanted ?? [], 'color among the wanted keys').toContain('color');
-  expect(delta?.message.updates, 'no update').toEqual([]);
+
+  // This peer has a newer "color", and lacks "size".
+  const behind = driveNode(createNode);
+  behind.write(large);
+  behind.write(blue);
+  expect(behind.receive(2, { type: 'digest', versions: [{ key: 'color', version: 3, writer: 4 }] })).toEqual([
+    { to: 2, message: { type: 'delta', updates: [large], wanted: ['color'] } },
+  ]);
 });
 
 test('stores the updates in a delta, and sends the wanted ones', () => {

@@ -113,7 +113,9 @@ export class Transcript {
     if (this.setup === undefined && new Set(events).size > MAX_RESULTS_IN_ORDER) {
       return [events[0]!, `${events.length - 2} more such calls`, events.at(-1)!];
     }
-    return foldRepeats(events);
+    const folded = foldRepeats(events);
+    if (folded.length <= MAX_GIVEN_LINES) return folded;
+    return [folded[0]!, 'many earlier events', ...folded.slice(-MAX_GIVEN_LINES / 2)];
   }
 
   /** The last observation, or for function calls, what each of them did. */
@@ -130,6 +132,7 @@ export class Transcript {
 const MAX_RESULTS_IN_ORDER = 10;
 /** Bounds the memory and the message of a test that loops. No example comes near it. */
 const MAX_ENTRIES = 200;
+const MAX_GIVEN_LINES = 20;
 const MAX_CYCLE_LENGTH = 4;
 
 /** Adds what a test has worked out from the code's results, and returns that. */
