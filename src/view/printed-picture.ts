@@ -46,7 +46,7 @@ export function printedPicture(recording: Recording, details: readonly string[] 
   const lines = [
     describeRun(recording),
     `Count: ${VIEWS[recording.view].keyCount(final).label}.`,
-    `Each symbol ${symbol}, ${order === 'heard' ? 'sorted by when the news reached it, not by its ID' : 'sorted by ID'}.`,
+    `Each symbol ${symbol}, sorted by ${order === 'heard' ? 'when the news reached it, not by its ID' : 'ID'}.`,
     ...(recording.view === 'beliefs' ? [`It shows ${perspective}.`] : []),
     ...legend(final, rows),
     '',

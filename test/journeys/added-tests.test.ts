@@ -6,7 +6,9 @@ import { Workshop } from './workshop.ts';
 
 const step = ALL_STEPS[2]!;
 const ZERO = "{ key: 'color', value: 'red', version: 0, writer: 1 }";
-const PLAIN = `test('plain', ({ expect, task, onTestFinished }) => { onTestFinished(() => void task.name);\n  expect(isNewer(${ZERO}, undefined)).toBe(true);\n});\n`;
+const PLAIN =
+  `test('plain', ({ expect, task, onTestFinished }) => { onTestFinished(() => void task.name);\n` +
+  `  expect(isNewer(${ZERO}, undefined)).toBe(true);\n});\n`;
 const IN_GROUP = `import { describe, it } from 'vitest';
 describe('a group', () => {
   it('grouped', () => expect(merge(new Map(), [${ZERO}])).toHaveLength(1));
@@ -39,6 +41,7 @@ test("an instructor's tests, plain or with ensure, get the same verdicts in watc
   workshop.write(checks, workshop.read(checks).replace(withEnsure('among the checks'), ''));
   const call = 'isNewer(color="red" v0 by 1, undefined)';
   expect((await workshop.run('step', '3')).stdout).toContain(
-    `x plain\n    given      ${call}\n    your code  returned false\n    expected   true\n    test       ${specification}:${line + 1}\n`,
+    `x plain\n    given      ${call}\n    your code  returned false\n    expected   true\n` +
+      `    test       ${specification}:${line + 1}\n`,
   );
 });

@@ -24,7 +24,7 @@ afterEach(({ task: { result, meta } }) => {
 });
 
 /** Vitest prints errors with the same stack once, so a TODO keeps only its own line. */
-function todoIn({ message = '', stack = '', cause }: TestError): TestError | undefined {
+function todoIn({ message, stack = '', cause }: TestError): TestError | undefined {
   const inner = cause && todoIn(cause);
   if (inner || classifyTodo(String(message)) === undefined) return inner;
   const frame = stack.split('\n').find((line) => LEARNER_FRAME.test(line)) ?? '';

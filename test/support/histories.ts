@@ -187,7 +187,7 @@ function ensureAll(
   }, USE_COUNTERS);
   if (explain === undefined) return;
   const { given, ...rest } = explain();
-  throw explained({ ...rest, given: isExample ? given : [FURTHER_CASE, ...given] });
+  throw explained({ ...rest, given: isExample ? given : [FURTHER_CASE, given].flat() });
 }
 
 function* batchesOf(groups: Iterable<Iterable<History>>): Generator<History[]> {

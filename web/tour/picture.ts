@@ -10,7 +10,7 @@ import { bright, bringsWatchedKey, isSync } from '../../src/recording/views/mess
 import type { Role } from '../../src/recording/views/roles.ts';
 import type { SceneMessage } from '../../src/recording/views/view.ts';
 
-/** A color has one meaning on the whole tour. The second value would look like news of a crash, so it takes the third's. */
+/** A color keeps one meaning. The second value would look like news of a crash, so it takes the third's. */
 const SUBSTITUTES = new Map<Role, Role>([[1, 2]]);
 
 export class TourPicture extends Picture {
@@ -62,13 +62,11 @@ export class TourPicture extends Picture {
   override flightsAt(position: number): MovingFlight[] {
     const flights = super.flightsAt(position);
     if (this.#clip.featured.size === 0) return flights;
-    return flights.map((moving, index) => ({
+    return flights.map((moving) => ({
       ...moving,
       isLabeled: moving.label !== '' && moving.progress > 0,
       hasArrow: true,
-      isReply: flights
-        .slice(0, index)
-        .some(({ flight }) => flight.from === moving.flight.to && flight.to === moving.flight.from),
+      isTwoWay: flights.some(({ flight }) => flight.from === moving.flight.to && flight.to === moving.flight.from),
     }));
   }
 

@@ -54,8 +54,7 @@ serve<RunnerApi>(
 
 async function concludeExperiment(experiment: Experiment, prediction: string): Promise<Conclusion> {
   const figures: Figure[] = [];
-  for (const { run, readings } of runsToMeasure(experiment))
-    figures.push(...(await measure(run.join(' '), readings)));
+  for (const { run, readings } of runsToMeasure(experiment)) figures.push(...(await measure(run.join(' '), readings)));
   return conclude(experiment, prediction, figures);
 }
 

@@ -14,6 +14,8 @@ export interface MovingFlight extends MovingMessage {
   readonly isReply?: boolean;
   /** Once it has arrived, an arrowhead shows its direction. */
   readonly hasArrow?: boolean;
+  /** Another message goes the opposite way, so each keeps to its own side. */
+  readonly isTwoWay?: boolean;
 }
 
 /** Above this many nodes the lines between them would hide the network. */
@@ -34,11 +36,13 @@ export function reachOf({ from, to, loss }: Flight, places: readonly Point[], cu
 }
 
 /** Where a message is, between its two ends. */
-export function placeOf(view: Viewport, places: readonly Point[], { flight, progress, reach }: MovingFlight): Point {
+export function placeOf(view: Viewport, places: readonly Point[], { flight, progress, reach, isTwoWay }: MovingFlight): Point {
   const from = toScreen(view, places[flight.from]!);
   const to = toScreen(view, places[flight.to]!);
   const share = Math.min(progress, 1) * reach;
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const aside = isTwoWay === true ? (0.45 * view.radius) / Math.hypot(dx, dy) : 0;
+  return { x: from.x + dx * share - dy * aside, y: from.y + dy * share + dx * aside };
 }
 
 /** Who sent to whom: bright for the view's subject, faint for its context, and dashed if the message is lost. */
@@ -57,7 +61,7 @@ export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places
     // A small network has large nodes and few messages, and its lines must carry to the back of a room.
     ctx.lineWidth = isFaint ? width : Math.max(width, view.radius * 0.2);
     ctx.setLineDash(flight.outcome === 'lost' ? [2.4 * ctx.lineWidth, 2 * ctx.lineWidth] : []);
-    const from = toScreen(view, places[flight.from]!);
+    const from = placeOf(view, places, { ...moving, progress: 0 });
     const to = placeOf(view, places, moving);
     ctx.beginPath();
     ctx.moveTo(from.x, from.y);
@@ -98,15 +102,18 @@ export function paintMessages(ctx: CanvasRenderingContext2D, view: Viewport, pla
 
 /** In the middle of the message's path, on a cleared patch. */
 export function paintMessageLabel(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], moving: MovingFlight): void {
-  const middle = placeOf(view, places, { ...moving, progress: 0.5 });
+  const middle = placeOf(view, places, { ...moving, progress: moving.isTwoWay === true ? 0.33 : 0.5 });
   const center = toScreen(view, { x: 0, y: 0 });
   ctx.save();
   const size = Math.max(13, Math.round(view.radius * 0.8));
   ctx.font = `bold ${size}px system-ui, sans-serif`;
   const width = ctx.measureText(moving.label).width + 8;
   // Toward the center, so that a label between neighbors covers no node.
-  const x = middle.x + ((center.x - middle.x) / view.scale) * (width / 2 + 12);
-  const y = middle.y + (middle.y > center.y ? -18 : 18) * (moving.isReply === true ? -1 : 1);
+  const inward = {
+    x: middle.x + ((center.x - middle.x) / view.scale) * (width / 2 + 12),
+    y: middle.y + (middle.y > center.y ? -18 : 18) * (moving.isReply === true ? -1 : 1),
+  };
+  const { x, y } = moving.isTwoWay === true ? middle : inward;
   ctx.clearRect(x - width / 2, y - size * 0.7, width, size * 1.4);
   ctx.fillStyle = lookOf(moving).color;
   ctx.textAlign = 'center';

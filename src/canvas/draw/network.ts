@@ -126,7 +126,7 @@ function paintChoice(ctx: CanvasRenderingContext2D, view: Viewport, place: Point
 function paintSlow(ctx: CanvasRenderingContext2D, view: Viewport, place: Point): void {
   const { x, y } = toScreen(view, place);
   const radius = choiceRadius(view.radius) + 3;
-  const isLeft = place.x < 0;
+  const isLeft = place.x < 0.01;
   ctx.save();
   ctx.strokeStyle = ctx.fillStyle = YELLOW;
   ctx.lineWidth = 2;

@@ -59,7 +59,9 @@ export function rumorEnding(recording: Recording, last: Frame): string {
   const hasWriterCrashed = faults.some((fault) => fault.type === 'crash' && fault.node === writes[0]?.node);
   if (knowing === 0 && hasWriterCrashed) return 'The node that started the rumor crashed, and no live node has it.';
   if (knowing > 1 && spreading === 0 && features.includes('decay')) {
-    return `The rumor reached ${share} before they all stopped spreading it. It missed ${counted(susceptible, 'node')}.`;
+    return (
+      `The rumor reached ${share} before they all stopped spreading it. ` + `It missed ${counted(susceptible, 'node')}.`
+    );
   }
   // Correct code can miss the last node or two for many rounds.
   const isStuck = susceptible > 2 && frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
@@ -107,7 +109,9 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   const refutations = recording.refutations.filter(({ node }) => node === subject).length;
   // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
   const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
-  const remaining = `At the end, ${counted(falselyDead, 'live node is', 'live nodes are')} wrongly considered dead by at least one peer.`;
+  const remaining =
+    'At the end, ' +
+    `${counted(falselyDead, 'live node is', 'live nodes are')} wrongly considered dead by at least one peer.`;
   if (hasFew && crashed === 0 && refutations > 0) {
     const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
     return `Despite refutations, ${declared} declared dead. ${remaining}`;
@@ -152,11 +156,15 @@ export function clientsEnding(recording: Recording, last: Frame): string {
   const { isConverged, tally, truth } = last.clients;
   const agreement = isConverged ? 'All live nodes now store the same data.' : 'The nodes still store different data.';
   if (tally !== undefined) {
-    const stale = `${outOf(tally.stale, tally.requests, 'request')} showed a user an older page than they had already seen`;
+    const stale =
+      `${outOf(tally.stale, tally.requests, 'request')} ` + 'showed a user an older page than they had already seen';
     return `${stale}, and ${counted(tally.refused, 'request was', 'requests were')} refused. ${agreement}`;
   }
   const right = [...last.cells.keys()].filter((node) => !isDown(last, node) && pageVerdict(last, node) === 'right');
   const rule = recording.view === 'cart' ? ' A remove should undo only the adds that its node had seen.' : '';
   const answer = recording.view === 'counter' ? `total of ${counted(Number(truth), 'like')}` : `cart, ${truth}`;
-  return `${outOf(right.length, liveNodes(recording, last), 'live node')} show the correct ${answer}. ${agreement}${rule}`;
+  return (
+    `${outOf(right.length, liveNodes(recording, last), 'live node')} show the correct ${answer}. ` +
+    `${agreement}${rule}`
+  );
 }

@@ -58,12 +58,18 @@ function describeLinkFault(fault: LinkFault, nodes: number): string {
   if (isPartition(fault, nodes)) {
     const side = [from, to].find((group) => group !== 'all')!;
     if (side.length === 1) return `A partition cuts node ${side[0]} off from the others.`;
-    return `A partition splits the network: ${side.length} nodes cannot reach the other ${counted(nodes - side.length, 'node')}.`;
+    return (
+      'A partition splits the network: ' +
+      `${side.length} nodes cannot reach the other ${counted(nodes - side.length, 'node')}.`
+    );
   }
   if (latency === undefined || loss === 1)
     return `The network now drops ${percent(loss ?? 0)} of messages${pathOf(fault)}.`;
   if (from !== 'all' && from.length === 1 && to === 'all' && oneWay !== true) {
-    return `Node ${from[0]} becomes slow: its messages now take ${latency} ms each way. A round lasts ${ROUND.toLocaleString('en')} ms.`;
+    return (
+      `Node ${from[0]} becomes slow: its messages now take ${latency} ms each way. ` +
+      `A round lasts ${ROUND.toLocaleString('en')} ms.`
+    );
   }
   return `Messages${pathOf(fault)} now take ${latency} ms.`;
 }

@@ -108,7 +108,9 @@ function fewerPicks({ recording, last, now }: Comparison): Conclusion | undefine
     sentence:
       `If every node contacted all the others, a round would take ${counted(nodes * (nodes - 1), 'message')}. ` +
       `With ${counted(fanout, 'random peer')} per node, it takes ${counted(now, 'message')}.`,
-    detail: `Each node was picked ${last.called[least]} to ${last.called[most]} times, which is normal for random picks.`,
+    detail:
+      `Each node was picked ${last.called[least]} to ${last.called[most]} times, ` +
+      'which is normal for random picks.',
   };
 }
 
@@ -122,7 +124,9 @@ function fullReach({ recording, last, mechanism }: Comparison): Conclusion | und
   const isUnlucky = isDiligent && round >= usual + UNLUCKY_ROUNDS;
   const luck = isUnlucky ? `That was unlucky: it usually takes about ${usual} rounds. ` : '';
   return {
-    sentence: `With ${mechanism}, the rumor spread from one node to all ${last.knowing} nodes in ${counted(round, 'round')}.`,
+    sentence:
+      `With ${mechanism}, ` +
+      `the rumor spread from one node to all ${last.knowing} nodes in ${counted(round, 'round')}.`,
     detail: `${luck}Nothing tells the nodes to stop, so they would go on pushing forever.`,
     isUnusual: isUnlucky,
   };

@@ -91,7 +91,9 @@ function setback(recording: Recording, side: readonly NodeId[]): Moment | undefi
   );
   if (change === undefined) return undefined;
   const { node, from, about } = change;
-  const sentence = `The other side tells node ${node} that its neighbor, node ${about}, is dead. Node ${node} believes it, so things get worse at first.`;
+  const sentence =
+    `The other side tells node ${node} that its neighbor, node ${about}, is dead. ` +
+    `Node ${node} believes it, so things get worse at first.`;
   return moment(change, sentence, [node, from!, about], [newsLeg('aware', causeOf(recording, change), about, 'dead')]);
 }
 
@@ -122,7 +124,9 @@ function routineProbe(recording: Recording): Moment | undefined {
   const ack = arrived.find(({ message, probe, to }) => message.type === 'ack' && probe?.origin === to);
   const ping = arrived.find(({ message, from, to }) => message.type === 'ping' && from === ack?.to && to === ack.from);
   if (ping === undefined || ack === undefined) return undefined;
-  const sentence = `Node ${ping.from} pings node ${ping.to}, and gets an ack (a reply) that shows it is alive. This check is called a probe.`;
+  const sentence =
+    `Node ${ping.from} pings node ${ping.to}, and gets an ack (a reply) that shows it is alive. ` +
+    'This check is called a probe.';
   return moment(
     { round: 1, at: ack.arrive, about: ping.to },
     sentence,
@@ -177,7 +181,8 @@ function failedProbe(recording: Recording, { index, round: next, node, about }: 
     direct,
     moment(
       { round, at, about },
-      `Node ${node} asks ${nameNodes(proxies)} to ping node ${about} for it. Its own link to node ${about} might be the problem.`,
+      `Node ${node} asks ${nameNodes(proxies)} to ping node ${about} for it. ` +
+        `Its own link to node ${about} might be the problem.`,
       [node, about, ...proxies],
       legs,
     ),
@@ -281,7 +286,8 @@ function syncBefore(recording: Recording, round: number, delta: Flight): Moment 
 }
 
 function refuting(recording: Recording, { round, node, incarnation }: Refutation, trigger: Flight | undefined): Moment {
-  const answer = `refutes it. It raises its own counter, the incarnation number, to ${incarnation} to override that news`;
+  const answer =
+    'refutes it. ' + `It raises its own counter, the incarnation number, to ${incarnation} to override that news`;
   if (trigger === undefined)
     return moment({ round, at: 0, about: node }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
   const { rounds, times, nodes, about, values } = recording.changes;

@@ -23,7 +23,8 @@ function choice(recording: Recording, round: number): Moment | undefined {
   const again = peers.every((peer) => earlier.includes(peer)) ? ' again' : '';
   const sentence =
     round === 1
-      ? `Node ${PICKER} picks ${nameNodes(peers)} to send a message to. How many peers a node picks in each round is called the fanout.`
+      ? `Node ${PICKER} picks ${nameNodes(peers)} to send a message to. ` +
+        'How many peers a node picks in each round is called the fanout.'
       : `In the next round, node ${PICKER} picks ${nameNodes(peers)}${again}.`;
   return moment({ round, at: 0 }, sentence, [PICKER, ...peers], [leg('picked', picks, 'pick')]);
 }
@@ -31,7 +32,9 @@ function choice(recording: Recording, round: number): Moment | undefined {
 function firstRound({ frames: [, frame] }: Recording): Moment | undefined {
   if (frame === undefined || frame.callers === 0) return undefined;
   const pickers = counted(frame.callers, 'node picks', 'nodes pick');
-  const sentence = `${pickers} peers in this round, and ${counted(sharesOf(frame).never, 'node is', 'nodes are')} not picked at all.`;
+  const sentence =
+    `${pickers} peers in this round, ` +
+    `and ${counted(sharesOf(frame).never, 'node is', 'nodes are')} not picked at all.`;
   return moment({ round: 1, at: END_OF_ROUND }, sentence);
 }
 

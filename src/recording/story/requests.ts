@@ -24,7 +24,8 @@ export function likes(): Moment[] {
   return [
     moment(
       START,
-      'Users start to like a post, each on a random node. Likes that are given at the same time must add up, not overwrite each other.',
+      'Users start to like a post, each on a random node. ' +
+        'Likes that are given at the same time must add up, not overwrite each other.',
     ),
   ];
 }

@@ -74,7 +74,10 @@ export function runningTotal(recording: Recording, round: number): string {
   if (view !== 'beliefs' || hidesCauses === true || everFalselyDead === 0) return '';
   const perNode = falsePositivesPerNode(frames[round]!);
   if (latestPartitionSide(recording, round) === undefined) {
-    return `So far, ${counted(everFalselyDead, 'live node has', 'live nodes have')} been wrongly declared dead. Such a mistake is called a false positive.`;
+    return (
+      `So far, ${counted(everFalselyDead, 'live node has', 'live nodes have')} been wrongly declared dead. ` +
+      'Such a mistake is called a false positive.'
+    );
   }
   if (falsePositives === 0) return 'No node considers a live peer dead anymore.';
   const mistakes = `On average, a node wrongly considers ${counted(perNode, 'live peer')} dead.`;

@@ -178,7 +178,10 @@ function compareWrites({ scenario, key, features, values }: Recording, winner: s
   if (won.version !== lost.version)
     return ` Of the two, ${name} has the ${won.version > lost.version ? 'higher' : 'lower'} version number.`;
   if (won.node === lost.node) return ' Both have the same version number and the same writer.';
-  return ` Their version numbers tie, and ${name} was written on the node with the ${won.node > lost.node ? 'higher' : 'lower'} ID.`;
+  return (
+    ' Their version numbers tie, ' +
+    `and ${name} was written on the node with the ${won.node > lost.node ? 'higher' : 'lower'} ID.`
+  );
 }
 
 /** The rounds in which another value gains the majority. They name no node, so they also suit an incident. */

@@ -168,8 +168,7 @@ function takeawayParts(lesson: Lesson): Part[] {
 function experimentPart({ experiments }: Lesson, experiment: Experiment): Part {
   const index = experiments.indexOf(experiment);
   const onPredicted = (): void => moveOn({ experimentsTried: index + 1 });
-  const render = (): HTMLElement =>
-    el('div', { class: 'experiment' }, ...renderExperiment(experiment, onPredicted));
+  const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderExperiment(experiment, onPredicted));
   return { key: `experiment ${index}`, render };
 }
 

@@ -36,7 +36,7 @@ export function renderExperiment(experiment: Experiment, onPredicted?: () => voi
   return [prompt, answers, run.figure.element, run.conclusion];
 }
 
-export function renderFinale(opensAtResult: boolean): HTMLElement {
+export function renderFinale(opensAtResult = false): HTMLElement {
   async function conclude(files: Files, recording: PageRecording): Promise<Node[]> {
     const baseline = await recorder.call('play', files, FINALE.baseline);
     return [el('strong', {}, concludeFinale(recording, baseline))];

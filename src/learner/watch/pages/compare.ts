@@ -68,7 +68,8 @@ export function compareLines(comparison: Comparison, columns: number): Line[] {
   if (reference === undefined) return gapLines(comparison, columns);
   const offer = showsReference
     ? 'This is the reference solution. Press b for the plain one.'
-    : `Press b for the reference solution${hasBonusTasks(reference) ? ', which also solves the tested bonus tasks' : ''}.`;
+    : 'Press b for the reference solution' +
+      `${hasBonusTasks(reference) ? ', which also solves the tested bonus tasks' : ''}.`;
   const shown = showsReference ? { ...comparison, solution: reference } : comparison;
   return [...wrap(`  ${offer}`, columns).map((text) => line(text, 'dim')), ...gapLines(shown, columns)];
 }

@@ -54,7 +54,9 @@ test('step 06 compares the figures of two real runs, and explains the deaths tha
   const before = await runOf(5, suspicion.scenario);
   const [was, is] = [before, suspicion].map(({ frames }) => frames.at(-1)!.everFalselyDead);
   expect(storyOf(suspicion)).toMatchObject({
-    ending: `Without suspicion, ${was} live nodes were wrongly declared dead in 40 rounds. With it, only ${is} nodes were.`,
+    ending:
+      `Without suspicion, ${was} live nodes were wrongly declared dead in 40 rounds. ` +
+      `With it, only ${is} nodes were.`,
     detail: expect.stringContaining('normal: slow node 17 suspects healthy peers'),
   });
 });
