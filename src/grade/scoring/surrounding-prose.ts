@@ -32,6 +32,10 @@ const STATEMENTS = [
 ];
 /** Text without any of these cannot change how the step behaves, even if it parses, as "Thanks, Ann" does. */
 const SIDE_EFFECT = /[={}]|\S\(|^[a-z][\w.]* \(|\+\+|--\w|\w--|\b(?:new|delete) /m;
+/** A name and an ID, such as "Ann(s123)", parse as a call. */
+const SIGNATURE = /^\p{Lu}\p{L}*\(\w+\)\s*$/mu;
+/** No statement ends in three plain words, however it begins. */
+const END_OF_SENTENCE = /^[^'"`]*(?: (?!(?:as|in|instanceof|new|typeof) )[\p{L}'’]+){3}[.!]?$|\?$/u;
 const MAX_LINE_LENGTH = 300;
 const MAX_ENDS_TRIED = 8;
 
@@ -73,7 +77,7 @@ async function codeIn(text: string, step: Step, whole: Compiled): Promise<string
   const start = startOfFile(text);
   const before = blankComments(text.slice(0, start));
   const hasGreeting = startsWithProse(before) && !before.includes('*/');
-  if (!hasGreeting || (brokenLine === undefined && SIDE_EFFECT.test(before))) {
+  if (!hasGreeting || (brokenLine === undefined && hasSideEffect(before))) {
     return withoutClosingText(text, step, whole);
   }
   const rest = before.replace(/.+/g, '') + text.slice(start);
@@ -101,7 +105,7 @@ async function withoutClosingText(text: string, step: Step, whole: Compiled): Pr
   for (const end of ends.slice(-MAX_ENDS_TRIED)) {
     const after = code.slice(end);
     if (!startsWithProse(after)) continue;
-    if (brokenLine === undefined && (SIDE_EFFECT.test(after) || DECLARATION_LINE.test(after))) continue;
+    if (brokenLine === undefined && (hasSideEffect(after) || DECLARATION_LINE.test(after))) continue;
     const compiled = await compileModule(fileOf(step), text.slice(0, end));
     if (compiled.tooMuch) break;
     if (compiled.map === undefined) continue;
@@ -114,10 +118,14 @@ async function withoutClosingText(text: string, step: Step, whole: Compiled): Pr
   return text;
 }
 
+function hasSideEffect(text: string): boolean {
+  return SIDE_EFFECT.test(text.replace(SIGNATURE, ''));
+}
+
 function startsWithProse(text: string): boolean {
   const line = /\S.*/.exec(text)?.[0].slice(0, MAX_LINE_LENGTH).trimEnd();
   if (line === undefined || DECLARATION_LINE.test(line)) return false;
-  return line.endsWith('?') || !STATEMENTS.some((pattern) => pattern.test(line));
+  return END_OF_SENTENCE.test(line) || SIGNATURE.test(line) || !STATEMENTS.some((pattern) => pattern.test(line));
 }
 
 function isWholeFile(code: string, step: Step): boolean {

@@ -10,6 +10,7 @@ import { bindingFor } from '../../../terminal/bindings.ts';
 import { advance, stillFor } from '../../../view/playing/player.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
+const LATE_ANSWER = 'That question needs no answer now. For the next step, press n again.';
 const STILL_WAITING = 'The next screen is not ready yet. Wait a moment, or press q to cancel.';
 
 /** Everything that the screen is drawn from. */
@@ -35,6 +36,8 @@ export class WatchSession implements Session {
   /** Set while the prompt is a wait instead of a question. */
   #wait: AbortController | undefined;
   #lastKey: string | undefined;
+  /** A question was canceled, and no key has been pressed since. */
+  #isAnswerDue = false;
   /** The cluster starts by itself only the first time that its step turns from failing to passing. */
   #hasPassed = false;
 
@@ -146,13 +149,16 @@ export class WatchSession implements Session {
     if (key === 'ctrl-c') return this.host.quit();
     const { prompt, page, home } = this.#view;
     this.#lastKey = key;
+    const isLateNo = key === 'n' && this.#isAnswerDue && prompt === undefined && this.#view.canceled !== undefined;
+    this.#isAnswerDue = false;
+    if (isLateNo) return this.notify(LATE_ANSWER);
     const question = this.#wait === undefined ? prompt : undefined;
     if (question === undefined && prompt?.onKey(key) === true) return;
     // Answering a question, quitting and spending a hint each need a look at the page first.
     const needsLook = question === undefined ? key === 'q' || key === 'h' : question.acceptsTypeAhead !== true;
     if (isTypedAhead && needsLook) return this.notify(TOO_EARLY);
     const binding = bindingFor(bindingsOn(page ?? home, this.state, layout), key, this.state);
-    // A late answer to a canceled question has no binding, and must leave the explanation on the screen.
+    // Any other late answer has no binding, and must leave the explanation on the screen.
     const canceled = binding === undefined ? this.#view.canceled : undefined;
     if (question !== undefined) this.#update({ notice: undefined, canceled: undefined, prompt: undefined });
     else if (binding?.keepsNotice !== true) this.#update({ notice: undefined, canceled });
@@ -198,8 +204,8 @@ export class WatchSession implements Session {
     const onKey = (key: string): boolean => {
       if (key === 'q' || key === 'escape') this.#update(this.#cancelPrompt());
       else if (wait.holdsKeys === true) this.#update({ prompt: { ...this.prompt!, text: STILL_WAITING } });
-      // Repeating the key must not start the work over.
-      else return key === startedBy;
+      // Repeating the key must not start the work over, and many people follow an answer with Enter.
+      else return key === startedBy || key === 'return';
       return true;
     };
     this.ask({ ...wait, text: withCancelKey(wait.text), onKey });
@@ -216,6 +222,7 @@ export class WatchSession implements Session {
   /** Stops the work that the prompt waits for, and returns the changes to the view. */
   #cancelPrompt(reason?: string): Partial<View> {
     const { name, advice = '' } = this.prompt ?? {};
+    this.#isAnswerDue = name !== undefined && this.#wait === undefined;
     this.#wait?.abort();
     this.#wait = undefined;
     const because = reason === undefined ? '' : `, because ${reason}`;

@@ -32,6 +32,7 @@ const GREETINGS = [
   'I wrote return [];\n',
   '// merge.ts\nHi there\n',
   'my code ',
+  'Ann(s123)\n',
   'Hi\n// merge.ts\nHere it is\n',
 ];
 const CLOSINGS = [
@@ -49,6 +50,9 @@ const CLOSINGS = [
   '\nShould I write return [];',
   '\nmerge(a, b)?',
   '\n  Ann',
+  '\nAnn(s123)',
+  '\nmerge(): not sure about ties',
+  '\nfanout = 3 works for me',
   '\nWhy not\nconst x = 1;',
   '\nif (you can) reply soon',
 ];

@@ -189,3 +189,22 @@ test('no hint is spent on a failure that the running tests turn into a pass', as
   await watch.answerAll();
   expect(watch.session.state.progress.hints).toEqual({});
 });
+
+test('a late "no" to a canceled question does not open the next step', () => {
+  const watch = slowSession();
+  watch.after(tested(GREEN), 'x');
+  watch.save();
+  watch.after(tested(GREEN), 'n');
+  expect(watch.host.goTo).not.toHaveBeenCalled();
+  watch.after('n');
+  expect(watch.host.goTo).toHaveBeenCalledOnce();
+});
+
+test('Enter after an answer does not reach the page, which would cancel the work', async () => {
+  const watch = slowSession();
+  const skip = { keys: ['return'], help: 'skip', run: () => watch.session.setHome(undefined) };
+  watch.session.setHome({ content: () => [], bindings: [skip] });
+  watch.after('c', '4', 'return');
+  await watch.answerAll();
+  expect(watch.effects).toEqual(['c4']);
+});
