@@ -67,14 +67,18 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     await page.tap('#tour-next');
   }
   expect(story).toMatch(/doubles[^]*eventual consistency[^]*94 of 97[^]*97 of 97[^]*consensus/);
-  expect(await stored()).toEqual({ ...before, 'rumor-has-it:tour': expect.any(String) });
+  expect(await stored()).toEqual({
+    ...before,
+    'rumor-has-it:tour': expect.any(String),
+    'rumor-has-it:article': expect.any(String),
+  });
 });
 
 test('keys, Back and a reload keep the place and the choice, and a visitor can continue', async () => {
   const page = await openPhone('#2?watch=fast-3');
   await page.tap('text=about 50');
   await page.reload();
-  await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is about 18.');
+  await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is under 20.');
   for (const key of ['PageDown', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
   await reach(page, 9);
   await page.goBack();
@@ -90,8 +94,14 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
   await page.tap('text=Full walkthrough');
   await expectText(page, '#dialog figcaption', '1 of ');
+  await page.keyboard.press('PageDown');
+  await expectText(page, '#dialog figcaption', '2 of ');
   await page.keyboard.press('Escape');
   await page.waitForURL(/choice=3$/);
+  await page.tap('#tour-write');
+  await page.waitForURL(/#4$/);
+  await page.goBack();
+  await reach(page, 21);
 
   await page.goto(url);
   await page.tap('text=Continue watching');

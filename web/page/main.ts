@@ -139,6 +139,8 @@ function openStep(step: Lesson): void {
 function openTour(route: Route): void {
   lesson = undefined;
   page = '';
+  // The next visit opens on the first screen, which offers to continue either the tour or the code.
+  save('article', WELCOME);
   closeDialog();
   closePage();
   const { title, walkthrough } = lessons[Number(route.page) - 1]!;

@@ -22,17 +22,20 @@ const KEYS: Readonly<Record<string, number>> = {
 const figures = [new TourFigure(), new TourFigure()];
 const menu = byId<HTMLDetailsElement>('tour-menu');
 const slider = byId<HTMLInputElement>('tour-slider');
+const choices = new Map<Screen, string | undefined>();
 /** The screen and the reader's choice on it. A run that loads late plays only if this is still the same object. */
 let shown: { readonly screen: Screen; readonly choice: string | undefined } | undefined;
 
 export function setUpTour(): void {
-  byId('tour-back').onclick = () => move(-1);
+  byId('tour-back').onclick = () => (currentScreen() === SCREENS[0] ? location.assign('#home') : move(-1));
   byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : move(1));
   byId('tour-replay').onclick = () => figures[0]!.replay();
   slider.oninput = () => {
     const { screen } = shown!;
     location.replace(linkTo(screen, pairsIn(screen.attributes.values)[slider.valueAsNumber]![0]));
   };
+  // A focused slider would take the arrow keys, which only someone who tabbed to it expects.
+  slider.onpointerup = () => byId('tour-next').focus({ preventScroll: true });
   addEventListener('click', ({ target }) => {
     if (!(target as Element).closest('summary')) menu.open = false;
   });
@@ -42,6 +45,7 @@ export function setUpTour(): void {
     if (key === 'Escape') menu.open = false;
     if (KEYS[key] === undefined || (target === slider && key.startsWith('Arrow'))) return;
     event.preventDefault();
+    byId('tour-next').focus({ preventScroll: true });
     move(KEYS[key]);
   });
 }
@@ -62,8 +66,7 @@ export function linkTo({ chapter, name }: Screen, choice?: string): string {
 function move(by: number, choice?: string): void {
   const screen = currentScreen();
   const next = screen && SCREENS[SCREENS.indexOf(screen) + by];
-  if (next !== undefined) location.assign(linkTo(next, choice));
-  else if (by < 0) location.assign('#home');
+  if (next !== undefined) location.assign(linkTo(next, choice ?? choices.get(next)));
 }
 
 /** Without a screen, the tour closes. */
@@ -74,6 +77,7 @@ export function showScreen(screen: Screen | undefined): void {
   shown = screen && { screen, choice };
   for (const figure of figures) figure.clear();
   if (screen === undefined) return;
+  choices.set(screen, choice);
   showPlace(screen, choice);
   if (isNew) showText(screen);
   void play(screen, choice);

@@ -48,8 +48,10 @@ export function renderWalkthrough(walkthrough: Walkthrough, options: Walkthrough
   const figure = el('figure', { class: 'walkthrough screen' }, scene.element, caption, controls);
   figure.onkeydown = ({ key, target }) => {
     if (target === fanout) return;
-    if (key === 'ArrowLeft') back.click();
-    if (key === 'ArrowRight') next.click();
+    // In a lesson, the keys of a clicker scroll instead.
+    const isAlone = figure.closest('dialog') !== null;
+    if (key === 'ArrowLeft' || (isAlone && key === 'PageUp')) back.click();
+    if (key === 'ArrowRight' || (isAlone && key === 'PageDown')) next.click();
   };
   return figure;
 }
