@@ -31,7 +31,9 @@ export function lineChart(film: Recording, position: number, unicode: boolean): 
     const dots = shape === 'line' ? '⠤⠤' : '⠂';
     return line(`${i === 0 ? '' : '  '}${unicode ? dots : sign} ${chart.series[i]!.label}`, style);
   });
-  return { title: join(...names), series: series.reverse(), axes: { ...roundAxes(film), top: String(top) } };
+  // Without a unit, these counts would seem to exceed the number of nodes.
+  const unit = film.view === 'beliefs' && chart.outOf === undefined ? [line('node pairs: ', 'dim')] : [];
+  return { title: join(...unit, ...names), series: series.reverse(), axes: { ...roundAxes(film), top: String(top) } };
 }
 
 /** As many of the words as fit. */

@@ -17,7 +17,7 @@ export function kindWords({ kinds }: Recording, frame: Frame): string[] {
 
 /** Why a film is over, in a sentence and in a word or two. */
 export const ENDINGS: Readonly<Record<Ending, { readonly sentence: string; readonly short: string }>> = {
-  agreed: { sentence: 'all live nodes have converged', short: 'converged' },
+  agreed: { sentence: 'all live nodes have converged', short: 'all agree' },
   silent: { sentence: 'all nodes have stopped sending', short: 'idle' },
   quiet: { sentence: 'all nodes are idle', short: 'idle' },
   rounds: { sentence: 'round limit reached; raise it with --rounds', short: 'last round' },

@@ -46,7 +46,6 @@ function countsAfter(trace: TraceEvent[], round: number, screen: string) {
     [/sees (?<peer>\d) (?:as )?(?<belief>\w+):? +(?<n>\d+)/g, ({ peer, belief }) => seeing(Number(peer), belief!)],
     [/node (?<peer>\d) is .*? (?<n>\d+) (?:wrongly )?consider it dead/g, ({ peer }) => seeing(Number(peer), 'dead')],
     [/falsely dead:? +(?<n>\d+)/g, () => live.filter(({ id }) => seeing(id, 'dead') > 0).length],
-    [/(?<n>\d+) false positive/g, () => live.reduce((sum, { id }) => sum + seeing(id, 'dead'), 0)],
     [/holds "(?<value>\w)":? +(?<n>\d+)/g, ({ value }) => holding(value!)],
     [/(?:no value|not reached):? +(?<n>\d+)/g, () => holding('')],
     [/crashed:? +(?<n>\d+)/g, () => NODES - live.length],

@@ -138,7 +138,7 @@ describe('a film', () => {
     ]);
     expect(topicOf(film).story(film, film.frames[2]!)).toContain('refuted by 2');
     expect(topicOf(film).figures(film, 2, 2).at(0)!.words).toContain('1 refutation');
-    expect(topicOf(film).figures(film, 1, 2).at(0)!.words).toContain('refuted 0');
+    expect(topicOf(film).figures(film, 1, 2).at(0)!.words).toContain('0 refutations');
   });
 
   it('counts a node that comes back as a false positive, but not as falsely declared dead', () => {

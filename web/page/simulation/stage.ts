@@ -1,6 +1,6 @@
 /** Plays back a recording with the deck's drawing code. The simulation and the lessons' figures each have a stage. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { heightsSoFar, linesOf, type Line } from '../../../src/canvas/draw/curves.ts';
+import { heightsSoFar, linesOf, topOf, type Line } from '../../../src/canvas/draw/curves.ts';
 import { SceneLegend } from '../../../src/canvas/draw/legend.ts';
 import { Picture } from '../../../src/canvas/draw/picture.ts';
 import { listenToPointer, type Pointed } from '../../../src/canvas/draw/pointer.ts';
@@ -297,7 +297,11 @@ export class Stage {
       context.scale(CHART_SCALE, CHART_SCALE);
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position, { hasKey: false });
     });
-    const curves = (): Line[] => (recording.view === 'calls' ? [] : linesOf(run, round));
+    const curves = (): Line[] => {
+      if (recording.view === 'calls') return [];
+      const unit = recording.view === 'beliefs' && topOf(run) !== undefined ? ' (node pairs)' : '';
+      return linesOf(run, round).map((curve) => ({ ...curve, name: curve.name + unit }));
+    };
     this.#legend.show(
       picture.kindsAt(position),
       picture.looksAt(position),

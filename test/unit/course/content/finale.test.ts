@@ -14,5 +14,5 @@ function rumorsAlone(seed: number) {
 test('the finale calls it luck only if rumors alone reached every node', () => {
   const complete = rumorsAlone(3);
   expect(concludeFinale(complete, rumorsAlone(11))).toMatch(/reached 94 of 97 live nodes\.$/);
-  expect(concludeFinale(complete, complete)).toContain('reached all 97. That was luck');
+  expect(concludeFinale(complete, complete)).toContain('reached all 97 live nodes. That was luck');
 });

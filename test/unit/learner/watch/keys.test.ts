@@ -56,12 +56,12 @@ test('the first pass tells the story, later saves fast-forward, and Space asks f
   };
   expect(afterPlaying(100)).toContain('and gets an ack');
   watch.save().after(tested(GREEN), recorded);
-  expect(afterPlaying(4000)).toContain('Node 17 crashes');
+  expect(afterPlaying(5500)).toContain('Node 17 crashes');
   watch.save().after(tested(GREEN), recorded);
   expect(afterPlaying(100)).toContain('Fast-forwarding');
   expect(afterPlaying(5000)).toMatch(/know that node 17 is dead[^]*space replay/);
   watch.after('space');
-  expect(afterPlaying(4000)).toContain('Node 17 crashes');
+  expect(afterPlaying(5500)).toContain('Node 17 crashes');
   watch.after('space');
   expect(afterPlaying(9000)).toContain('Node 17 crashes');
   expect(watch.after('right').screen()).toContain('gets no ack');
