@@ -67,6 +67,8 @@ export async function launch(argv) {
   }
   if (!isSetUp(ROOT) && !(await setUp(ROOT, { retry: command === 'update' }))) return void (process.exitCode = 1);
   try {
+    // Vitest would parse a step as a number, and crash on that filter.
+    if (command === 'ui' && /^\d\d?$/.test(rest[0] ?? '')) rest[0] = `${rest[0].padStart(2, '0')}-`;
     if (command === 'ui' && !rest.some((flag) => flag.startsWith('--api'))) rest.push(...(await portForUi()));
     if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest.map(forVitest)]);
     else await runOurs(command, argv);

@@ -352,7 +352,7 @@ check('answers a digest with its newer updates, and requests the ones it lacks',
       return entry === undefined ? 'nothing' : `v${entry.version} by ${entry.writer}`;
     });
     const how = !got.includes(key) ? 'lacks' : right.includes(key) ? 'repeats' : 'has';
-    return { key, how, given: `of ${brief(key)}, one of several keys, it held ${here}, and node 6's digest had ${there}`, times: right.includes(key) ? 'once' : 'not' };
+    return { key, how, given: [`it held several keys, with ${here} for ${brief(key)}`, `node 6 sent a digest with ${there} for that key`], times: right.includes(key) ? 'once' : 'not' };
   };
   ensure(keys(updates) === names(newerHere), () => {
     const { key, how, given, times } = firstWrong(updates.map((update) => update.key), newerHere);

@@ -82,7 +82,7 @@ test('a skip counts even before the run has been recorded', async () => {
     experiment.querySelector<HTMLElement>('button.link')!.click();
   });
   await page.locator('.experiment .stage:not(.empty)').waitFor();
-  await expectText(page, '.experiment', 'in 17 rounds. Without loss, it took 9.');
+  await expectText(page, '.experiment', 'in 17 rounds. Without loss, it took 9 rounds.');
   expect(await page.isVisible('.experiment .sentence')).toBe(false);
 });
 

@@ -2,7 +2,7 @@
 import { documents } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { locateTest } from '../../src/course/content/declared-tests.ts';
-import { explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
+import { FURTHER_CASE, explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
 import { expectedBy, hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
 import type { TestOutcome } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
@@ -12,6 +12,8 @@ import { withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
+
+const MAX_GIVEN_ROWS = 6;
 
 /** `failed` is the test to explain, if there is one. */
 export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOutcome): HTMLElement[] {
@@ -53,12 +55,22 @@ function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): 
   return button('Show events', open, 'show-events');
 }
 
+/** A long list would crowd out the editor, so its earliest events open on request. */
+function renderGiven(given: readonly string[]): HTMLElement {
+  const items = given.map((event) => el('li', {}, event));
+  if (items.length <= MAX_GIVEN_ROWS) return el('ul', {}, ...items);
+  const start = given[0] === FURTHER_CASE ? 1 : 0;
+  const more = el('li');
+  const earlier = items.splice(start, items.length - MAX_GIVEN_ROWS + 1, more);
+  more.append(button(`Show ${earlier.length} earlier events`, () => more.replaceWith(...earlier), 'link'));
+  return el('ul', {}, ...items);
+}
+
 function renderExplanation({ given, did, expected, because, replay }: Explanation, replays: Files): HTMLElement {
   // Values on several lines may be aligned in columns.
   const values = (text: string): HTMLElement => el('dd', { class: text.includes('  ') ? 'columns' : '' }, text);
   const list = el('dl', { class: 'explanation' });
-  if (given !== undefined)
-    list.append(el('dt', {}, 'Given'), el('dd', {}, el('ul', {}, ...given.map((event) => el('li', {}, event)))));
+  if (given !== undefined) list.append(el('dt', {}, 'Given'), el('dd', {}, renderGiven(given)));
   list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
   if (because !== undefined)
     list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));

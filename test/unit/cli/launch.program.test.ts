@@ -351,7 +351,7 @@ test('npm test runs its own two projects, and hands further words to Vitest', as
 test('ui says that a step is in UTF-16', async () => {
   const root = workshopCopy();
   writeFileSync(join(root, 'steps/01-peer-selection/select-peers.ts'), '\uFEFFexport {};', 'utf16le');
-  const { stdout, stderr } = await rumor(['ui', '--run', '--open=false', '01-peer'], { NO_COLOR: '1' }, root);
+  const { stdout, stderr } = await rumor(['ui', '1', '--run', '--open=false'], { NO_COLOR: '1' }, root);
   expect(stdout + stderr).toContain('select-peers.ts is encoded as UTF-16');
 });
 
