@@ -118,7 +118,7 @@ test('step 02, a rumor that is not told for long enough', async () => {
 
 test('step 03, values that never agree: all rounds, also those in which nothing is learned', async () => {
   const { message, spot, last } = await replayOf(MERGE, mistakeSource(MERGE, 'Compares the versions with `>`'), /two concurrent writes/);
-  expect(message).toContain(`then ${last} rounds passed`);
+  expect(message).toContain(`  ${last} rounds passed`);
   expect(spot).toMatchObject({ round: 150 });
 });
 
@@ -131,7 +131,7 @@ test('step 04, a residue that is off: the run in the middle, at its end', async 
 
 test('step 05, a false positive: the node that declares it, in that round', async () => {
   const { message, recording, spot } = await replayOf(DETECTION, mistakeSource(DETECTION, 'The ack goes straight to the origin'), /one broken link/);
-  expect(message).toMatch(new RegExp(`then ${spot.round} rounds passed\\n.*node [24] alive or dead`));
+  expect(message).toMatch(new RegExp(`  ${spot.round} rounds passed\\n.*node [24] alive or dead`));
   expect([2, 4]).toContain(spot.node);
   expect(recording.film!.frames[spot.round!]!.everFalselyDead).toBeGreaterThan(0);
   expect(recording.film!.frames[spot.round! - 1]!.everFalselyDead).toBe(0);

@@ -53,7 +53,7 @@ test("a node's failure shows its own output, and a repeat records its events", a
   ] as const;
   const outcome = await runWith(4, ...edit);
   const { message, input } = firstFailure(outcome)!;
-  expect(message).toMatch(/false\} \(2 times\).*true\}.*false\}\n/);
+  expect(message).toMatch(/false\} \(2 times\)\n.*true\}\n.*false\}\n/);
   expect(printedFor(outcome)).toBe('false\nfalse\ntrue\nfalse');
   expect(printedFor(outcome, 2)).toBe('(2 earlier lines) true\nfalse');
   expect(historiesIn(outcome)).toEqual([]);
