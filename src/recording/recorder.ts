@@ -43,7 +43,7 @@ export class Recorder {
   #round = 0;
   #isOpen = true;
   /** The message being handled, which is the cause of any belief that follows. */
-  #delivery: { readonly from: NodeId; readonly to: NodeId } | undefined;
+  #delivery: { readonly from: NodeId; readonly to: NodeId; readonly message: object } | undefined;
 
   constructor(options: RecorderOptions) {
     const { nodes, writes } = options.scenario;
@@ -200,7 +200,11 @@ export class Recorder {
   #noteRefutation(node: NodeId, { key, writer, value, version }: Update): void {
     if (writer !== node || value !== 'alive' || key !== memberKey(node)) return;
     const incarnation = incarnationOf(version);
-    if (incarnation > 0) this.#refutations.push({ round: this.#round, node, incarnation });
+    if (incarnation <= 0) return;
+    const { updates } = (this.#delivery?.message ?? {}) as { updates?: readonly Update[] };
+    const heard = Array.isArray(updates) ? updates.find((update) => update?.key === key)?.value : undefined;
+    const accusation = heard === 'suspect' || heard === 'dead' ? heard : undefined;
+    this.#refutations.push({ round: this.#round, node, incarnation, accusation });
   }
 
   readonly #stateOf = (node: NodeId): NodeState => ({

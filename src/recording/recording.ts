@@ -157,6 +157,8 @@ export interface Refutation {
   readonly round: number;
   readonly node: NodeId;
   readonly incarnation: number;
+  /** What the message that it answers said about the node. */
+  readonly accusation?: 'suspect' | 'dead' | undefined;
 }
 
 /** A failure of the recorded code, which ends the run. */

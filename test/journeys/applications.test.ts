@@ -27,7 +27,7 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.node')));
   const watch = workshop.terminal('start', '10', '--no-open');
   await watch.shows('so one like is lost');
-  await watch.shows(/likes given; |right on \d+ of/);
+  await watch.shows(/likes given; |\d+ of \d+ live nodes show/);
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
   await watch.shows('createCart');
   watch.press('\x03');

@@ -124,7 +124,7 @@ function findFailure({ title, body, example, gaps, isUnchecked }: StepTest): Tes
   return {
     ...failure,
     example: inExample === undefined ? 'passed' : 'failed',
-    given: [FURTHER_CASE, ...failure.given],
+    given: failure.given.length === 0 ? ['a further case'] : [FURTHER_CASE, ...failure.given],
   };
 }
 

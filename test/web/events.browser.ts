@@ -108,8 +108,8 @@ test('the inspector leaves the network and a whole gap in view, and follows a me
     ['#simulation .network', '#inspector', '#editor'].map(async (each) => (await page.locator(each).boundingBox())!),
   );
   expect(network!.y + network!.height).toBeLessThanOrEqual(inspector!.y);
-  // Twelve lines of code, above a failure whose "given" lists six events.
-  expect(editor!.height).toBeGreaterThan(240);
+  // Eleven lines of code, above a failure whose "given" lists six events.
+  expect(editor!.height).toBeGreaterThan(230);
   await page.click('text=Go to sender');
   await expectText(page, '#node-title', 'Node 33');
   await expectText(page, CURRENT, 'push from 22');

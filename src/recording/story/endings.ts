@@ -59,9 +59,8 @@ export function rumorEnding(recording: Recording, last: Frame): string {
   const hasWriterCrashed = faults.some((fault) => fault.type === 'crash' && fault.node === writes[0]?.node);
   if (knowing === 0 && hasWriterCrashed) return 'The node that started the rumor crashed, and no live node has it.';
   if (knowing > 1 && spreading === 0 && features.includes('decay')) {
-    return (
-      `The rumor reached ${share} before they all stopped spreading it. ` + `It missed ${counted(susceptible, 'node')}.`
-    );
+    const missed = counted(susceptible, 'node');
+    return `The rumor reached ${share} before they all stopped spreading it. It missed ${missed}.`;
   }
   // Correct code can miss the last node or two for many rounds.
   const isStuck = susceptible > 2 && frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
@@ -156,8 +155,8 @@ export function clientsEnding(recording: Recording, last: Frame): string {
   const { isConverged, tally, truth } = last.clients;
   const agreement = isConverged ? 'All live nodes now store the same data.' : 'The nodes still store different data.';
   if (tally !== undefined) {
-    const stale =
-      `${outOf(tally.stale, tally.requests, 'request')} ` + 'showed a user an older page than they had already seen';
+    const requests = outOf(tally.stale, tally.requests, 'request');
+    const stale = `${requests} showed a user an older page than they had already seen`;
     return `${stale}, and ${counted(tally.refused, 'request was', 'requests were')} refused. ${agreement}`;
   }
   const right = [...last.cells.keys()].filter((node) => !isDown(last, node) && pageVerdict(last, node) === 'right');

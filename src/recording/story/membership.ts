@@ -265,7 +265,7 @@ function repair(recording: Recording): (Moment | undefined)[] {
 
 function refutationMoments(recording: Recording, refutation: Refutation): [Moment | undefined, Moment] {
   const trigger = triggerOf(recording, refutation);
-  return [trigger && syncBefore(recording, refutation.round, trigger), refuting(recording, refutation, trigger)];
+  return [trigger && syncBefore(recording, refutation.round, trigger), refuting(refutation, trigger)];
 }
 
 function syncBefore(recording: Recording, round: number, delta: Flight): Moment | undefined {
@@ -285,24 +285,20 @@ function syncBefore(recording: Recording, round: number, delta: Flight): Moment 
   );
 }
 
-function refuting(recording: Recording, { round, node, incarnation }: Refutation, trigger: Flight | undefined): Moment {
-  const answer =
-    'refutes it. ' + `It raises its own counter, the incarnation number, to ${incarnation} to override that news`;
+function refuting({ round, node, incarnation, accusation }: Refutation, trigger: Flight | undefined): Moment {
+  const how = `It raises its own counter, the incarnation number, to ${incarnation} to override that news`;
   if (trigger === undefined)
-    return moment({ round, at: 0, about: node }, `Node ${node} hears a rumor about itself, and ${answer}.`, [node]);
-  const { rounds, times, nodes, about, values } = recording.changes;
-  const wasSent = (index: number): boolean =>
-    rounds[index]! < round || (rounds[index] === round && times[index]! <= trigger.depart);
-  const belief = values.findLast(
-    (_, index) => nodes[index] === trigger.from && about[index] === node && wasSent(index),
-  );
-  const news = ['a rumor about itself', 'that it is suspected', 'that it was declared dead'][belief ?? ALIVE]!;
+    return moment({ round, at: 0, about: node }, `Node ${node} hears a rumor about itself, and refutes it. ${how}.`, [
+      node,
+    ]);
+  const belief = BELIEF_CODES[accusation ?? 'alive'];
+  const news = ['a rumor about itself', 'that it is suspected', 'that it was declared dead'][belief]!;
   const message = belief
     ? newsLeg(belief === DEAD ? 'aware' : 'suspect', [trigger], node, belief === DEAD ? 'dead' : 'suspect')
     : leg('suspect', [trigger]);
   return moment(
     { round, at: trigger.arrive, about: node },
-    `Node ${node} hears ${news}, and ${answer}.`,
+    `Node ${node} hears ${news}, and refutes it. ${how}.`,
     [trigger.from, node],
     [message],
   );

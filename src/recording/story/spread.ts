@@ -60,8 +60,8 @@ function firstRedundant(recording: Recording): Moment | undefined {
   const { flight, round } = found;
   const feedback = feedbackOn(recording, round, flight);
   const ending = feedback.length > 0 ? ` Node ${flight.to} sends a reply, which is called feedback.` : '';
-  const sentence =
-    `Node ${flight.from} pushes to node ${flight.to}, ` + `which already knows, so the push is redundant.${ending}`;
+  const push = `Node ${flight.from} pushes to node ${flight.to}`;
+  const sentence = `${push}, which already knows, so the push is redundant.${ending}`;
   return moment(found, sentence, [flight.from, flight.to], [leg('hot', [flight]), leg('cooled', feedback)]);
 }
 

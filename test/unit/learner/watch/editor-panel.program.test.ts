@@ -39,7 +39,7 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
       fillFirstGap(3, README_EXAMPLE);
       const failure = (await watch.shows(/written, failing[^]*x breaks ties/)).replaceAll(/\s+/g, ' ');
       expect(failure).toMatch(
-        /given isNewer.*your code returned false.*expected true.*because neither.*never converge/,
+        /given isNewer.*your code returned false.*expected true.*because if the versions.*the same update/,
       );
       writeFileSync(path(3), solutionOf(ROOT, STEPS[2]!));
       await watch.shows(/all \d+ pass[^]*round +[1-9]\d*\//);

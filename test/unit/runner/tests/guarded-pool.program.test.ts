@@ -54,7 +54,7 @@ test.each([
   ['the test, if only a further case fails', 'if (fanout === 7) return [];', "test('returns as many peers as"],
 ])("a failure is explained, and points to %s", async (_, mistake, code) => {
   const [{ message, stacks = [] }] = (await plainVitest(withFirstLine(mistake))).failures as [TestError];
-  expect(message).toMatch(/^given .*\nyour code .*\nexpected .*\nbecause /);
+  expect(message).toMatch(/^given .*(\n +.*)*\nyour code .*\nexpected .*\nbecause /);
   expect(stacks[0]!.file).toMatch(/test\/01-peer-selection\.test\.ts$/);
   expect(readFileSync(stacks[0]!.file, 'utf8').split('\n')[stacks[0]!.line - 1]).toContain(code);
 });
