@@ -55,7 +55,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
 
   test('a simulation without a figure shows its totals, counts and chart', async () => {
     await openDeck(page, `${inject('deck')}?step=5&slow=all@5:600`);
-    expect(await visible('.figures')).toEqual([expect.stringContaining('false positives (both directions)')]);
+    expect(await visible('.figures')).toEqual([expect.stringContaining('cases of a live peer seen as dead')]);
     expect(await visible('.legend b')).not.toEqual([]);
     expect(await visible('.chart')).toHaveLength(1);
   });

@@ -2,9 +2,6 @@ import { expect } from 'vitest';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { Epidemic } from '../../src/sim/epidemic.ts';
 import { defineScenario } from '../../src/sim/scenario.ts';
-import type { createNode } from '../../steps/07-anti-entropy/anti-entropy.ts';
-import { digestsIn } from './rounds.ts';
-import { createCluster, driveNode } from './simulation.ts';
 import { run } from './run.ts';
 import { numbered } from './show.ts';
 import { oneNode, only } from './one-node.ts';
@@ -21,7 +18,6 @@ export async function warmUps(): Promise<(() => void)[]> {
   try {
     const decay = await import('../../solutions/04-rumor-decay/rumor-decay.ts');
     const detection = await import('../../solutions/05-failure-detection/failure-detection.ts');
-    const repair = await import('../../solutions/07-anti-entropy/anti-entropy.ts').catch(() => undefined);
     const spread = (seed: number): void => {
       const epidemic = new Epidemic(defineScenario({ nodes: 1000, rounds: 100, k: 1, seed }), decay.createNode);
       epidemic.simulation.run(() => epidemic.isOver);
@@ -39,7 +35,6 @@ export async function warmUps(): Promise<(() => void)[]> {
     // A save may interrupt these, so what every step needs comes first.
     const plays = [
       ...numbered(6).map(() => example),
-      ...(repair === undefined ? [] : numbered(6).map(() => () => playSyncs(repair.createNode))),
       ...numbered(12).map((seed) => () => spread(seed)),
       ...numbered(8).map((seed) => () => void run(5, detection.createNode, { seed })),
     ];
@@ -47,17 +42,4 @@ export async function warmUps(): Promise<(() => void)[]> {
   } catch {
     return [];
   }
-}
-
-/** Exercises the drivers of the examples, which otherwise take a third of step 07's time. */
-function playSyncs(create: typeof createNode): void {
-  const node = driveNode(create, { repairEvery: 1 });
-  for (const version of numbered(20)) {
-    const update = { key: 'color', value: 'red', version: version + 1, writer: 4 };
-    node.receive(2, { type: 'delta', updates: [update], wanted: ['color'] });
-    node.receive(2, { type: 'digest', versions: [] });
-    const digests = digestsIn(3, node);
-    expect(digests).toContainEqual(digests[0]);
-  }
-  createCluster(create, { nodes: 4 }).run(20);
 }
