@@ -56,13 +56,15 @@ function pathOf(url: string): string {
   return url.startsWith('file:') ? fileURLToPath(url.replace(/\?.*$/, '')) : url;
 }
 
-/** The most frequent line of the cycle, preferably the learner's. `names` has each frame's function, innermost first. */
+/** A line of the cycle, preferably the learner's. `names` has each frame's function, innermost first. */
 function placeOfCycle(places: readonly Place[], names: readonly (string | undefined)[], root: string): Place | undefined {
   const indexesOf = ({ file, line }: Place): number[] => [...places.keys()].filter((i) => places[i]!.file === file && places[i]!.line === line);
   const byFrequency = places.toSorted((a, b) => indexesOf(b).length - indexesOf(a).length || a.line - b.line);
   // The call in which the stack ran out is among the innermost frames, and may repeat a line too.
   const isInCycle = (each: Place): boolean => indexesOf(each).length > 1 && indexesOf(each).at(-1)! >= places.length / 2;
-  const place = byFrequency.find((each) => isInCycle(each) && !isGivenCode(each, root)) ?? byFrequency[0];
+  // How often each of these appears depends on where the stack ran out, so the latest step's first line is chosen.
+  const repeated = places.filter(isInCycle).sort((a, b) => b.file.localeCompare(a.file, 'en') || a.line - b.line);
+  const place = repeated.find((each) => !isGivenCode(each, root)) ?? repeated[0] ?? byFrequency[0];
   const [inner, outer] = place === undefined ? [] : indexesOf(place);
   if (outer === undefined) return place;
   const cycle = [...new Set(names.slice(inner! + 1, outer + 1).toReversed())].filter((name) => name !== undefined);

@@ -61,3 +61,12 @@ test.each([
   const stack = [message, frame('statement', `${file}:${lineOf('const version = 3')}:1`), ...cycle, ...cycle, ...cycle].join('\n');
   expect(placeIn(stack, join(ROOT, 'solutions'), ROOT)).toMatchObject({ line: lineOf(calls.hear), cycle: ['hear', 'write', 'hearing'] });
 });
+
+test.each([0, 1, 2])('a recursion is blamed on the same line if the stack runs out in its function %i', (offset) => {
+  const frames = Array.from({ length: 20 }, (_, depth) => {
+    const index = (depth + offset) % 3;
+    return `    at f${index} (${join(STEPS, '02-push', 'unmarked.ts')}:${index + 1}:1)`;
+  });
+  const stack = ['RangeError: Maximum call stack size exceeded', ...frames].join('\n');
+  expect(placeIn(stack, STEPS, ROOT)).toMatchObject({ line: 1, cycle: ['f0', 'f2', 'f1'] });
+});
