@@ -1,4 +1,5 @@
 /** Checks in every call that the code under test leaves its inputs unchanged. */
+import type { NodeId } from '../../src/gossip/types.ts';
 import { brief } from '../../src/platform/text/brief.ts';
 import { explained } from './ensure.ts';
 import { noteCall } from './test-input.ts';
@@ -40,13 +41,26 @@ export function ignoringInputChanges<T>(body: () => T): T {
 export function guardInput<T>(name: string, input: object, call: () => T, before = JSON.stringify(input)): T {
   noteCall();
   const result = call();
-  if (deferred?.first !== undefined || JSON.stringify(input) === before) return result;
+  if (deferred?.first === undefined && JSON.stringify(input) !== before) noteChange(name, JSON.parse(before), input);
+  return result;
+}
+
+/** The same for a node's member list, which is too long to serialize twice for every event. */
+export function guardMembers<T>(members: readonly NodeId[], call: () => T): T {
+  noteCall();
+  const before = members.slice();
+  const result = call();
+  const isSame = members.length === before.length && before.every((id, index) => id === members[index]);
+  if (deferred?.first === undefined && !isSame) noteChange('setup.members', before, members);
+  return result;
+}
+
+function noteChange(name: string, before: unknown, after: object): void {
   const explanation = {
-    did: `changed ${name} from ${brief(JSON.parse(before), 100)} to ${brief(input, 100)}`,
+    did: `changed ${name} from ${brief(before, 100)} to ${brief(after, 100)}`,
     expected: 'no change: make a copy if you need to modify it',
     because: 'other code still uses it. Note that sort, reverse and splice change an array in place',
   };
   if (deferred === undefined) throw explained(explanation);
   deferred.first = explained(explanation);
-  return result;
 }

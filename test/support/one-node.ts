@@ -2,7 +2,7 @@ import type { CreateNode, Effect, GossipEvent, GossipNode, Message, NodeId, Node
 import { brief } from '../../src/platform/text/brief.ts';
 import { ROUND } from '../../src/host/node/round.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../src/sim/knobs.ts';
-import { guardInput } from './guard-inputs.ts';
+import { guardInput, guardMembers } from './guard-inputs.ts';
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
@@ -52,16 +52,18 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
   const { node, noteEvent } = transcript.record(undefined, () => trackNode(setup.id, () => createNode(setup), () => now));
 
   const handle = (event: GossipEvent<M>): Sent<M>[] => {
-    const effects = guardInput('setup.members', setup.members, () => {
+    const effects = guardMembers(setup.members, () => {
       noteEvent();
       return effectsOf(node, event);
     });
+    const sent: Sent<M>[] = [];
     for (const effect of effects) {
+      if (effect.type === 'send') sent.push({ to: effect.to, message: effect.message });
       if (effect.type !== 'timer') continue;
       timers.push({ id: effect.id, due: now + effect.after });
       ids.set.push(effect.id);
     }
-    return effects.flatMap((effect) => (effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : []));
+    return sent;
   };
   const wait = (milliseconds: number): Sent<M>[] => {
     const end = now + milliseconds;

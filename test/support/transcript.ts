@@ -66,7 +66,7 @@ export class Transcript {
     this.isInCode = true;
     const result = action();
     this.isInCode = false;
-    if (wording !== undefined) entry.observation = { ...(wording as Wording<unknown>), result };
+    if (wording !== undefined) entry.observation = { result, ...(wording as Wording<unknown>) };
     return result;
   }
 

@@ -39,12 +39,10 @@ async function warmUp() {
   setFlagsFromString('--no-lazy');
   await load(COMMON);
   setFlagsFromString('--lazy');
-  const { warmUps } = await import(new URL('warm-up.ts', SUPPORT).href);
-  for (const run of isNeeded ? [] : await warmUps()) {
-    await nextTurn();
-    if (isNeeded) return;
-    run();
-  }
+  const { prepareWarmUp } = await import(new URL('warm-up.ts', SUPPORT).href);
+  if (isNeeded) return;
+  const runSlice = await prepareWarmUp();
+  while (!isNeeded && runSlice()) await nextTurn();
   if (!isNeeded) await load(readdirSync(SUPPORT).filter((file) => /^[^.].*\.ts$/.test(file)));
 }
 
