@@ -101,6 +101,12 @@ check('sends to `fanout` distinct peers, never to itself', () => {
       because: 'a push goes to `fanout` other nodes. A second message to the same peer, or one to yourself, is wasted',
     }));
   }
+  const reached = toWhom(pushed([RED], { id: 2, fanout: 3, members: numbered(4) }));
+  ensure(reached === listed([0, 1, 3]), () => ({
+    did: `sent to ${reached || 'no peers'}`,
+    expected: 'one message each to nodes 0, 1 and 3',
+    because: 'a member that you leave out never gets the update. Your own ID can be anywhere in `setup.members`',
+  }));
 });
 
 exercises('push', 'handle');
