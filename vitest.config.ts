@@ -5,8 +5,8 @@ import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-
 import { bonusReporter } from './src/runner/tests/bonus-reporter.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
-import { noWebFonts } from './src/runner/tests/no-web-fonts.ts';
 import { stepTests } from './src/runner/tests/step-tests.ts';
+import { uiPage } from './src/runner/tests/ui-page.ts';
 
 const root = import.meta.dirname;
 
@@ -49,7 +49,7 @@ const steps = {
 export default defineConfig({
   // Vitest also finds this file from inside a step's folder.
   root,
-  plugins: [noWebFonts()],
+  plugins: [uiPage()],
   test: {
     maxWorkers: '100%',
     ...(learnerFiles && { reporters: ['default', bonusReporter] }),

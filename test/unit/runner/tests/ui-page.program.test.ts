@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createVitest } from 'vitest/node';
 import { ROOT } from '../../support/cli.ts';
 
-test('the Vitest UI page links to no external resources', async () => {
+test('the Vitest UI page links to no external resources, and wraps long failures', async () => {
   const api = { host: '127.0.0.1', port: 51_299 };
   const config = join(ROOT, 'vitest.config.ts');
   const vitest = await createVitest('test', { root: ROOT, config, ui: true, open: false, watch: true, api });
@@ -11,4 +11,5 @@ test('the Vitest UI page links to no external resources', async () => {
   const page = await (await fetch(`${vitest.vite.resolvedUrls!.local[0]}__vitest__/`)).text();
   expect(page).toContain('VITEST_API_TOKEN');
   expect(page).not.toMatch(/(href|src)="https?:/);
+  expect(page).toContain('.task-error pre { white-space: pre-wrap');
 });
