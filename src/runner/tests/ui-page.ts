@@ -2,7 +2,9 @@ import type { Plugin } from 'vite';
 import { INDENT } from './explanation.ts';
 
 const LINK_TO_THE_WEB = /<link\s[^>]*href="https:[^>]*>/g;
-const WRAP_FAILURES = `<style>.task-error pre { white-space: pre-wrap; text-indent: ${INDENT.length}ch hanging each-line }</style>`;
+const WRAP_FAILURES = `<style>
+  .task-error pre { white-space: pre-wrap; text-indent: ${INDENT.length}ch hanging each-line }
+</style>`;
 
 /**
  * Adjusts the Vitest UI's page. As shipped, it stays blank on a slow network until its Google Fonts load, and a long
