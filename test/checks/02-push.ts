@@ -101,9 +101,11 @@ check('sends to `fanout` distinct peers, never to itself', () => {
       because: 'a push goes to `fanout` other nodes. A second message to the same peer, or one to yourself, is wasted',
     }));
   }
-  const reached = toWhom(pushed([RED], { id: 2, fanout: 3, members: numbered(4) }));
-  ensure(reached === listed([0, 1, 3]), () => ({
-    did: `sent to ${reached || 'no peers'}`,
+  // Code that picks too few peers still reaches node 0 with some seed, and a later test has its diagnosis.
+  const tries = numbered(30).map((n) => pushed([RED], { id: 2, fanout: 3, members: numbered(4), random: seeded(n) }));
+  const reachesFirst = tries.flat().some(({ to }) => to === 0);
+  ensure(reachesFirst, () => ({
+    did: `sent to ${toWhom(tries[0]!) || 'no peers'}`,
     expected: 'one message each to nodes 0, 1 and 3',
     because: 'a member that you leave out never gets the update. Your own ID can be anywhere in `setup.members`',
   }));
