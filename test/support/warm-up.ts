@@ -33,7 +33,8 @@ function* slices(createSpreader: CreateNode, createDetector: CreateNode<Detector
   for (let repeat = 0; repeat < 12; repeat++) yield* probes(createDetector);
   for (const seed of numbered(40)) {
     yield* spread(createSpreader, seed);
-    yield void run(5, createDetector, { seed, nodes: 6, rounds: 10, writes: [], faults: [] });
+    run(5, createDetector, { seed, nodes: 6, rounds: 10, writes: [], faults: [] });
+    yield;
   }
 }
 
@@ -51,5 +52,8 @@ function* probes(createDetector: CreateNode<DetectorMessage>): Generator<void> {
 
 function* spread(createSpreader: CreateNode, seed: number): Generator<void> {
   const epidemic = new Epidemic(defineScenario({ nodes: 200, k: 1, seed }), createSpreader);
-  for (let round = 0; round < 100 && !epidemic.isOver; round++) yield void epidemic.simulation.playRound();
+  for (let round = 0; round < 100 && !epidemic.isOver; round++) {
+    epidemic.simulation.playRound();
+    yield;
+  }
 }
