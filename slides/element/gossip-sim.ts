@@ -206,6 +206,9 @@ export class GossipSim extends HTMLElement {
       this.#layout = new Layout(root, run, { knobs: list('knobs'), tools: list('tools'), steps: list('steps').map(Number) }, this.#actions());
       this.#run = run;
       this.#picture = new Picture(run);
+      // A figure such as `sees 17 dead` counts beliefs about that node, so the picture must show them.
+      const subject = /^sees (\d+)/.exec(this.getAttribute('figure') ?? '')?.[1];
+      if (subject !== undefined) this.#picture.about = Number(subject);
     } catch (error) {
       root.append((error as Error).message);
       return false;

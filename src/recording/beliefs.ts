@@ -1,8 +1,8 @@
 import type { NodeId } from '../gossip/types.ts';
 import { isPartition } from '../sim/changes.ts';
 import type { LinkFault, Scenario } from '../sim/scenario.ts';
-import { strongestBelief } from './reading.ts';
-import { BELIEF_CODES, type BeliefCounts, type NodeState } from './recording.ts';
+import { reputationOf, type Reputation } from './reading.ts';
+import { BELIEF_CODES, type BeliefCounts } from './recording.ts';
 
 interface Subject {
   /** Each node's belief about the subject. */
@@ -43,7 +43,11 @@ export class Beliefs {
     tally(subject, node, -weight);
     subject.beliefs[node] = belief;
     tally(subject, node, weight);
-    if (belief === BELIEF_CODES.dead && !this.#isDown(peer)) this.#everFalselyDead.add(peer);
+    if (this.isFirstFalseDeath(peer, belief)) this.#everFalselyDead.add(peer);
+  }
+
+  isFirstFalseDeath(peer: NodeId, belief: number): boolean {
+    return belief === BELIEF_CODES.dead && !this.#isDown(peer) && !this.#everFalselyDead.has(peer);
   }
 
   /** Call this after `node` has gone down or come back. Its beliefs count only while it is up. */
@@ -53,8 +57,8 @@ export class Beliefs {
     for (const subject of this.subjects.values()) tally(subject, node, this.#isDown(node) ? -1 : 1);
   }
 
-  seenAs(node: NodeId): NodeState['seenAs'] {
-    return strongestBelief(this.subjects.get(node));
+  reputationOf(node: NodeId): Reputation {
+    return reputationOf(this.subjects.get(node), this.#nodes, this.#everFalselyDead.has(node));
   }
 
   close(): BeliefCounts {

@@ -228,5 +228,11 @@ export class MotionLog {
 }
 
 function isSame(a: NodeState, b: NodeState): boolean {
-  return a.cell === b.cell && a.seenAs === b.seenAs && a.wasPicked === b.wasPicked;
+  return (
+    a.cell === b.cell &&
+    a.seenAs === b.seenAs &&
+    a.deadThirds === b.deadThirds &&
+    a.wasFalselyDead === b.wasFalselyDead &&
+    a.wasPicked === b.wasPicked
+  );
 }

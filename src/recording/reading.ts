@@ -79,12 +79,26 @@ export function strongestBelief(opinion: Frame['opinions'][number] | undefined):
   return opinion.suspect > 0 ? 'suspect' : 'alive';
 }
 
+/** What a node's peers believe about it. */
+export type Reputation = Pick<NodeState, 'seenAs' | 'deadThirds' | 'wasFalselyDead'>;
+
+export function reputationOf(
+  opinion: Frame['opinions'][number] | undefined,
+  nodes: number,
+  wasFalselyDead: boolean,
+): Reputation {
+  const deadThirds = Math.min(3, Math.ceil((3 * (opinion?.dead ?? 0)) / Math.max(1, nodes - 1)));
+  return { seenAs: strongestBelief(opinion), deadThirds, wasFalselyDead };
+}
+
 /** Every node's state at the end of a round. */
-export function statesOf({ scenario, subjects }: Recording, { cells, opinions, called }: Frame): NodeState[] {
+export function statesOf({ scenario, subjects, falseDeaths }: Recording, frame: Frame): NodeState[] {
+  const { cells, opinions, called, everFalselyDead } = frame;
+  const victims = new Set(falseDeaths.slice(0, everFalselyDead).map(({ peer }) => peer));
   const opinionsAbout = new Map(subjects.map((node, i) => [node, opinions[i]]));
   return Array.from({ length: scenario.nodes }, (_, node) => ({
     cell: cells[node]!,
-    seenAs: strongestBelief(opinionsAbout.get(node)),
+    ...reputationOf(opinionsAbout.get(node), scenario.nodes, victims.has(node)),
     wasPicked: node < called.length && called[node]! > 0,
   }));
 }
@@ -98,6 +112,23 @@ export function partitionSide(recording: Recording, round: number): readonly Nod
 /** One side of the latest partition that has begun by `round`, even if it has healed. */
 export function latestPartitionSide(recording: Recording, round: number): readonly NodeId[] | undefined {
   return partitionSide(recording, round) ?? sideOf(partitionsOf(recording).findLast(({ at }) => at <= round));
+}
+
+/** Whether the run has a partition with several nodes on each side. */
+export function splitsIntoGroups(recording: Recording): boolean {
+  const { length } = latestPartitionSide(recording, Infinity) ?? [];
+  return length > 1 && length < recording.scenario.nodes - 1;
+}
+
+/** Whether a dead link drops every message from one node to another in `round`. */
+export function isCutOff({ scenario }: Recording, from: NodeId, to: NodeId, round: number): boolean {
+  const has = (group: LinkFault['from'], node: NodeId): boolean => group === 'all' || group.includes(node);
+  return scenario.faults.some((fault) => {
+    if (fault.type !== 'link' || fault.loss !== 1 || round < fault.at || round >= (fault.until ?? Infinity))
+      return false;
+    if (has(fault.from, from) && has(fault.to, to)) return true;
+    return fault.oneWay !== true && has(fault.from, to) && has(fault.to, from);
+  });
 }
 
 /** A partition that drops messages in only one direction has two sides as well. */
@@ -139,12 +170,6 @@ export function latestHolders({ holders, latest }: Frame): number {
 
 export function opinionOf({ subjects }: Recording, frame: Frame, node: NodeId): Frame['opinions'][number] {
   return frame.opinions[subjects.indexOf(node)] ?? { suspect: 0, dead: 0 };
-}
-
-/** How many live peers the average live node considers dead. A nonzero average is never rounded to 0. */
-export function falsePositivesPerNode({ falsePositives, cells, crashed }: Frame): number {
-  const mean = falsePositives / Math.max(1, cells.length - crashed);
-  return mean < 1 ? Number(mean.toPrecision(1)) : Math.round(mean);
 }
 
 /** With this many false positives, they are the story of a run, whatever fault it began with. */

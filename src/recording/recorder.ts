@@ -1,5 +1,4 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
-import { incarnationOf, memberKey } from '../host/node/membership.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import { DEFAULT_KEY, type Scenario } from '../sim/scenario.ts';
 import { Beliefs } from './beliefs.ts';
@@ -8,7 +7,8 @@ import { MotionLog, type MotionDetail } from './motion.ts';
 import { Probes } from './probes.ts';
 import { valueIn } from './reading.ts';
 import { BELIEF_CODES } from './recording.ts';
-import type { Feature, Frame, NodeState, Recording, Refutation, Stored, ViewName } from './recording.ts';
+import type { FalseDeath, Feature, Frame, NodeState, Recording, Stored, ViewName } from './recording.ts';
+import { Refutations } from './refutations.ts';
 import { Traffic } from './traffic.ts';
 import { Values } from './values.ts';
 import { VIEWS } from './views/views.ts';
@@ -36,14 +36,15 @@ export class Recorder {
   readonly #traffic: Traffic;
   readonly #changes = new ChangeLog();
   readonly #stored: Stored[] = [];
-  readonly #refutations: Refutation[] = [];
+  readonly #refutations = new Refutations((node) => this.#values.isDown(node));
+  readonly #falseDeaths: FalseDeath[] = [];
   /** Present only if the view explains beliefs. */
   readonly #probes: Probes | undefined;
   readonly #motion: MotionLog | undefined;
   #round = 0;
   #isOpen = true;
   /** The message being handled, which is the cause of any belief that follows. */
-  #delivery: { readonly from: NodeId; readonly to: NodeId; readonly message: object } | undefined;
+  #delivery: { readonly from: NodeId; readonly to: NodeId; readonly message: Message } | undefined;
 
   constructor(options: RecorderOptions) {
     const { nodes, writes } = options.scenario;
@@ -77,6 +78,7 @@ export class Recorder {
         break;
       case 'delivered':
         this.#delivery = event;
+        this.#refutations.delivered(event.to, event.message);
         this.#traffic.arrived(event.from, event.to, event.message, event.news);
         this.#probes?.ended(event.from, event.to, event.message, 'arrives');
         break;
@@ -89,10 +91,11 @@ export class Recorder {
         break;
       case 'learned':
         if (event.update.key === this.key) this.#learn(event.node, event.update, event.from);
-        else this.#noteRefutation(event.node, event.update);
+        else this.#refutations.learned(this.#round, event.node, event.update, this.#delivery?.message);
         break;
       case 'cooled':
         if (event.key === this.key) this.#values.cooled(event.node);
+        else this.#refutations.cooled(event.node, event.key);
         break;
       case 'timer':
         this.#delivery = undefined;
@@ -145,7 +148,8 @@ export class Recorder {
       frames: this.#frames,
       changes: this.#changes.changes,
       stored: this.#stored,
-      refutations: this.#refutations,
+      refutations: this.#refutations.all,
+      falseDeaths: this.#falseDeaths,
       probes: this.#probes?.kept ?? new Map(),
     };
   }
@@ -175,6 +179,7 @@ export class Recorder {
 
   #restart(node: NodeId): void {
     this.#hold(node, -1);
+    this.#refutations.restarted(node);
     // The simulator reports the beliefs that a restart erases, but a new process knows nothing about them.
     if (this.#options.motion !== 'live') return;
     this.#delivery = undefined;
@@ -190,26 +195,21 @@ export class Recorder {
   }
 
   #believes(node: NodeId, peer: NodeId, belief: number): void {
+    const from = this.#delivery?.to === node ? this.#delivery.from : -1;
+    if (this.#beliefs.isFirstFalseDeath(peer, belief)) {
+      const wasSuspect = this.#beliefs.subjects.get(peer)?.beliefs[node] === BELIEF_CODES.suspect;
+      const explanation = from === -1 ? this.#refutations.explain(node, peer, wasSuspect) : {};
+      this.#falseDeaths.push({ round: this.#round, node, peer, ...explanation });
+    }
     this.#beliefs.believes(node, peer, belief);
     if (this.#probes === undefined) return;
-    const from = this.#delivery?.to === node ? this.#delivery.from : -1;
     const change = this.#changes.add(this.#round, this.#motion?.at ?? 0, node, from, belief, peer);
     if (from === -1 && belief !== BELIEF_CODES.alive) this.#probes.explain(change, node, peer);
   }
 
-  #noteRefutation(node: NodeId, { key, writer, value, version }: Update): void {
-    if (writer !== node || value !== 'alive' || key !== memberKey(node)) return;
-    const incarnation = incarnationOf(version);
-    if (incarnation <= 0) return;
-    const { updates } = (this.#delivery?.message ?? {}) as { updates?: readonly Update[] };
-    const heard = Array.isArray(updates) ? updates.find((update) => update?.key === key)?.value : undefined;
-    const accusation = heard === 'suspect' || heard === 'dead' ? heard : undefined;
-    this.#refutations.push({ round: this.#round, node, incarnation, accusation });
-  }
-
   readonly #stateOf = (node: NodeId): NodeState => ({
     cell: this.#values.cells[node]!,
-    seenAs: this.#beliefs.seenAs(node),
+    ...this.#beliefs.reputationOf(node),
     wasPicked: (this.#traffic.called[node] ?? 0) > 0,
   });
 

@@ -112,6 +112,10 @@ export interface NodeState {
   readonly cell: number;
   /** The strongest belief that a live peer has about this node. */
   readonly seenAs: keyof typeof BELIEF_CODES;
+  /** How many live peers consider it dead, in thirds of the cluster, rounded up. */
+  readonly deadThirds: number;
+  /** It has been declared dead while it was up. */
+  readonly wasFalselyDead: boolean;
   readonly wasPicked: boolean;
 }
 
@@ -161,6 +165,23 @@ export interface Refutation {
   readonly accusation?: 'suspect' | 'dead' | undefined;
 }
 
+/** The first time that `peer` was declared dead while it was up. */
+export interface FalseDeath {
+  readonly round: number;
+  readonly node: NodeId;
+  readonly peer: NodeId;
+  /**
+   * Why no refutation prevented it. Undefined if the protocol has none, or if `node` only heard of the death.
+   * - `unrefuted`: the peer had not refuted.
+   * - `ignored`: the refutation had been delivered to `node`.
+   * - `spreading`: it had not, but it was still hot on a live node.
+   * - `cooled`: it had not, and no live node was spreading it anymore.
+   */
+  readonly cause?: 'unrefuted' | 'ignored' | 'spreading' | 'cooled';
+  /** The live nodes that had stored the refutation, or something newer. */
+  readonly informed?: number;
+}
+
 /** A failure of the recorded code, which ends the run. */
 export interface CodeFault {
   readonly sentence: string;
@@ -181,7 +202,15 @@ export interface ClusterState {
 }
 
 /** The figure that a step improves. */
-export type Metric = 'picks' | 'reach' | 'values' | 'messages' | 'awareness' | 'accused' | 'falsePositives';
+export type Metric =
+  | 'picks'
+  | 'reach'
+  | 'values'
+  | 'messages'
+  | 'awareness'
+  | 'accused'
+  | 'delivery'
+  | 'falsePositives';
 
 /** Marks a step's standard run, which ends on what the step has improved. */
 export interface Gain {
@@ -214,11 +243,15 @@ export interface Recording {
   /** In time order. Recorded only for a real cluster, because no scenario lists its writes. */
   readonly stored?: readonly Stored[];
   readonly refutations: readonly Refutation[];
+  /** In time order. */
+  readonly falseDeaths: readonly FalseDeath[];
   /** The failed probe behind each local entry in `changes`, by index. */
   readonly probes: ReadonlyMap<number, readonly ProbeMessage[]>;
   /** Recorded only for front ends that tell the story, and for a step that declares a card. */
   readonly cards?: CardHistory | undefined;
   readonly gain?: Gain | undefined;
+  /** The same run in the view that scripts read as text, if the picture shows another. */
+  readonly report?: Recording | undefined;
   /** Present if the nodes are real processes. */
   readonly cluster?: ClusterState | undefined;
   /** The reference solution ran in the gaps that the learner has not written. */

@@ -10,7 +10,7 @@ import type { NodeHistory } from './events/history.ts';
 import { observeRequests } from './events/requests.ts';
 import { isDown } from './reading.ts';
 import { Recorder, type RecorderOptions } from './recorder.ts';
-import type { CodeFault, Ending, Frame, Recording } from './recording.ts';
+import type { CodeFault, Ending, Frame, Recording, ViewName } from './recording.ts';
 import { VIEWS } from './views/views.ts';
 import type { Applications } from '../sim/clients/applications.ts';
 import { Clients } from '../sim/clients/clients.ts';
@@ -34,6 +34,8 @@ export interface SessionOptions extends RecorderOptions {
   readonly inspect?: Inspection | undefined;
   /** The step's card. It is recorded for the inspected node, or else with `motion`, for every node. */
   readonly card?: readonly CardField[] | undefined;
+  /** If this differs from `view`, the run is recorded in both. */
+  readonly reportedView?: ViewName | undefined;
   /** Discard what the nodes print. */
   readonly isSilent?: boolean | undefined;
   /** End once the writes have converged or the nodes have stopped sending. An idle cluster always ends the run. */
@@ -55,6 +57,7 @@ export class Session {
   readonly #options: SessionOptions;
   readonly #createNode: CreateNode;
   readonly #recorder: Recorder;
+  readonly #reporter: Recorder | undefined;
   readonly #events: EventRecorder | undefined;
   readonly #cards: CardLog | undefined;
   readonly #keys: readonly string[];
@@ -69,10 +72,11 @@ export class Session {
   #pushes = 0;
 
   constructor(options: SessionOptions, createNode: CreateNode) {
-    const { scenario, inspect, card, motion } = options;
+    const { scenario, inspect, card, motion, view, reportedView = view } = options;
     this.#options = options;
     this.#createNode = createNode;
     this.#recorder = new Recorder(options);
+    if (reportedView !== view) this.#reporter = new Recorder({ ...options, view: reportedView, motion: undefined });
     this.#keys = [...new Set(scenario.writes.map(({ key }) => key))];
     const now = (): number => this.#simulation?.now ?? 0;
     this.#events = inspect && new EventRecorder(inspect.node, { now, round: inspect.round, keys: this.#keys, card });
@@ -81,12 +85,17 @@ export class Session {
       this.#cards = new CardLog(scenario.nodes, card, { keys: this.#keys.includes(key) ? [key] : [], values });
     }
     this.#lastScripted = lastScripted(scenario, (fault) => (fault.type === 'link' && fault.until) || fault.at);
-    this.#frame = this.#recorder.closeRound();
+    this.#frame = this.#closeRound();
   }
 
   /** The same object until another round is recorded. */
   get recording(): Recording {
-    this.#recording ??= { ...this.#recorder.soFar(), cards: this.#cards?.history, ...this.#outcome };
+    this.#recording ??= {
+      ...this.#recorder.soFar(),
+      cards: this.#cards?.history,
+      report: this.#reporter && { ...this.#reporter.soFar(), ...this.#outcome },
+      ...this.#outcome,
+    };
     return this.#recording;
   }
 
@@ -127,7 +136,7 @@ export class Session {
     } catch (error) {
       // Code that has failed is not called again, so users keep the pages of the last complete round.
       const { clients } = this.#frame;
-      this.#frame = this.#recorder.closeRound(clients && { ...clients, events: [] });
+      this.#frame = this.#closeRound(clients && { ...clients, events: [] });
       const fault = describeError?.(error, this.#simulation);
       this.#outcome = { fault: fault ?? { sentence: sentenceOf(error), round: this.#frame.round } };
     } finally {
@@ -152,6 +161,7 @@ export class Session {
     const listen: TraceListener = (event) => {
       listener?.(event);
       this.#recorder.listen(event);
+      this.#reporter?.listen(event);
       this.#events?.listen(event);
       if (event.type === 'believes')
         this.#cards?.noteMembers(event.at, event.node, simulation.nodes[event.node]!, [event.peer]);
@@ -191,10 +201,17 @@ export class Session {
     this.#simulation!.playRound();
     if (this.#keys.length > 0) {
       for (let node = 0; node < this.#options.scenario.nodes; node++) {
-        this.#recorder.sample(node, this.read(node, this.#recorder.key));
+        const update = this.read(node, this.#recorder.key);
+        this.#recorder.sample(node, update);
+        this.#reporter?.sample(node, update);
       }
     }
-    this.#frame = this.#recorder.closeRound(this.#clients?.report());
+    this.#frame = this.#closeRound(this.#clients?.report());
+  }
+
+  #closeRound(clients?: Frame['clients']): Frame {
+    this.#reporter?.closeRound(clients);
+    return this.#recorder.closeRound(clients);
   }
 
   #ending(): Ending | undefined {

@@ -14,6 +14,7 @@ import { drawRow, planRaster, rasterHeading, type Pointed } from './panels/raste
 import { topicOf } from './topics/topics.ts';
 import { ENDINGS, MOST_NAMED, named } from './topics/words.ts';
 import { summaryOf } from '../recording/views/views.ts';
+import { factsOf } from '../recording/story/facts.ts';
 import { storyOf } from '../recording/story/story.ts';
 
 /** A terminal is this wide at least, and breaks no row. */
@@ -57,12 +58,13 @@ function spreadSentence(film: Recording, about: number | undefined): string {
  * that the screen shows, for scripts and screen readers. Lines are as long as they need to be.
  */
 export function plainLines(film: Recording): string[] {
-  return [...plainStory(film), ...(film.view === 'calls' ? plainPickBars(film) : plainRaster(film))];
+  return [...plainStory(film), ...(film.view === 'calls' ? plainPickBars(film) : plainRaster(film.report ?? film))];
 }
 
 /** The same without the raster, for whoever is told the run after every save. */
 export function plainStory(film: Recording): string[] {
-  return [plainTitle(film), ...film.frames.slice(1).map((frame) => plainRound(film, frame)), ...plainMoments(film), ...plainSummary(film)];
+  const { report = film } = film;
+  return [plainTitle(film), ...report.frames.slice(1).map((frame) => plainRound(report, frame)), ...plainMoments(film), ...plainSummary(film)];
 }
 
 function plainMoments(recording: Recording): string[] {
@@ -118,10 +120,12 @@ function messageSentence(film: Recording, frame: Frame): string {
 /** What came of it, and what the signs mean. */
 function plainSummary(film: Recording): string[] {
   const last = film.frames.at(-1)!;
-  const topic = topicOf(film);
+  const { report = film } = film;
+  const topic = topicOf(report);
+  const advice = factsOf(film).needsMoreRounds ? '; raise it with --rounds' : '';
   return [
-    `end: ${inline(summaryOf(film))}`,
-    ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}.`]),
+    `end: ${inline(summaryOf(report))}`,
+    ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}${advice}.`]),
     `legend: ${topic.signs.plain}.`,
     ...(film.fault === undefined ? [] : [`stopped in round ${film.fault.round}: ${inline(film.fault.sentence)}`]),
   ];

@@ -2,6 +2,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
 import type { Recording } from '../recording/recording.ts';
+import { factsOf } from '../recording/story/facts.ts';
 import { counted } from '../recording/story/moment.ts';
 import { storyOf } from '../recording/story/story.ts';
 import type { Role } from '../recording/views/roles.ts';
@@ -36,29 +37,28 @@ export function printedPicture(recording: Recording, details: readonly string[] 
   const rows = folded(frames.slice(1).map((frame) => rowOf({ ...final, frame }, groups)));
   const { ending, detail } = storyOf(recording);
   const size = groups[0]!.length;
-  const symbol = size === 1 ? 'is one node' : `shows the most common state in a group of ${size} nodes`;
+  const symbol = size === 1 ? 'is one node' : `stands for ${size} nodes`;
   const perspective =
     final.subject === undefined
       ? 'what the other nodes believe about that node'
       : `only what that node believes about node ${final.subject}`;
-  // Other runs always use all of their rounds.
-  const isCutShort = recording.ending === 'rounds' && VIEWS[recording.view].messages === 'watched';
   const lines = [
     describeRun(recording),
     `Count: ${VIEWS[recording.view].keyCount(final).label}.`,
     `Each symbol ${symbol}, sorted by ${order === 'heard' ? 'when the news reached it, not by its ID' : 'ID'}.`,
+    ...(size === 1 ? [] : ['A state that fewer nodes are in still gets one symbol.']),
     ...(recording.view === 'beliefs' ? [`It shows ${perspective}.`] : []),
     ...legend(final, rows),
     '',
     ...table(rows),
     '',
     ...[ending, detail, fault?.sentence].filter((text) => text !== undefined).map(inline),
-    ...(isCutShort ? ['The run stopped at its last round. To see more, raise --rounds.'] : []),
+    ...(factsOf(recording).needsMoreRounds ? ['The update was still spreading. To see more, raise --rounds.'] : []),
     ...details,
   ];
   return [
     ...lines.flatMap((text) => wrap(text, COLUMNS)),
-    `end: ${inline(summaryOf(recording))}`,
+    `end: ${inline(summaryOf(recording.report ?? recording))}`,
     `${isPreview === true ? 'This was the reference solution. ' : ''}Add --plain for the details of every round.`,
   ];
 }
@@ -83,9 +83,22 @@ function rowOf(context: Context, groups: readonly NodeId[][]): Row {
     first: frame.round,
     last: frame.round,
     count: [count, outOf].flatMap((number) => number?.toLocaleString('en') ?? []).join(' of '),
-    roles: groups.map((nodes) => mostCommon(nodes.map((node) => roles[node]!))),
+    roles: representatives(groups.map((nodes) => nodes.map((node) => roles[node]!))),
     sentences: moments.map(({ sentence }) => inline(sentence)),
   };
+}
+
+/** Each group's most common role. A role that this would hide takes the nearest place that another can spare. */
+function representatives(groups: readonly Role[][]): Role[] {
+  const shown = groups.map(mostCommon);
+  for (const role of new Set(groups.flat())) {
+    if (shown.includes(role)) continue;
+    const home = groups.findLastIndex((group) => group.includes(role));
+    const spare = [...shown.keys()].filter((i) => shown.indexOf(shown[i]!) !== shown.lastIndexOf(shown[i]!));
+    const [nearest = home] = spare.sort((a, b) => Math.abs(a - home) - Math.abs(b - home));
+    shown[nearest] = role;
+  }
+  return shown;
 }
 
 function mostCommon(roles: readonly Role[]): Role {

@@ -66,7 +66,7 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
     await page.tap('#tour-next');
   }
-  expect(story).toMatch(/doubles[^]*eventual consistency[^]*94 of 97[^]*97 of 97[^]*consensus/);
+  expect(story).toMatch(/doubles[^]*eventual consistency[^]*80 of 97[^]*97 of 97[^]*consensus/);
   expect(await stored()).toEqual({
     ...before,
     'rumor-has-it:tour': expect.any(String),
@@ -141,7 +141,9 @@ test('a partition of a finished run keeps the rumor on one side, until it heals'
 
 test("step 07's run goes on until a late heal is repaired", async () => {
   const page = await openPhone('#7', answersUpTo(7));
-  await expectText(page, '#guide .round', 'Round 45 of 45');
+  await expectText(page, '#guide .sentence', 'only 20 of 40 nodes');
+  await page.selectOption('#guide select:has([value=beliefs])', 'beliefs');
+  await expectText(page, '#guide .legend', 'seen alive');
   await page.tap('#guide button:text("Partition")');
   await page.tap('#guide button:text("Heal")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/seen alive\s+40/);

@@ -13,7 +13,7 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, featuredScenario, labelOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, featuredArguments, featuredScenario, labelOf, reportedViewOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
@@ -64,7 +64,9 @@ export const play: Command = {
     if (files.length === 0 && !trace) {
       let { scenario } = request;
       const onClose = (shown: Recording): void => void (scenario = shown.scenario);
-      const { fault } = await recordAndShow({ ...request, isUnfinished }, { plain, keys: true, ...spot, about, check, onClose });
+      const view = about === undefined ? undefined : reportedViewOf(ALL_STEPS[request.step - 1]!, scenario);
+      const { fault } = await recordAndShow({ ...request, isUnfinished, view }, { plain, keys: true, ...spot, about, check, onClose });
+      if (fault === undefined) offerFeatured(request, args.text('code'));
       if (fault?.failure?.kind === 'todo') offerFinished(request);
       else if (process.stdout.isTTY && request.isPreview !== true) tellLink({ ...request, scenario });
       if (request.isPreview === true && (process.stdout.isTTY || plain || wantsAccessible(process.env))) tellPreview(request);
@@ -108,6 +110,13 @@ function isUntouched(step: Step): boolean {
 
 function tellPreview({ step }: RunRequest): void {
   process.stdout.write(`This was the reference solution, because you have not begun step ${labelOf(step)}.\nTo write your own, run: npm start\n`);
+}
+
+function offerFeatured({ step: number, scenario }: RunRequest, code: string | undefined): void {
+  const step = ALL_STEPS[number - 1]!;
+  if (step.featuredWrite === undefined || !isDeepStrictEqual(scenario, standardScenario(step))) return;
+  const folder = code === undefined ? '' : ` --code ${/\s/.test(code) ? `"${code}"` : code}`;
+  process.stdout.write(`To follow a rumor through this run: node rumor play ${featuredArguments(step)}${folder}\n`);
 }
 
 function offerFinished({ step }: RunRequest): void {

@@ -9,7 +9,7 @@ import { isMet, parseClaim, parseReading, type Condition, type Reading } from '.
 import type { Figure } from '../claims/measures.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
-import { labeledAnswer, parseQuestion, type Question } from './questions.ts';
+import { labeledAnswer, parseQuestion, PLACES, type Question } from './questions.ts';
 import { ALL_STEPS, featuredArguments, type Step } from './steps.ts';
 
 export interface Experiment {
@@ -61,7 +61,10 @@ export function parseExperiments(markdown: string): Experiment[] {
   if (matches.length !== (markdown.match(/^\*\*Experiment\b/gm)?.length ?? 0)) {
     throw new UsageError('each experiment must start with "**Experiment: title.**", and end with a <details> element');
   }
-  return matches.map(([, title, prompt, details]) => parseExperiment(title!, prompt!, details!));
+  const guess = markdown.split(`## ${PLACES.guess.heading}`)[1] ?? '';
+  return matches.map(([, title, prompt, details]) =>
+    parseExperiment(title!, details!.includes(PLACES.guess.summary) ? guess : prompt!, details!),
+  );
 }
 
 function parseExperiment(title: string, prompt: string, details: string): Experiment {

@@ -1,11 +1,10 @@
 /** The run that answers the course's opening question: how does one update reach every node, despite faults? */
 import { liveNodes } from '../../recording/reading.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { ALL_STEPS, hasFeature, STORE_STEP } from './steps.ts';
+import { STORE_STEP } from './steps.ts';
 
-const RUMOR_STEP = ALL_STEPS.find(({ number }) => hasFeature(number, 'decay'))!;
-/** The two steps have different defaults for fanout and k, which would make the comparison unfair. */
-const CLUSTER = '--nodes 100 --fanout 1 --k 2 --rounds 20 --seed 11 --write 0=a@1';
+/** With a higher k, rumors alone often reach every node, and anti-entropy has nothing to repair. */
+const CLUSTER = '--nodes 100 --fanout 1 --k 1 --rounds 25 --seed 11 --write 0=a@1';
 const FAULTS = '--loss 0.05 --kill 17@2 --kill 40@2 --kill 60@3 --slow 9@1:600';
 
 export const FINALE = {
@@ -13,16 +12,16 @@ export const FINALE = {
   setting:
     'One node has an update that all the others need. Three crash, one is slow, and the network drops 5% of the ' +
     'messages. A real cluster may have a thousand nodes; this one has 100, so that it plays at once.',
-  /** The arguments of `play`, for the whole protocol and for rumor mongering alone. */
+  /** The arguments of `play`, for the whole protocol and for the previous step, which lacks only anti-entropy. */
   run: `${STORE_STEP.number} ${CLUSTER} ${FAULTS}`,
-  baseline: `${RUMOR_STEP.number} ${CLUSTER} ${FAULTS}`,
+  baseline: `${STORE_STEP.number - 1} ${CLUSTER} ${FAULTS}`,
 } as const;
 
 export function concludeFinale(run: Recording, baseline: Recording): string {
   const result = `With anti-entropy, the update reached ${reach(run)} live nodes.`;
   if (baseline.fault !== undefined) return result;
-  const comparison = `${result} Under the same faults, rumors alone reached ${reach(baseline)} live nodes.`;
-  return reachesAll(baseline) ? `${comparison} That was luck: they usually miss a few.` : comparison;
+  const comparison = `${result} Under the same faults, but without anti-entropy, it reached ${reach(baseline)} live nodes.`;
+  return reachesAll(baseline) ? `${comparison} That was luck: rumors alone usually miss some.` : comparison;
 }
 
 function reachesAll(recording: Recording): boolean {

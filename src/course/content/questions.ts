@@ -45,7 +45,7 @@ export function questionIn(lesson: Document, place: keyof typeof PLACES): Questi
   return parseQuestion(linesUnder(lesson, heading), detailsText(lesson, summary));
 }
 
-/** `lines` hold the question and its options. `answer` starts with the correct letter, as in `**c)** Round 6`. */
+/** `lines` hold the question and its options. `answer` ends with a paragraph like `**c)** Round 6`. */
 export function parseQuestion(lines: readonly string[], answer: string): Question | undefined {
   const first = lines.findIndex((line) => line.startsWith('a) '));
   const text = plain(lines.slice(0, Math.max(first, 0)));
@@ -53,7 +53,7 @@ export function parseQuestion(lines: readonly string[], answer: string): Questio
     const line = lines[first + i];
     return first !== -1 && line?.startsWith(letter) ? [plain([line.slice(letter.length)])] : [];
   });
-  const [, right, because] = /^\*\*([abc])\)\*\* (.+)$/s.exec(answer) ?? [];
+  const [, right, because] = /^\*\*([abc])\)\*\* (.+)/ms.exec(answer) ?? [];
   if (text === '' || answers.length < 3 || because === undefined) return undefined;
   return { text, answers, right: right as Question['right'], because: plain([because]) };
 }

@@ -32,6 +32,8 @@ export interface Step {
   readonly scenario: Partial<Scenario>;
   /** The seed of the run that follows a save, if the default seed gives an atypical one. `play` ignores it. */
   readonly featuredSeed?: number;
+  /** A write that this run adds to the scenario. The run then ends on how many nodes the write has reached. */
+  readonly featuredWrite?: Write;
   /** The kind of step, which says what the file exports and how that is run. Read it with {@link kindOf}. */
   readonly entry: keyof typeof STEP_KINDS;
   /** The node settings that have an effect in this step. Network settings always do. */
@@ -179,6 +181,7 @@ export const ALL_STEPS: readonly Step[] = [
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
     card: ['update', 'member'],
     scenario: { rounds: 45, fanout: 2, k: 3, writes: [], faults: [TWO_HALVES] },
+    featuredWrite: { round: 6, node: 0, key: 'rumor', value: 'a', version: 1 },
     entry: 'node',
     settings: REPAIR,
     membership: true,
@@ -272,13 +275,20 @@ export function prerequisitesOf(step: Step): readonly Step[] {
   return REQUIRED_STEPS.filter(({ number }) => number <= last);
 }
 
-/** The views that have something to show for a run. The default comes first. */
-export function viewsOf({ topic, dataView, otherViews = [], membership }: Step, { writes, faults }: Scenario): ViewName[] {
-  if (dataView === undefined || writes.length === 0) return [topic, ...otherViews];
+/** The views that have something to show for a run. The default comes first, and shows the writes if there are any. */
+export function viewsOf(step: Step, scenario: Scenario): ViewName[] {
+  const { topic, dataView, otherViews = [], membership } = step;
+  if (dataView === undefined || scenario.writes.length === 0) return [topic, ...otherViews];
+  const reported = reportedViewOf(step, scenario);
+  if (membership !== true) return [reported];
+  return reported === dataView ? [dataView, topic] : ['rumor', topic, dataView];
+}
+
+/** The view that decides when a run ends, and words its `end:` line and the rounds of `--plain`. Scripts rely on it. */
+export function reportedViewOf({ topic, dataView = topic }: Step, { writes, faults }: Scenario): ViewName {
   const hasSeveralValues = writes.some(({ value }) => value !== writes[0]!.value);
   const hasDelete = faults.some(({ type }) => type === 'forget');
-  const views = hasSeveralValues || hasDelete ? [dataView, topic] : [topic, dataView];
-  return membership === true ? views : views.slice(0, 1);
+  return hasSeveralValues || hasDelete ? dataView : topic;
 }
 
 export function hasFeature(step: number, feature: Feature): boolean {
@@ -312,12 +322,15 @@ export function standardScenario(step: Step): Scenario {
 /** The run that both editions show after a save, and that the lesson quotes. */
 export function featuredScenario(step: Step): Scenario {
   const scenario = standardScenario(step);
-  return { ...scenario, seed: step.featuredSeed ?? scenario.seed };
+  const writes = step.featuredWrite === undefined ? scenario.writes : [step.featuredWrite];
+  return { ...scenario, writes, seed: step.featuredSeed ?? scenario.seed };
 }
 
 /** The same run as arguments of `play`. */
-export function featuredArguments({ number, featuredSeed }: Pick<Step, 'number' | 'featuredSeed'>): string {
-  return featuredSeed === undefined ? String(number) : `${number} --seed ${featuredSeed}`;
+export function featuredArguments({ number, featuredSeed, featuredWrite: write }: Step): string {
+  const seedFlag = featuredSeed === undefined ? '' : ` --seed ${featuredSeed}`;
+  const writeFlag = write === undefined ? '' : ` --write ${write.node}=${write.value}@${write.round}`;
+  return `${number}${seedFlag}${writeFlag}`;
 }
 
 /** `04-rumor-decay/rumor-decay.ts`, with slashes on every system. */

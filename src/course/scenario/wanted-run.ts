@@ -1,6 +1,7 @@
 import { join, resolve, sep } from 'node:path';
 import { ROOT } from '../../platform/fs/root.ts';
 import { needsDemo } from '../source/edition.ts';
+import type { ViewName } from '../../recording/recording.ts';
 import type { Inspection } from '../../recording/session.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
@@ -18,6 +19,8 @@ export interface RunRequest {
   /** The absolute path of the folder the code is loaded from. */
   readonly code: string;
   readonly scenario: Scenario;
+  /** One of the run's views, in place of the first. */
+  readonly view?: ViewName | undefined;
   /** Step 09: the key to visualize, instead of the first one written. */
   readonly key?: string;
   /** Play all rounds of the scenario, also those in which there is nothing new to see. */

@@ -1,25 +1,17 @@
-/** The last sentence of a story: how the run ended. */
-import {
-  faultyNodeOf,
-  holdsSince,
-  isDown,
-  knownByAll,
-  latestHolders,
-  liveNodes,
-  opinionOf,
-  partitionSide,
-  sharesOf,
-  valueIn,
-} from '../reading.ts';
-import { BELIEF_CODES, type Frame, type Recording } from '../recording.ts';
-import { pageVerdict } from '../views/clients.ts';
-import { counted, findChange, outOf } from './moment.ts';
-import { splitIn } from '../camps.ts';
-import { leastKnownCrash } from '../views/beliefs.ts';
+/** The last sentences of a story: how the run ended. A small window may show only the first, so failures lead. */
 import { valueText } from '../../host/node/notation.ts';
+import { isDown, latestHolders, liveNodes, sharesOf } from '../reading.ts';
+import type { FalseDeath, Frame, Recording } from '../recording.ts';
+import { pageVerdict } from '../views/clients.ts';
+import { factsOf, type RunFacts } from './facts.ts';
+import { counted, outOf } from './moment.ts';
 
-/** A rumor that reaches no further node for this many rounds has stalled. */
-const STALLED_ROUNDS = 5;
+const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
+  spreading: 'the refutation was still on its way',
+  cooled: 'the refutation had cooled before it reached the accuser',
+  ignored: 'the accuser had already received a refutation',
+  unrefuted: 'the suspect had not refuted',
+};
 
 /** Undefined unless some round has far more messages of one type than the protocol needs. */
 export function describeFlood({ frames, kinds, scenario: { nodes, fanout, proxies } }: Recording): string | undefined {
@@ -43,104 +35,126 @@ export function picksEnding(_: Recording, last: Frame): string {
     : `In ${counted(last.round, 'round')}, ${range}, with no outliers.`;
 }
 
-export function rumorEnding(recording: Recording, last: Frame): string {
-  const { frames, features, ending } = recording;
-  const { knowing, susceptible, spreading } = last;
-  const live = liveNodes(recording, last);
-  const round = knownByAll(recording);
-  if (round !== undefined) {
-    const hot = spreading === 0 ? '' : ` ${counted(spreading, 'node is', 'nodes are')} still spreading it.`;
-    return `All ${counted(live, 'live node')} know the rumor after ${counted(round, 'round')}.${hot}`;
+export function rumorEnding(recording: Recording): string {
+  return [describeReach(recording), ...membershipFailures(recording)].join(' ');
+}
+
+function describeReach(recording: Recording): string {
+  const { live, reached, missed, lost, hot, reachedAllIn, needsMoreRounds, isPartitioned } = factsOf(recording);
+  if (reachedAllIn !== undefined) {
+    const spreading = hot === 0 ? '' : ` ${counted(hot, 'node is', 'nodes are')} still spreading it.`;
+    return `All ${counted(live, 'live node')} know the rumor after ${counted(reachedAllIn, 'round')}.${spreading}`;
   }
-  const share = outOf(knowing, live, 'node');
-  const lost = countLostValues(recording, last);
+  const share = outOf(reached, live, 'node');
   if (lost > 0) return `The run ends with the rumor on ${share}. Another ${counted(lost, 'node')} had it, but lost it.`;
-  const { writes, faults } = recording.scenario;
-  const hasWriterCrashed = faults.some((fault) => fault.type === 'crash' && fault.node === writes[0]?.node);
-  if (knowing === 0 && hasWriterCrashed) return 'The node that started the rumor crashed, and no live node has it.';
-  if (knowing > 1 && spreading === 0 && features.includes('decay')) {
-    const missed = counted(susceptible, 'node');
-    return `The rumor reached ${share} before they all stopped spreading it. It missed ${missed}.`;
+  if (reached === 0) return 'In the end, no live node has the rumor.';
+  if (isPartitioned) return `The run ends with the rumor on ${share}, and the network still partitioned.`;
+  // A later sync can still carry a rumor that has cooled.
+  if (needsMoreRounds || recording.features.includes('sync')) return `The run ends with the rumor on ${share}.`;
+  if (reached > 1 && hot === 0 && recording.features.includes('decay')) {
+    return `The rumor reached ${share} before they all stopped spreading it. It missed ${counted(missed, 'node')}.`;
   }
-  // Correct code can miss the last node or two for many rounds.
-  const isStuck = susceptible > 2 && frames.at(-1 - STALLED_ROUNDS)?.knowing === knowing;
-  const hasStalled = ending !== 'rounds' || isStuck;
-  return hasStalled ? `The rumor stalls: it reaches only ${share}.` : `The run ends with the rumor on ${share}.`;
+  return `The rumor stalls: it reaches only ${share}.`;
 }
 
-/** The live nodes that once held a value, and hold none in the end. */
-function countLostValues({ frames }: Recording, last: Frame): number {
-  const holds = ({ cells }: Frame, node: number): boolean => valueIn(cells[node]!) !== -1;
-  const empty = [...last.cells.keys()].filter((node) => !isDown(last, node) && !holds(last, node));
-  return empty.filter((node) => frames.some((frame) => holds(frame, node))).length;
+export function valuesEnding(recording: Recording): string {
+  return [describeAgreement(recording), ...describeLostWrite(recording), ...membershipFailures(recording)].join(' ');
 }
 
-export function valuesEnding(recording: Recording, last: Frame): string {
+function describeAgreement(recording: Recording): string {
   const { values, key, divergedKeys = [] } = recording;
-  const held = values
-    .map((value, index) => ({ value, count: last.holders[index] ?? 0 }))
-    .filter(({ count }) => count > 0)
-    .sort((a, b) => b.count - a.count);
+  const { held, missed } = factsOf(recording);
   if (held.every(({ value }) => value === '')) return 'In the end, no live node holds a value for the key.';
-  if (held.length === 1 && last.susceptible === 0) {
+  if (held.length === 1 && missed === 0) {
     const agreement = `every live node holds ${valueText(held[0]!.value, values)}`;
     if (divergedKeys.includes(key)) return `The nodes still disagree: ${agreement}, but from different writes.`;
     return divergedKeys.length > 0
       ? `Other keys still differ, but ${agreement}.`
       : `The nodes end up agreeing: ${agreement}.`;
   }
-  if (held.length > 2) return `The nodes still disagree: they hold ${held.length} different values.`;
-  const groups = held.map(
-    ({ value, count }) => `${counted(count, 'node holds', 'nodes hold')} ${valueText(value, values)}`,
-  );
-  if (last.susceptible > 0) groups.push(`${counted(last.susceptible, 'node holds', 'nodes hold')} nothing`);
+  const groups =
+    held.length > 2
+      ? [`they hold ${held.length} different values`]
+      : held.map(({ value, count }) => `${counted(count, 'node holds', 'nodes hold')} ${valueText(value, values)}`);
+  if (missed > 0) groups.push(`${counted(missed, 'node holds', 'nodes hold')} nothing`);
   return `The nodes still disagree: ${groups.join(', and ')}.`;
 }
 
-export function membershipEnding(recording: Recording, last: Frame): string {
-  const { falsePositives, falselyDead, everFalselyDead, crashed, total } = last;
-  if (total.sent === 0) return 'The run stalls: no node sends a message.';
-  const split = splitIn(recording, last);
-  const state = partitionSide(recording, last.round) === undefined ? 'stays split' : 'is partitioned';
-  if (split !== undefined)
-    return `The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`;
-  const subject = recording.hidesCauses === true ? undefined : faultyNodeOf(recording, last);
-  const refutations = recording.refutations.filter(({ node }) => node === subject).length;
-  // Even correct code leaves a few, because a refutation is a rumor and can miss a node.
-  const hasFew = falsePositives > 0 && falsePositives < (liveNodes(recording, last) - 1) / 2;
-  const remaining =
-    'At the end, ' +
-    `${counted(falselyDead, 'live node is', 'live nodes are')} wrongly considered dead by at least one peer.`;
-  if (hasFew && crashed === 0 && refutations > 0) {
-    const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
-    return `Despite refutations, ${declared} declared dead. ${remaining}`;
-  }
-  if (falselyDead > 0) return remaining;
-  if (crashed > 0) return detectionEnding(recording, last);
-  if (subject !== undefined && recording.frames.some((frame) => isDown(frame, subject))) {
-    return `Node ${subject} is back after its crash, and no live node considers it dead.`;
-  }
-  const death = findChange(recording, ({ about, value }) => about === subject && value === BELIEF_CODES.dead);
-  if (refutations > 0 && death === undefined) {
-    const others =
-      everFalselyDead === 0
-        ? ''
-        : ` However, ${counted(everFalselyDead, 'other live node was', 'other live nodes were')} declared dead.`;
-    return `Node ${subject} refuted ${counted(refutations, 'suspicion')} and was never declared dead.${others}`;
-  }
-  if (everFalselyDead === 0) return 'No live node was declared dead.';
-  const declared = counted(everFalselyDead, 'live node was', 'live nodes were');
-  return `${declared} declared dead, but none is considered dead anymore.`;
+function describeLostWrite(recording: Recording): string[] {
+  const { lostWrite, reached } = factsOf(recording);
+  if (lostWrite === undefined || reached === 0 || recording.hidesCauses === true) return [];
+  return [
+    lostWrite === '' ? 'The delete was lost.' : `The write of ${valueText(lostWrite, recording.values)} was lost.`,
+  ];
 }
 
-function detectionEnding(recording: Recording, last: Frame): string {
-  const awareOf = (node: number, frame = last): number => opinionOf(recording, frame, node).dead;
-  const node = leastKnownCrash(recording, last)!;
-  const live = liveNodes(recording, last);
-  if (awareOf(node) === 0) return `Node ${node} is down, but no live node has declared it dead.`;
-  if (awareOf(node) < live) return `Only ${awareOf(node)} of ${live} live nodes found out that node ${node} is dead.`;
-  const round = holdsSince(recording, (frame) => awareOf(node, frame) === liveNodes(recording, frame));
-  return `By round ${round}, all ${live} live nodes know that node ${node} is dead.`;
+export function membershipEnding(recording: Recording, last: Frame): string {
+  const facts = factsOf(recording);
+  if (last.total.sent === 0)
+    return ['The run stalls: no node sends a message.', ...membershipFailures(recording)].join(' ');
+  const deaths = describeFalseDeaths(facts);
+  const detection = [...describeUndetected(facts), ...describeDetected(facts)];
+  const data = recording.divergedKeys?.includes(recording.key) === true ? [describeAgreement(recording)] : [];
+  const sentences = [...deaths, ...data, ...detection];
+  if (deaths.length + detection.length === 0) sentences.push(describeSurvival(recording));
+  return sentences.join(' ');
+}
+
+/** What else went wrong in a run whose picture is about a write. */
+export function membershipFailures(recording: Recording): string[] {
+  const facts = factsOf(recording);
+  return recording.hidesCauses === true ? [] : [...describeFalseDeaths(facts), ...describeUndetected(facts)];
+}
+
+function describeFalseDeaths({ falseDeaths, stillDead, split, isPartitioned }: RunFacts): string[] {
+  if (split !== undefined) {
+    const state = isPartitioned ? 'is partitioned' : 'stays split';
+    return [`The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`];
+  }
+  const remaining = `At the end, ${counted(stillDead, 'live node is', 'live nodes are')} considered dead by a peer.`;
+  if (falseDeaths.length === 0) return stillDead === 0 ? [] : [remaining];
+  const declared = `${counted(falseDeaths.length, 'live node was', 'live nodes were')} wrongly declared dead`;
+  return stillDead === 0 ? [`${declared}, but no live node is considered dead anymore.`] : [`${declared}.`, remaining];
+}
+
+/** Undefined unless the recording shows what became of a refutation. */
+export function explainFalseDeaths({ falseDeaths }: RunFacts): string | undefined {
+  const sentences = Object.entries(CAUSES).flatMap(([cause, text]) => {
+    const { length } = falseDeaths.filter((death) => death.cause === cause);
+    return length === 0 ? [] : [`In ${counted(length, 'false death')}, ${text}.`];
+  });
+  return sentences.length === 0 ? undefined : sentences.join(' ');
+}
+
+function describeUndetected({ crashes, live }: RunFacts): string[] {
+  const [worst, ...others] = crashes.filter(({ aware }) => aware < live);
+  if (worst === undefined) return [];
+  const first =
+    worst.aware === 0
+      ? `Node ${worst.node} is down, but no live node considers it dead.`
+      : `Only ${outOf(worst.aware, live, 'live node')} found out that node ${worst.node} is dead.`;
+  if (others.length === 0) return [first];
+  return [first, `${counted(others.length, 'other crash is', 'other crashes are')} not known to every node either.`];
+}
+
+function describeDetected({ crashes, live }: RunFacts): string[] {
+  if (live === 0) return ['Every node is down.'];
+  if (crashes.length === 0 || crashes.some(({ aware }) => aware < live)) return [];
+  const round = Math.max(...crashes.map(({ knownIn }) => knownIn!));
+  const others =
+    crashes.length === 1 ? '' : `, and about ${counted(crashes.length - 1, 'other crash', 'other crashes')}`;
+  return [`By round ${round}, all ${live} live nodes know that node ${crashes[0]!.node} is dead${others}.`];
+}
+
+function describeSurvival({ followed: [subject], frames, refutations, hidesCauses }: Recording): string {
+  if (subject !== undefined && hidesCauses !== true) {
+    const { length } = refutations.filter(({ node }) => node === subject);
+    if (frames.some((frame) => isDown(frame, subject))) {
+      return `Node ${subject} is back after its crash, and no live node considers it dead.`;
+    }
+    if (length > 0) return `Node ${subject} refuted ${counted(length, 'suspicion')} and was never declared dead.`;
+  }
+  return 'No live node was declared dead.';
 }
 
 export function replicasEnding(recording: Recording, last: Frame): string {

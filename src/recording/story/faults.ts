@@ -2,15 +2,16 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import { percent } from '../../platform/text/brief.ts';
-import { isPartition, outageIn } from '../../sim/changes.ts';
+import { isPartition } from '../../sim/changes.ts';
 import { isNodeFailure, type LinkFault, type NodeFailure } from '../../sim/scenario.ts';
 import { splitIn } from '../camps.ts';
-import { isDown, opinionOf } from '../reading.ts';
+import { isDown, opinionOf, partitionSide } from '../reading.ts';
 import type { Recording } from '../recording.ts';
 import { capitalized, counted, moment, nameNodes, type Moment } from './moment.ts';
 
 /** Further faults of the same kind are repeats. */
 const MAX_PER_KIND = 3;
+const MAX_LISTED = 3;
 
 export function faultMoments(recording: Recording): Moment[] {
   const { scenario, frames } = recording;
@@ -63,6 +64,9 @@ function describeLinkFault(fault: LinkFault, nodes: number): string {
       `${side.length} nodes cannot reach the other ${counted(nodes - side.length, 'node')}.`
     );
   }
+  if (isPartition({ ...fault, oneWay: false }, nodes)) {
+    return `A one-way partition begins: ${nameGroup(from)} cannot reach ${nameGroup(to)}.`;
+  }
   if (latency === undefined || loss === 1)
     return `The network now drops ${percent(loss ?? 0)} of messages${pathOf(fault)}.`;
   if (from !== 'all' && from.length === 1 && to === 'all' && oneWay !== true) {
@@ -76,8 +80,8 @@ function describeLinkFault(fault: LinkFault, nodes: number): string {
 
 function describeRepair(recording: Recording, fault: LinkFault, round: number): string {
   const { scenario, frames, view } = recording;
-  if (!isPartition(fault, scenario.nodes)) return `The network fault${pathOf(fault)} ends.`;
-  if (outageIn(scenario, round) === 'partition') return 'One partition ends, but the network is still split.';
+  if (!isPartition({ ...fault, oneWay: false }, scenario.nodes)) return `The network fault${pathOf(fault)} ends.`;
+  if (partitionSide(recording, round) !== undefined) return 'One partition ends, but the network is still split.';
   const { falselyDead } = frames[round - 1]!;
   if (view !== 'beliefs' || falselyDead === 0) return 'The partition heals, so messages can cross again.';
   const split = splitIn(recording, frames[round - 1]!);
@@ -87,6 +91,15 @@ function describeRepair(recording: Recording, fault: LinkFault, round: number): 
 
 function pathOf({ from, to, oneWay }: LinkFault): string {
   if (from === 'all' && to === 'all') return '';
-  const [source, target] = [from, to].map((group) => (group === 'all' ? 'the rest' : nameNodes(group)));
+  const [source, target] = [from, to].map(nameGroup);
   return oneWay === true ? ` from ${source} to ${target}` : ` between ${source} and ${target}`;
+}
+
+/** Two groups often have the same size, so a count would not tell them apart. */
+function nameGroup(group: LinkFault['from']): string {
+  if (group === 'all') return 'the rest';
+  const ids = [...new Set(group)].sort((a, b) => a - b);
+  if (ids.length <= MAX_LISTED) return nameNodes(ids);
+  const [first, last] = [ids[0]!, ids.at(-1)!];
+  return last - first + 1 === ids.length ? `nodes ${first} to ${last}` : `node ${first} and ${ids.length - 1} others`;
 }

@@ -1,9 +1,11 @@
 /** What a step has improved: the sentence that its standard run ends on, and what is left to explain. */
 import { valueText } from '../../host/node/notation.ts';
 import { roundsToAll } from '../../sim/theory.ts';
-import { falsePositivesPerNode, holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
-import { BELIEF_CODES, type Frame, type Metric, type Recording } from '../recording.ts';
-import { counted, findChange, outOf } from './moment.ts';
+import { holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
+import type { Frame, Metric, Recording } from '../recording.ts';
+import { explainFalseDeaths, membershipFailures } from './endings.ts';
+import { factsOf } from './facts.ts';
+import { counted, outOf } from './moment.ts';
 
 /** A run that is this many rounds slower than the theory is unlucky. About one in seven is. */
 const UNLUCKY_ROUNDS = 3;
@@ -44,7 +46,11 @@ const MEASURES: Readonly<Record<Metric, Measure>> = {
     of: ({ holders }) => holders.filter((count) => count > 0).length,
     conclude: oneValue,
   },
-  messages: { unit: 'messages sent', of: ({ total }) => total.sent + total.others, conclude: fewerMessages },
+  messages: {
+    unit: 'messages per round in the end',
+    of: ({ now, spreading }) => (spreading === 0 ? 0 : now.sent + now.others),
+    conclude: trafficStopped,
+  },
   awareness: {
     unit: 'nodes that noticed',
     of: ({ opinions }) => Math.max(0, ...opinions.map(({ dead }) => dead)),
@@ -55,7 +61,8 @@ const MEASURES: Readonly<Record<Metric, Measure>> = {
     of: ({ everFalselyDead }) => everFalselyDead,
     conclude: fewerDeaths,
   },
-  falsePositives: { unit: 'live peers a node sees as dead', of: falsePositivesPerNode, conclude: healed },
+  delivery: { unit: 'nodes reached', of: ({ knowing }) => knowing, conclude: repaired },
+  falsePositives: { unit: 'false positives left', of: ({ falsePositives }) => falsePositives, conclude: healed },
 };
 
 export function needsBaseline(metric: Metric): boolean {
@@ -147,16 +154,17 @@ function oneValue({ recording, last, mechanism, before, now }: Comparison): Conc
   };
 }
 
-function fewerMessages({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
+function trafficStopped({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   const { nodes, rounds } = recording.scenario;
+  const stoppedIn = recording.frames.findLastIndex((frame) => frame.now.sent + frame.now.others > 0);
   const { spreading, susceptible, knowing } = last;
   if (spreading > 0 || now >= before || knowing <= nodes / 2) return undefined;
   const isUnusual = susceptible > UNLUCKY_RESIDUE * nodes;
   const missed = susceptible === 0 ? '' : `, but ${outOf(susceptible, nodes, 'node')} never heard the rumor`;
   const sentence = contrast(
     mechanism,
-    `nodes had sent ${counted(before, 'message')} after ${rounds} rounds`,
-    `they stopped after ${counted(now, 'message')}${missed}`,
+    `nodes still sent ${counted(before, 'message')} in round ${rounds}`,
+    `they stopped after round ${stoppedIn}${missed}`,
   );
   if (susceptible === 0) return { sentence, detail: 'This rumor reached every node, but not every rumor does.' };
   return { sentence, isUnusual, detail: isUnusual ? 'A rumor usually misses fewer nodes.' : undefined };
@@ -176,22 +184,32 @@ function crashNoticed({ recording, last, mechanism, before, now }: Comparison): 
 
 function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): Conclusion | undefined {
   if (now >= before) return undefined;
-  const [slow] = recording.followed;
-  const accusation = findChange(
-    recording,
-    ({ node, from, value }) => node === slow && from === undefined && value === BELIEF_CODES.suspect,
-  );
-  const cause = accusation === undefined ? 'live nodes are suspected' : `slow node ${slow} suspects healthy peers`;
+  const facts = factsOf(recording);
   const isUnusual = now > NORMAL_FALSE_DEATHS;
-  const verdict = isUnusual ? 'That is unusually many' : 'A few such mistakes are normal';
+  const verdict = isUnusual ? 'That is unusually many.' : 'A few are normal.';
+  const remaining = facts.stillDead === 0 ? '' : `, and a peer still considers ${facts.stillDead} of them dead`;
   return {
     sentence: contrast(
       mechanism,
       `${counted(before, 'live node was', 'live nodes were')} wrongly declared dead in ${last.round} rounds`,
-      now === 0 ? 'no live node was' : `only ${counted(now, 'node was', 'nodes were')}`,
+      now === 0 ? 'no live node was' : `only ${counted(now, 'node was', 'nodes were')}${remaining}`,
     ),
-    detail: now === 0 ? undefined : `${verdict}: ${cause}, and some of their refutations arrive too late.`,
+    detail: now === 0 ? undefined : `${verdict} ${explainFalseDeaths(facts) ?? ''}`.trim(),
     isUnusual,
+  };
+}
+
+function repaired({ recording, mechanism, before, now }: Comparison): Conclusion | undefined {
+  const { live, reachedAllIn, stillDead } = factsOf(recording);
+  if (reachedAllIn === undefined || before >= now || stillDead > 0) return undefined;
+  const failures = membershipFailures(recording);
+  return {
+    sentence: contrast(
+      mechanism,
+      `the rumor reached only ${outOf(before, live, 'node')}`,
+      `all ${now} nodes had the rumor by round ${reachedAllIn}`,
+    ),
+    detail: failures.length === 0 ? undefined : `Meanwhile, ${failures.join(' ')}`,
   };
 }
 
@@ -201,9 +219,9 @@ function healed({ recording, last, mechanism, before, now }: Comparison): Conclu
   const result =
     round === undefined
       ? `${counted(last.falselyDead, 'live node was', 'live nodes were')} still considered dead by a peer`
-      : `all of those mistakes were corrected by round ${round}`;
+      : `no node considered a live peer dead from round ${round} on`;
   return {
-    sentence: contrast(mechanism, `the average node went on considering ${counted(before, 'live peer')} dead`, result),
+    sentence: contrast(mechanism, `${counted(before, 'false positive')} remained`, result),
     detail: 'A sync tells a node that it was declared dead, so that it can refute that.',
     isUnusual: round === undefined,
   };

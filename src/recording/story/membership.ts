@@ -1,8 +1,15 @@
 /** The moments of failure detection: one failed probe, what comes of it, and how the cluster recovers. */
 import type { NodeId } from '../../gossip/types.ts';
 import type { ProbeMessage } from '../probes.ts';
-import { beliefsAbout, isDown, latestPartitionSide, partitionSide } from '../reading.ts';
-import { BELIEF_CODES, WATCHED_KEY, type Flight, type Recording, type Refutation } from '../recording.ts';
+import { beliefsAbout, isCutOff, isDown, latestPartitionSide, liveNodes, partitionSide } from '../reading.ts';
+import {
+  BELIEF_CODES,
+  WATCHED_KEY,
+  type FalseDeath,
+  type Flight,
+  type Recording,
+  type Refutation,
+} from '../recording.ts';
 import { isSync } from '../views/messages.ts';
 import {
   causeOf,
@@ -11,10 +18,10 @@ import {
   END_OF_ROUND,
   findChange,
   flightsIn,
-  hasAllFlights,
   leg,
   moment,
   nameNodes,
+  outOf,
   type Change,
   type Leg,
   type Moment,
@@ -50,11 +57,29 @@ export function membershipMoments(recording: Recording): (Moment | undefined)[] 
     hasSuspicion || doubt?.round === 2 ? undefined : routineProbe(recording),
     ...writeMoments(recording),
     ...(doubt === undefined || (hasSuspicion && wasTooSlow(recording, doubt)) ? [] : failedProbe(recording, doubt)),
-    ...[doubt, death].map((change) => change && verdict(recording, change)),
+    ...[doubt, death, ...(side.length === 0 ? falseDeathsByCause(recording) : [])].map(
+      (change) => change && verdict(recording, change),
+    ),
     ...(hasSuspicion
       ? [slowAccuser(recording), ...recovery(recording, doubt)]
       : [doubt && newsOfDeath(recording, doubt)]),
   ];
+}
+
+/** The first false death of each cause. */
+function falseDeathsByCause(recording: Recording): (Change | undefined)[] {
+  const firsts = new Map(recording.falseDeaths.toReversed().map((death) => [death.cause, death]));
+  return [...firsts.values()].map((death) => findChange(recording, (change) => isRecordOf(death, change)));
+}
+
+function isRecordOf({ round, node, peer }: FalseDeath, change: Change): boolean {
+  return (
+    change.round === round &&
+    change.node === node &&
+    change.about === peer &&
+    change.value === DEAD &&
+    isLocalDoubt(change)
+  );
 }
 
 /** Why healthy nodes die beside a slow one: it gets their acks too late. */
@@ -87,6 +112,8 @@ function setback(recording: Recording, side: readonly NodeId[]): Moment | undefi
       !isSameSide(each.node, each.from) &&
       isSameSide(each.node, each.about) &&
       latestPartitionSide(recording, each.round) !== undefined &&
+      partitionSide(recording, each.round) === undefined &&
+      recording.frames[each.round]!.falsePositives > recording.frames[each.round - 1]!.falsePositives &&
       isUp(recording, each),
   );
   if (change === undefined) return undefined;
@@ -195,12 +222,13 @@ function verdict(recording: Recording, change: Change): Moment {
   const before = changeBefore(recording, change);
   const wrongly = isUp(recording, change) ? 'wrongly ' : '';
   const action = value === DEAD ? `${wrongly}declares node ${about} dead` : `suspects node ${about}`;
+  const death = recording.falseDeaths.find((each) => isRecordOf(each, change));
+  if (death?.cause !== undefined) {
+    return moment(change, `Node ${node} ${action}: ${describeCause(recording, death)}.`, [node, about]);
+  }
   let subject = `Node ${node}`;
   if (before?.value === SUSPECT) {
-    const rounds = counted(roundsBetween(before, change), 'round');
-    subject = missedRefutation(recording, before, change)
-      ? `After ${rounds} with no refutation, node ${node}`
-      : `After ${rounds} of suspicion, node ${node}`;
+    subject = `After ${counted(roundsBetween(before, change), 'round')} of suspicion, node ${node}`;
   } else if (acksTo(node, probe).some(({ fate }) => fate === 'arrives')) {
     subject = `Despite an ack, node ${node}`;
   } else if (value === SUSPECT && wasTooSlow(recording, change)) {
@@ -212,13 +240,17 @@ function verdict(recording: Recording, change: Change): Moment {
   return moment(change, `${subject} ${action}.${term}`, [node, about]);
 }
 
-function missedRefutation(recording: Recording, suspicion: Change, { round, node, about }: Change): boolean {
-  const isRefutation = ({ to, news }: Flight): boolean =>
-    to === node && news.some((each) => each.about === about && each.belief === ALIVE);
-  for (let each = suspicion.round; each <= round; each++) {
-    if (!hasAllFlights(recording, each) || flightsIn(recording, each).some(isRefutation)) return false;
+function describeCause(recording: Recording, { round, node, peer, cause, informed = 0 }: FalseDeath): string {
+  if (cause === 'ignored') return 'it has received a refutation, but disregards it';
+  if (cause === 'unrefuted') {
+    const isUnreachable = isCutOff(recording, node, peer, round);
+    return `node ${peer} has not refuted this suspicion${isUnreachable ? `, and node ${node} cannot reach it` : ''}`;
   }
-  return true;
+  if (isCutOff(recording, peer, node, round)) return `node ${peer} has refuted, but cannot reach node ${node}`;
+  const share = outOf(informed, liveNodes(recording, recording.frames[round]!), 'node');
+  return cause === 'spreading'
+    ? `the refutation has reached ${share}, and is still on its way`
+    : `the refutation reached ${share}, but cooled before it got to node ${node}`;
 }
 
 function roundsBetween(earlier: Change, later: Change): number {

@@ -7,6 +7,9 @@ import { nodesText } from '../../host/node/notation.ts';
 /** The time of a moment that describes the state after its round. */
 export const END_OF_ROUND = Infinity;
 
+/** A probe turns out to matter one round later, so a round's moments are final once the next one is recorded. */
+export const LOOKAHEAD_ROUNDS = 1;
+
 const MAX_LABELED = 8;
 
 export interface Moment {

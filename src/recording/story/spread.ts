@@ -15,20 +15,17 @@ import {
   outOf,
   type Moment,
 } from './moment.ts';
-import { firstLoss, writeMoments } from './values.ts';
+import { isSync } from '../views/messages.ts';
+import { firstCrossing, firstLoss, writeMoments } from './values.ts';
 
 export function rumorMoments(recording: Recording): (Moment | undefined)[] {
+  const always = [...writeMoments(recording), firstLoss(recording), firstCrossing(recording), lastReached(recording)];
+  // Earlier steps have shown how a rumor spreads and cools, so later ones tell only where it ends up.
+  if (recording.features.includes('probes')) return [...always, allCooled(recording)];
   const middle = recording.features.includes('decay')
     ? [firstCooled(recording), mostlyCooled(recording)]
     : [halfway(recording)];
-  return [
-    ...writeMoments(recording),
-    firstRelay(recording),
-    firstLoss(recording),
-    firstRedundant(recording),
-    ...middle,
-    lastReached(recording),
-  ];
+  return [...always, firstRelay(recording), firstRedundant(recording), ...middle];
 }
 
 function firstRelay(recording: Recording): Moment | undefined {
@@ -108,6 +105,16 @@ function mostlyCooled({ frames }: Recording): Moment | undefined {
   return moment({ round: frame.round, at: END_OF_ROUND }, sentence);
 }
 
+function allCooled(recording: Recording): Moment | undefined {
+  const frame = recording.frames.find(({ knowing, spreading }) => knowing > 0 && spreading === 0);
+  if (frame === undefined || frame.susceptible === 0) return undefined;
+  const share = outOf(frame.knowing, liveNodes(recording, frame), 'node');
+  return moment(
+    { round: frame.round, at: END_OF_ROUND },
+    `The rumor has reached ${share}, and no node spreads it anymore.`,
+  );
+}
+
 function lastReached(recording: Recording): Moment | undefined {
   const { frames, changes, scenario } = recording;
   // A node that comes back may lack the rumor, so no node is the last to hear it before then.
@@ -122,6 +129,8 @@ function lastReached(recording: Recording): Moment | undefined {
   const index = changes.nodes.findLastIndex(isFirstValue);
   const change = index === -1 ? undefined : changeAt(recording, index);
   if (change?.from === undefined) return undefined;
-  const sentence = `Node ${change.from} tells node ${change.node}, the last live node to hear the rumor.`;
-  return moment(change, sentence, [change.from, change.node], [leg('hot', causeOf(recording, change))]);
+  const cause = causeOf(recording, change);
+  const [sender, role] = cause.some(isSync) ? (['In a sync, node', 'sync'] as const) : (['Node', 'hot'] as const);
+  const sentence = `${sender} ${change.from} tells node ${change.node}, the last live node to hear the rumor.`;
+  return moment(change, sentence, [change.from, change.node], [leg(role, cause)]);
 }

@@ -1,15 +1,17 @@
 /** The story of a run: its few key moments, and how it ended. */
-import { falsePositivesPerNode, latestPartitionSide } from '../reading.ts';
+import { latestPartitionSide, splitsIntoGroups } from '../reading.ts';
 import type { Frame, Recording, ViewName } from '../recording.ts';
 import {
   clientsEnding,
   describeFlood,
+  explainFalseDeaths,
   membershipEnding,
   picksEnding,
   replicasEnding,
   rumorEnding,
   valuesEnding,
 } from './endings.ts';
+import { factsOf } from './facts.ts';
 import { faultMoments } from './faults.ts';
 import { concludeGain, type Conclusion } from './gain.ts';
 import { membershipMoments, membershipSymptoms } from './membership.ts';
@@ -18,9 +20,6 @@ import { pickMoments } from './picks.ts';
 import { cartChanges, firstWrite, likes, pageVisits } from './requests.ts';
 import { rumorMoments } from './spread.ts';
 import { majorities, valueMoments } from './values.ts';
-
-/** A probe turns out to matter one round later, so a round's moments are final once the next one is recorded. */
-export const LOOKAHEAD_ROUNDS = 1;
 
 export interface Story {
   /** In time order. */
@@ -72,16 +71,14 @@ export function runningTotal(recording: Recording, round: number): string {
   const { view, frames, hidesCauses } = recording;
   const { falsePositives, everFalselyDead } = frames[round]!;
   if (view !== 'beliefs' || hidesCauses === true || everFalselyDead === 0) return '';
-  const perNode = falsePositivesPerNode(frames[round]!);
-  if (latestPartitionSide(recording, round) === undefined) {
+  if (!splitsIntoGroups(recording)) {
     return (
       `So far, ${counted(everFalselyDead, 'live node has', 'live nodes have')} been wrongly declared dead. ` +
       'Such a mistake is called a false positive.'
     );
   }
   if (falsePositives === 0) return 'No node considers a live peer dead anymore.';
-  const mistakes = `On average, a node wrongly considers ${counted(perNode, 'live peer')} dead.`;
-  return `${mistakes} Over all nodes, that adds up to ${counted(falsePositives, 'false positive')}.`;
+  return `In ${counted(falsePositives, 'case')}, a node considers a live peer dead. Each is a false positive.`;
 }
 
 function momentsOf(recording: Recording): Moment[] {
@@ -102,7 +99,12 @@ function endingOf(recording: Recording): Conclusion | undefined {
   if (isGrowing === true) return undefined;
   const { moments, ending } = NARRATORS[view];
   const flood = moments === undefined ? undefined : describeFlood(recording);
-  if (flood !== undefined) return { sentence: flood };
-  if (fault !== undefined) return { sentence: `The run stops early, in round ${fault.round}.` };
-  return concludeGain(recording) ?? { sentence: ending(recording, frames.at(-1)!) };
+  if (fault !== undefined) return { sentence: flood ?? `The run stops early, in round ${fault.round}.` };
+  const sentence = ending(recording, frames.at(-1)!);
+  if (flood !== undefined) return { sentence: flood, detail: sentence };
+  // No refutation can cross a partition, so its fate explains nothing there.
+  const hasCauses = view === 'beliefs' && recording.hidesCauses !== true && !latestPartitionSide(recording, Infinity);
+  return (
+    concludeGain(recording) ?? { sentence, detail: hasCauses ? explainFalseDeaths(factsOf(recording)) : undefined }
+  );
 }

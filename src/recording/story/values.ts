@@ -13,6 +13,7 @@ import {
   findFlight,
   flightsIn,
   leg,
+  LOOKAHEAD_ROUNDS,
   moment,
   nameNodes,
   outOf,
@@ -30,8 +31,7 @@ export function valueMoments(recording: Recording): (Moment | undefined)[] {
     ...writeMoments(recording),
     firstLoss(recording),
     firstCrossing(recording),
-    firstReplaced(recording),
-    firstKept(recording),
+    ...conflictMoments(recording),
     ...(recording.scenario.writes.every(({ round }) => round === 1) ? majorities(recording).slice(0, 1) : []),
     ...plainDeleteMoments(recording),
     ...tombstoneMoments(recording),
@@ -85,6 +85,7 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
 
 function valueLeg(recording: Recording, flights: readonly Flight[]): Leg {
   const [first] = flights;
+  if (recording.view === 'rumor' && flights.some(isSync)) return leg('sync', flights);
   if (recording.view !== 'values' || first === undefined || first.value === -1) return leg('hot', flights);
   const label = outlineText(first.message.type, valueText(recording.values[first.value]!, recording.values));
   return leg(groupOf(recording, first.value)!, flights, label);
@@ -107,23 +108,26 @@ export function firstLoss(recording: Recording): Moment | undefined {
   return moment({ round, at }, sentence, [from, to], [valueLeg(recording, [flight])]);
 }
 
-function firstCrossing(recording: Recording): Moment | undefined {
+export function firstCrossing(recording: Recording): Moment | undefined {
   const healed = recording.frames.findIndex(
     ({ round }) => partitionSide(recording, round) === undefined && partitionSide(recording, round - 1) !== undefined,
   );
+  if (healed === -1) return undefined;
   const side = new Set(latestPartitionSide(recording, healed));
   const change = findChange(
     recording,
     ({ round, from, node }) => round >= healed && from !== undefined && side.has(from) !== side.has(node),
   );
   if (change === undefined) return undefined;
-  const carrier = causeOf(recording, change).some(isSync) ? 'A sync' : 'Gossip';
-  const value = valueText(recording.values[change.value - 1]!, recording.values);
-  return delivery(
-    recording,
-    change,
-    `${carrier} carries ${value} to the other side, from node ${change.from} to node ${change.node}.`,
-  );
+  const [cause] = causeOf(recording, change);
+  const isSynced = cause !== undefined && isSync(cause);
+  // A large run does not record its messages.
+  const carrier = isSynced ? 'sync' : (cause?.message.type ?? 'message');
+  const value =
+    recording.view === 'rumor' ? 'the rumor' : valueText(recording.values[change.value - 1]!, recording.values);
+  const term = isSynced ? ' In a sync, two nodes compare all that they know.' : '';
+  const path = `from node ${change.from} to node ${change.node}`;
+  return delivery(recording, change, `A ${carrier} carries ${value} to the other side, ${path}.${term}`);
 }
 
 function restartsIn({ scenario }: Recording, round: number, node: NodeId): boolean {
@@ -135,53 +139,91 @@ function heldBefore(recording: Recording, round: number, node: NodeId): number {
   return restartsIn(recording, round, node) ? -1 : valueIn(recording.frames[round - 1]!.cells[node]!);
 }
 
-function firstReplaced(recording: Recording): Moment | undefined {
+/** A node that held one value got another. Its moment says which of them it chose. */
+interface Choice {
+  readonly moment: Moment;
+  readonly winner: string;
+  readonly loser: string;
+}
+
+type ChoiceFilter = (winner: string, loser: string) => boolean;
+
+/**
+ * Code without a rule also picks the right value half of the time. So a choice gets last-writer-wins as its reason
+ * only once nodes have both replaced and kept a value by that rule, and none has broken it.
+ */
+function conflictMoments(recording: Recording): (Moment | undefined)[] {
+  const breaksRule: ChoiceFilter = (winner, loser) => compareWrites(recording, winner, loser)?.isRight === false;
+  const firstChoices = (filter: ChoiceFilter): Choice[] =>
+    [firstReplaced(recording, filter), firstKept(recording, filter)]
+      .filter((choice) => choice !== undefined)
+      .sort((a, b) => a.moment.round - b.moment.round || a.moment.at - b.moment.at);
+  const withReason = ({ moment: bare, winner, loser }: Choice): Moment => {
+    const reason = compareWrites(recording, winner, loser)?.sentence;
+    return reason === undefined ? bare : { ...bare, sentence: `${bare.sentence} ${reason}` };
+  };
+  const [wrong] = firstChoices(breaksRule);
+  const right = firstChoices((winner, loser) => !breaksRule(winner, loser));
+  const isSeenBy = (choice: Choice | undefined, round: number): boolean =>
+    choice !== undefined && choice.moment.round <= round + LOOKAHEAD_ROUNDS;
+  const showsRule = ({ round }: Moment): boolean => isSeenBy(right[1], round) && !isSeenBy(wrong, round);
+  return [
+    ...right.map((choice) => (showsRule(choice.moment) ? withReason(choice) : choice.moment)),
+    wrong && withReason(wrong),
+  ];
+}
+
+function firstReplaced(recording: Recording, filter: ChoiceFilter): Choice | undefined {
+  const { values } = recording;
   const change = findChange(recording, (each) => {
     if (each.about !== WATCHED_KEY || each.from === undefined) return false;
     const held = heldBefore(recording, each.round, each.node);
-    return held !== -1 && held !== each.value - 1 && changeBefore(recording, each)?.value === held + 1;
+    if (held === -1 || held === each.value - 1 || !filter(values[each.value - 1]!, values[held]!)) return false;
+    return changeBefore(recording, each)?.value === held + 1;
   });
   if (change === undefined) return undefined;
-  const winner = recording.values[change.value - 1]!;
-  const loser = recording.values[heldBefore(recording, change.round, change.node)]!;
-  const action = `replaces ${valueText(loser, recording.values)} with ${valueText(winner, recording.values)}`;
-  return delivery(recording, change, `Node ${change.node} ${action}.${compareWrites(recording, winner, loser)}`);
+  const winner = values[change.value - 1]!;
+  const loser = values[heldBefore(recording, change.round, change.node)]!;
+  const sentence = `Node ${change.node} replaces ${valueText(loser, values)} with ${valueText(winner, values)}.`;
+  return { moment: delivery(recording, change, sentence), winner, loser };
 }
 
-function firstKept(recording: Recording): Moment | undefined {
+function firstKept(recording: Recording, filter: ChoiceFilter): Choice | undefined {
   const { frames, values } = recording;
   const contested = frames.findIndex(({ holders }) => holders.filter((count) => count > 0).length > 1);
   if (contested === -1) return undefined;
   const found = findFlight(recording, contested, ({ to, value, outcome }, round) => {
     if (value === -1 || outcome !== 'known') return false;
     const cell = frames[round]!.cells[to]!;
-    const isUnchanged = valueIn(cell) === heldBefore(recording, round, to) && (cell & STATE_BITS) !== FRESH;
-    return isUnchanged && valueIn(cell) !== -1 && valueIn(cell) !== value;
+    const held = valueIn(cell);
+    const isUnchanged = held === heldBefore(recording, round, to) && (cell & STATE_BITS) !== FRESH;
+    return isUnchanged && held !== -1 && held !== value && filter(values[held]!, values[value]!);
   });
   if (found === undefined) return undefined;
   const { flight, round } = found;
   const winner = values[heldBefore(recording, round, flight.to)]!;
   const loser = values[flight.value]!;
-  const action = `gets ${valueText(loser, recording.values)}, but keeps ${valueText(winner, recording.values)}`;
-  const sentence = `Node ${flight.to} ${action}.${compareWrites(recording, winner, loser)}`;
-  return moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]);
+  const sentence = `Node ${flight.to} gets ${valueText(loser, values)}, but keeps ${valueText(winner, values)}.`;
+  return { moment: moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]), winner, loser };
 }
 
-/** How the winner differs from the loser, if each was written only once. */
-function compareWrites({ scenario, key, features, values }: Recording, winner: string, loser: string): string {
+/** How the winner differs from the loser, if each was written only once, and whether last-writer-wins picks it. */
+function compareWrites(
+  { scenario, key, features, values }: Recording,
+  winner: string,
+  loser: string,
+): { readonly sentence: string; readonly isRight: boolean } | undefined {
   const [won, lost] = [winner, loser].map((value) => {
     const writes = scenario.writes.filter((write) => write.key === key && write.value === value);
     return writes.length === 1 ? writes[0] : undefined;
   });
-  if (won === undefined || lost === undefined || !features.includes('merge')) return '';
+  if (won === undefined || lost === undefined || !features.includes('merge')) return undefined;
   const name = valueText(winner, values);
-  if (won.version !== lost.version)
-    return ` Of the two, ${name} has the ${won.version > lost.version ? 'higher' : 'lower'} version number.`;
-  if (won.node === lost.node) return ' Both have the same version number and the same writer.';
-  return (
-    ' Their version numbers tie, ' +
-    `and ${name} was written on the node with the ${won.node > lost.node ? 'higher' : 'lower'} ID.`
-  );
+  const isRight = (won.version - lost.version || won.node - lost.node) > 0;
+  const rank = isRight ? 'higher' : 'lower';
+  if (won.version !== lost.version) return { isRight, sentence: `Of the two, ${name} has the ${rank} version number.` };
+  if (won.node === lost.node) return { isRight, sentence: 'Both have the same version number and the same writer.' };
+  return { isRight, sentence: `Their version numbers tie, and ${name} was written on the node with the ${rank} ID.` };
 }
 
 /** The rounds in which another value gains the majority. They name no node, so they also suit an incident. */
@@ -213,7 +255,7 @@ function tombstoneMoments(recording: Recording): (Moment | undefined)[] {
     if (node === -1) continue;
     const expiry = moment(
       { round, at: END_OF_ROUND },
-      `The tombstone expires on node ${node}, which forgets the delete.`,
+      `Node ${node} discards its tombstone, and so forgets the delete.`,
       [node],
     );
     const deleted = frames.findIndex(({ holders }) => (holders[tombstone] ?? 0) > 0);

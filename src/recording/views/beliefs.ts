@@ -1,18 +1,19 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isPartition } from '../../sim/changes.ts';
 import {
-  falsePositivesPerNode,
   faultyNodeOf,
   hasManyFalseDeaths,
   holdsSince,
   isDown,
   isFinal,
-  latestPartitionSide,
   liveNodes,
   opinionOf,
   partitionSide,
+  splitsIntoGroups,
+  statesOf,
 } from '../reading.ts';
-import type { Frame, Recording } from '../recording.ts';
+import type { Frame, NodeState, Recording } from '../recording.ts';
+import type { Role } from './roles.ts';
 import { describeMembership } from './membership-messages.ts';
 import { membershipOutcome } from './outcomes.ts';
 import { describeHolders } from './values.ts';
@@ -27,6 +28,14 @@ const FALSELY_DEAD: Category = {
   meaning: 'a peer considers it dead, although it is running',
   isRare: true,
 };
+const CLEARED: Category = {
+  label: 'falsely dead before',
+  role: 'cleared',
+  meaning: 'was wrongly declared dead, but no peer considers it dead now',
+  isRare: true,
+};
+/** By the thirds of its peers that consider a node dead. */
+const DEAD_ROLES = ['deadToFew', 'deadToMany', 'dead'] as const;
 /** By belief code. */
 const BELIEF_ROLES = ['empty', 'suspect', 'aware'] as const;
 const SIDES: readonly Category[] = [
@@ -48,7 +57,7 @@ export const BELIEFS_VIEW: View = {
       return [
         { label: 'seen alive', role: 'empty', meaning: 'all of its peers consider it alive' },
         { label: 'suspected', role: 'suspect', meaning: 'a peer suspects it', isRare },
-        FALSELY_DEAD,
+        ...deathCategories(recording),
       ];
     }
     return [
@@ -65,9 +74,7 @@ export const BELIEFS_VIEW: View = {
   subject(recording, frame) {
     if (recording.cluster?.subject !== undefined) return recording.cluster.subject;
     // A partition between groups is about the whole cluster, even if a node also crashes.
-    const side = latestPartitionSide(recording, Infinity);
-    if (side !== undefined && side.length > 1 && side.length < recording.scenario.nodes - 1) return undefined;
-    if (harmsBystanders(recording, frame)) return undefined;
+    if (splitsIntoGroups(recording) || isAboutFalseDeaths(recording, frame)) return undefined;
     return (
       (isFinal(recording, frame) ? leastKnownCrash : latestCrash)(recording, frame) ?? faultyNodeOf(recording, frame)
     );
@@ -77,10 +84,10 @@ export const BELIEFS_VIEW: View = {
     const isLasting = !recording.features.includes('sync') && partitionSide(recording, frame.round) === undefined;
     return isLasting || isFinal(recording, frame) ? splitIn(recording, frame) : undefined;
   },
-  classify({ subject, split }) {
+  classify({ recording, subject, split }) {
     if (split !== undefined) return (_, node) => SIDES[split.camps[0].includes(node) ? 0 : 1]!.role;
     if (subject !== undefined) return (_state, _node, belief) => BELIEF_ROLES[belief]!;
-    return ({ seenAs }) => (seenAs === 'alive' ? 'empty' : seenAs);
+    return classifyReputation(recording);
   },
   describeMessages: describeMembership,
   outcome: membershipOutcome,
@@ -101,18 +108,44 @@ export const BELIEFS_VIEW: View = {
   },
 };
 
-/**
- * Whether false positives about nodes without a fault are the story of the run. A simulation is judged as a whole, so
- * that its symbols keep one meaning. A real cluster runs without end, and is judged by the round on screen.
- */
-function harmsBystanders(recording: Recording, shown: Frame): boolean {
-  const { features, followed, frames, cluster } = recording;
-  const isPermanent = !features.includes('suspicion');
-  return (cluster === undefined ? frames : [shown]).some((frame) => {
-    const isFalselyDead = (node: NodeId): boolean => !isDown(frame, node) && opinionOf(recording, frame, node).dead > 0;
-    if (isPermanent && frame.falselyDead > followed.filter(isFalselyDead).length) return true;
-    return hasManyFalseDeaths(recording, frame);
+/** In a partition, every node is soon dead to some peer, so the picture shows to how many. */
+function countsPairs(recording: Recording): boolean {
+  return recording.cluster === undefined && splitsIntoGroups(recording);
+}
+
+function deathCategories(recording: Recording): Category[] {
+  const { cluster, features, scenario } = recording;
+  if (!countsPairs(recording)) {
+    // A refutation often corrects a false death within its round, so the node keeps a mark.
+    return cluster === undefined && features.includes('suspicion') ? [FALSELY_DEAD, CLEARED] : [FALSELY_DEAD];
+  }
+  const peersIn = (thirds: number): number => Math.floor((thirds * (scenario.nodes - 1)) / 3);
+  return DEAD_ROLES.map((role, index) => {
+    const range = [...new Set([peersIn(index) + 1, peersIn(index + 1)])];
+    const meaning = `is running, but considered dead by ${range.join(' to ')} of its peers`;
+    return { label: `falsely dead to ${range.join('-')}`, role, meaning, isRare: true };
   });
+}
+
+function classifyReputation(recording: Recording): (state: NodeState) => Role {
+  const isGraded = countsPairs(recording);
+  const keepsMark = deathCategories(recording).includes(CLEARED);
+  return ({ seenAs, deadThirds, wasFalselyDead }) => {
+    if (seenAs === 'dead') return isGraded ? DEAD_ROLES[deadThirds - 1]! : 'dead';
+    if (wasFalselyDead && keepsMark) return 'cleared';
+    return seenAs === 'alive' ? 'empty' : seenAs;
+  };
+}
+
+/**
+ * Whether false deaths are the story of the run, and not the news about one node. A simulation is judged as a whole,
+ * so that its symbols keep one meaning. A real cluster runs without end, and is judged by the round on screen.
+ */
+function isAboutFalseDeaths(recording: Recording, shown: Frame): boolean {
+  const { features, followed, falseDeaths, scenario, cluster } = recording;
+  if (cluster !== undefined) return hasManyFalseDeaths(recording, shown);
+  if (features.includes('suspicion') && scenario.faults.every(({ type }) => type === 'link')) return true;
+  return falseDeaths.some(({ peer }) => !followed.includes(peer));
 }
 
 /** The crashed node that the fewest peers consider dead. The last picture and its sentence are both about it. */
@@ -134,16 +167,20 @@ function latestCrash({ followed, frames }: Recording, frame: Frame): NodeId | un
 }
 
 function keyCount({ recording, frame, subject }: Context): KeyCount {
-  if (subject !== undefined && recording.frames.some((each) => isDown(each, subject))) {
+  if (subject !== undefined) {
     const { dead } = opinionOf(recording, frame, subject);
     return { label: `live nodes that consider node ${subject} dead`, count: dead, outOf: liveNodes(recording, frame) };
   }
-  if (latestPartitionSide(recording, Infinity) !== undefined) {
-    return { label: 'live peers that the average node wrongly considers dead', count: falsePositivesPerNode(frame) };
+  if (countsPairs(recording)) {
+    return {
+      label: 'false positives, one for each peer that considers a running node dead',
+      count: frame.falsePositives,
+    };
   }
+  const roles = statesOf(recording, frame).map(classifyReputation(recording));
   return {
-    label: 'live nodes, anywhere in the cluster, that have been wrongly declared dead so far',
-    count: frame.everFalselyDead,
+    label: 'running nodes that are, or have been, wrongly considered dead',
+    count: roles.filter((role, node) => (role === 'dead' || role === 'cleared') && !isDown(frame, node)).length,
   };
 }
 

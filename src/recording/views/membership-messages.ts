@@ -34,9 +34,15 @@ export function describeMembership(
   flights: readonly Flight[],
   context: Context,
 ): (flight: Flight) => MessageLook | undefined {
-  const { recording, frame, subject } = context;
-  const failed = failedProbes(flights, context);
+  const { recording, frame } = context;
   const side = new Set(latestPartitionSide(recording, frame.round));
+  // Where nodes refute, the news about a slow node shows the mechanism, whatever the nodes' symbols are about.
+  const slow =
+    recording.features.includes('suspicion') && side.size === 0
+      ? recording.followed.find((node) => recording.faulty.includes(node))
+      : undefined;
+  const subject = context.subject ?? slow;
+  const failed = failedProbes(flights, { ...context, subject });
   const needsRepair = (recording.frames[frame.round - 1]?.falsePositives ?? 0) > 0;
 
   const describeSubject = (flight: Flight): MessageLook | undefined => {

@@ -34,6 +34,11 @@ const MARKERS = {
   aware: { hue: 'violet', shape: 'square', ascii: 'D', badge: 'd' },
   /** The node is up, but a peer has declared it dead. */
   dead: { hue: 'red', shape: 'diamond', ascii: '!' },
+  /** The same around a partition, for up to one third of its peers, and for up to two thirds. */
+  deadToFew: { hue: 'blue', shape: 'disc', ascii: '-' },
+  deadToMany: { hue: 'violet', shape: 'square', ascii: '=' },
+  /** The node was declared dead while it was up, but no peer considers it dead now. */
+  cleared: { hue: 'red', shape: 'square', ascii: '*' },
   firstCamp: { hue: 'green', shape: 'disc', ascii: 'A' },
   secondCamp: { hue: 'orange', shape: 'square', ascii: 'B' },
 

@@ -17,7 +17,7 @@ import { packRecording, type Packed } from '../../recording/packed-motion.ts';
 import { drawsNetwork } from '../../view/panels/network/geometry.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { warmUp } from './warm-up.ts';
-import { LOOKAHEAD_ROUNDS } from '../../recording/story/story.ts';
+import { LOOKAHEAD_ROUNDS } from '../../recording/story/moment.ts';
 import { hasGain, measureGain } from './measure-gain.ts';
 
 export interface RecordJob {
@@ -44,6 +44,7 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
   const recording = await recordRun(request, {
     listener: request.trace ? tracePrinter() : undefined,
     motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
+    hasReport: !request.trace,
     loadDemo: isDemo ? () => loadDemo(step, request.scenario) : undefined,
     async onRound(session, round) {
       // The comparison must not delay the first frame, so the whole run is sent before it.
@@ -51,7 +52,7 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
       let soFar: Packed<RunRecording> | undefined;
       const elapsed = performance.now() - start;
       if (request.streams === true && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
-        soFar = packRecording({ ...session.recording, isGrowing: true }, sentFrames);
+        soFar = packRecording({ ...session.recording, report: undefined, isGrowing: true }, sentFrames);
         sentFrames = round + 1;
         due = elapsed * INTERVAL_FACTOR;
       }

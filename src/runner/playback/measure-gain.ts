@@ -1,16 +1,34 @@
 /** Plays a step's standard scenario on the previous step's code, so that its run can end on the difference. */
-import { ALL_STEPS, dependenciesOf, standardScenario, type Step } from '../../course/content/steps.ts';
+import {
+  ALL_STEPS,
+  dependenciesOf,
+  featuredScenario,
+  standardScenario,
+  type Step,
+} from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import type { Gain } from '../../recording/recording.ts';
+import type { Gain, Metric } from '../../recording/recording.ts';
 import { figureOf, needsBaseline } from '../../recording/story/gain.ts';
+import type { Scenario } from '../../sim/scenario.ts';
 import { recordRun, type RecordOptions } from './record-run.ts';
 
-/** Only the standard run has a conclusion, on any seed. */
-export function hasGain({ step: number, scenario, inspect, hidesCauses, trace, isUnfinished }: RunRequest): boolean {
+export function hasGain(request: RunRequest): boolean {
+  const { inspect, hidesCauses, trace, isUnfinished } = request;
+  return metricOf(request) !== undefined && inspect === undefined && !trace && !hidesCauses && !isUnfinished;
+}
+
+/** Only the standard run and the featured one have a conclusion, on any seed. */
+function metricOf({ step: number, scenario }: RunRequest): Metric | undefined {
   const step = ALL_STEPS[number - 1]!;
-  if (step.improves === undefined || inspect !== undefined || trace || hidesCauses || isUnfinished) return false;
-  const standard = Object.entries({ ...standardScenario(step), seed: scenario.seed });
-  return standard.every(([name, value]) => JSON.stringify(Reflect.get(scenario, name)) === JSON.stringify(value));
+  const matches = (other: Scenario): boolean => settingsOf(other) === settingsOf(scenario);
+  if (matches(standardScenario(step))) return step.improves;
+  return matches(featuredScenario(step)) ? 'delivery' : undefined;
+}
+
+/** Everything but the seed, whatever the order of the properties. */
+function settingsOf(scenario: Scenario): string {
+  const names = [scenario, ...scenario.writes, ...scenario.faults].flatMap((each) => Object.keys(each));
+  return JSON.stringify({ ...scenario, seed: 0 }, names.sort());
 }
 
 /** The number of the step whose code runs for comparison. Optional steps are skipped. */
@@ -22,7 +40,7 @@ export function baselineOf(step: Step): number | undefined {
 /** Undefined if the previous step's code fails. */
 export async function measureGain(request: RunRequest, onRound: RecordOptions['onRound']): Promise<Gain | undefined> {
   const step = ALL_STEPS[request.step - 1]!;
-  const gain = { metric: step.improves!, mechanism: step.mechanism ?? step.title.toLowerCase() };
+  const gain = { metric: metricOf(request)!, mechanism: step.mechanism ?? step.title.toLowerCase() };
   if (!needsBaseline(gain.metric)) return gain;
   const earlier = baselineOf(step);
   if (earlier === undefined) return undefined;

@@ -1,6 +1,15 @@
 /** Turns a request into a recording of untrusted code. It runs in a child process or a browser worker. */
 import { join } from 'node:path';
-import { ALL_STEPS, viewsOf, exportsOf, fileOf, STORE_STEP, kindOf, type Step } from '../../course/content/steps.ts';
+import {
+  ALL_STEPS,
+  viewsOf,
+  reportedViewOf,
+  exportsOf,
+  fileOf,
+  STORE_STEP,
+  kindOf,
+  type Step,
+} from '../../course/content/steps.ts';
 import { asksForVariant, runTitle, simulatedNote, unwrittenNote } from '../../course/scenario/variant.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../gossip/types.ts';
@@ -15,6 +24,8 @@ import { storeCode } from '../../course/source/store-code.ts';
 import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 
 export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener' | 'isSilent'>> {
+  /** The run may be printed as text, so it needs its `report`. */
+  readonly hasReport?: boolean;
   /** Loads published nodes that replace a withheld solution. */
   readonly loadDemo?: () => CreateNode;
   /** Called before the first round and after each one. Returning a fault stops the run. */
@@ -33,6 +44,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
   const { scenario, code, key, whole, minRounds, app, inspect } = request;
   const step = ALL_STEPS[request.step - 1]!;
   const views = viewsOf(step, scenario);
+  const reportedView = app ?? reportedViewOf(step, scenario);
   const flood = new Flood(scenario);
   const size = { nodes: scenario.nodes, step: step.number, fanout: scenario.fanout, keys: scenario.writes.length };
   const settings: SessionOptions = {
@@ -40,7 +52,8 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     key,
     minRounds,
     inspect,
-    view: views.find((view) => view === options.view) ?? app ?? views[0]!,
+    view: views.find((view) => view === (options.view ?? request.view)) ?? app ?? views[0]!,
+    reportedView: options.hasReport === true ? reportedView : undefined,
     features: step.features,
     title: step.title,
     hidesCauses: request.hidesCauses,
@@ -49,7 +62,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     card: step.card,
     isSilent: options.isSilent,
     // A run about membership is not over just because its writes have converged.
-    endsEarly: whole !== true && views[0] !== 'beliefs',
+    endsEarly: whole !== true && reportedView !== 'beliefs',
     listener(event) {
       flood.listen(event);
       options.listener?.(event);

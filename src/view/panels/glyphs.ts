@@ -58,7 +58,7 @@ const MAX_TAG_LENGTH = 5;
 const NEW: Span = { text: '@', style: 'fresh' };
 const MIXED: Span = { text: '/', style: 'other' };
 /** The roles that `ofMany` counts in tenths. */
-const COUNTED: readonly Role[] = ['hot', 'cooled', 'aware', 'right'];
+const COUNTED: readonly Role[] = ['hot', 'cooled', 'aware', 'right', 'dead', 'deadToFew', 'deadToMany', 'cleared'];
 
 export function symbolOf(role: Role, unicode: boolean): Span {
   const { hue, shape, ascii: letter } = markerOf(role);
@@ -154,8 +154,7 @@ export function glyphsOf(context: Context, shapes: boolean): Glyphs {
     const first = roles[nodes[0]!]!;
     if (nodes.every((node) => roles[node] === first) && first !== 'aware') return symbols.get(first)!;
     if (symbols.has(0) || symbols.has(1)) return MIXED;
-    const isCounted = (role: Role): boolean => COUNTED.includes(role) || (role === 'dead' && !symbols.has('aware'));
-    return tenths(nodes.filter((node) => isCounted(roles[node]!)).length, nodes.length);
+    return tenths(nodes.filter((node) => COUNTED.includes(roles[node]!)).length, nodes.length);
   };
   return {
     of,
@@ -181,6 +180,7 @@ function mayOccur({ role, isRare }: Category, recording: Recording): boolean {
   if (isRare !== true) return true;
   if (role === 'down') return hasCrashes(recording);
   if (role === 'cooled') return decays(recording);
+  if (role === 'cleared') return recording.falseDeaths.length > 0;
   if (role === 'dead') return recording.frames.some(({ falselyDead }) => falselyDead > 0);
   return role !== 'suspect' || recording.frames.some(({ opinions }) => opinions.some(({ suspect }) => suspect > 0));
 }

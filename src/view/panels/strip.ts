@@ -32,9 +32,8 @@ function outcomeSoFar(context: Context): string {
     case 'values':
       return `${Math.max(0, ...frame.holders)} of ${live} agree`;
     case 'beliefs':
-      if (frame.falselyDead > 0 || subject === undefined || !isDown(frame, subject))
-        return `${frame.falselyDead} falsely dead`;
-      return `crash seen by ${opinionOf(recording, frame, subject).dead}`;
+      if (subject === undefined) return `${frame.everFalselyDead} falsely dead so far`;
+      return `${isDown(frame, subject) ? 'crash seen' : `${subject} seen dead`} by ${opinionOf(recording, frame, subject).dead}`;
     default:
       return `${rolesAfter(context).filter((role) => role === 'right').length} of ${live} nodes are correct`;
   }

@@ -1,8 +1,8 @@
 /** Where a run is, and how it moves on. Every front end keeps a `Player`, gives it time, and draws its `Cue`. */
 import type { Recording } from '../../recording/recording.ts';
-import { END_OF_ROUND } from '../../recording/story/moment.ts';
+import { END_OF_ROUND, LOOKAHEAD_ROUNDS } from '../../recording/story/moment.ts';
 import type { Spotlight } from '../../recording/story/spotlight.ts';
-import { LOOKAHEAD_ROUNDS, runningTotal, storyOf } from '../../recording/story/story.ts';
+import { runningTotal, storyOf } from '../../recording/story/story.ts';
 import { beatsIn, FLIGHT_MS, MIN_VISIBLE_MS, type Beat, type Pace } from './pace.ts';
 
 export const SPEEDS = [0.5, 1, 2, 4, 8, 16] as const;

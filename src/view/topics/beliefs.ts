@@ -11,7 +11,7 @@ import { describeHolders } from '../../recording/views/values.ts';
 
 /** Who is believed dead, by whom, and whether it is true. */
 export const BELIEFS: Topic = {
-  note: 'If one node has a fault, every other node shows what it believes about that one; "is up" and "is DOWN" give its actual state. Select a suspected or dead node to switch to it. Otherwise, or once healthy nodes are declared dead, each node shows what is believed about it. A "falsely dead" node is up, but a peer considers it dead. False positives and suspicions are counted in each direction: 2 live nodes that consider each other dead make 2 false positives.',
+  note: 'If one node has crashed, every other node shows what it believes about that one; "is up" and "is DOWN" give its actual state. Select a suspected or dead node to switch to it. Otherwise, or if healthy nodes are declared dead, each node shows what is believed about it. A "falsely dead" node is up, but a peer considers it dead. False positives and suspicions are counted in each direction: 2 live nodes that consider each other dead make 2 false positives.',
   signs: { screen: '(> delivered  ! lost)', plain: '3>7 delivered, 3!7 lost', duplicates: false, kinds: true },
   order: 'heard',
   about: subjectOf,

@@ -20,5 +20,5 @@ export const ENDINGS: Readonly<Record<Ending, { readonly sentence: string; reado
   agreed: { sentence: 'all live nodes have converged', short: 'all agree' },
   silent: { sentence: 'all nodes have stopped sending', short: 'idle' },
   quiet: { sentence: 'all nodes are idle', short: 'idle' },
-  rounds: { sentence: 'round limit reached; raise it with --rounds', short: 'last round' },
+  rounds: { sentence: 'round limit reached', short: 'last round' },
 };

@@ -132,7 +132,7 @@ describe('a curve', () => {
     ['values', { 'holds "a"': 'holds "a"', 'holds "b"': 'holds "b"' }],
     ['kill', { 'sees 17 dead': 'sees 17 dead' }],
     ['lossy', { 'falsely dead': 'falsely dead' }],
-    ['slow', { suspicions: 'sees 17 as suspect' }],
+    ['slow', { suspicions: 'suspected', 'false positives': 'falsely dead' }],
     ['deleted', { 'holds "a"': 'holds "a"', 'holds the tombstone': 'holds the tombstone' }],
   ])('of “%s” has the colour of the nodes that it counts, and of no others', (picked, same) => {
     const run = picture(picked);

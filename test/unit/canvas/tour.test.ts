@@ -33,7 +33,7 @@ test.each(screens)('screen $name has the messages that it names, and a word for 
 test.each([
   ['fast', '1 → 2 → 4 → 8 → 16'],
   ['fast-2', '10 rounds'],
-  ['finale', '94 of 97'],
+  ['finale', '80 of 97'],
   ['finale-2', '97 of 97'],
 ])('the text around screen %s relies on "%s"', (name, result) => {
   expect(resultOf(named(name), play(named(name)).run)).toContain(result);
@@ -41,13 +41,24 @@ test.each([
 
 test.each([
   ['stop-5', ['Too soon', 'You met the goal.', 'Too late']],
-  ['slow-5', ['Too short', 'You met the goal.', 'Too long']],
+  ['slow-7', ['Too short', 'You met the goal.', 'Too long']],
 ])('in the decision %s, too little and too much both fail', (name, expected) => {
   const screen = named(name);
   const verdicts = pairsIn(screen.attributes.values).map(
     ([value]) => judgeRun(screen, play(screen, value).run)!.text.split(':')[0],
   );
   expect(verdicts.filter((verdict, index) => verdict !== verdicts[index - 1])).toEqual(expected);
+});
+
+test.each([
+  ['slow-5', { node: 1, cause: 'spreading' }, { 'suspicion-timeout': '6500' }],
+  ['slow-6', { node: 4, cause: 'cooled' }, { k: '4' }],
+])('screen %s names the cause that its control run confirms', (name, death, remedy) => {
+  const screen = named(name);
+  const deathsWith = (change: object) =>
+    play({ ...screen, to: Infinity, figures: [{ ...screen.figures[0], ...change }] }).run.film!.falseDeaths;
+  expect(play(screen).run.film!.falseDeaths).toMatchObject([death]);
+  expect(deathsWith(remedy)).toEqual([]);
 });
 
 test('a guess is judged, unless it was skipped', () => {

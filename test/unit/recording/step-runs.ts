@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ALL_STEPS, fileOf, standardScenario, viewsOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, reportedViewOf, standardScenario, viewsOf } from '../../../src/course/content/steps.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
@@ -21,7 +21,7 @@ export async function runOf(
   const createNode: CreateNode = solution.createNode ?? RECIPES.calls.createNode;
   const view = viewsOf(step, scenario)[0]!;
   const { features, title, card } = step;
-  const endsEarly = view !== 'beliefs';
+  const endsEarly = reportedViewOf(step, scenario) !== 'beliefs';
   const session = new Session(
     { scenario, view, features, title, card, endsEarly, motion: 'outline', listener },
     createNode,

@@ -19,7 +19,7 @@ const runs = fc.record({
     '--partition 4@2-12',
   ),
   network: fc.constantFrom('', '--loss 0.1', '--loss 0.3', '--latency 600'),
-  writes: fc.constantFrom('--write 0=a@1', '--write 0=a@1 --write 6=b@4'),
+  writes: fc.constantFrom('', '--write 0=a@1', '--write 0=a@1 --write 6=b@4'),
   mark: fc.option(fc.nat(NODES - 1), { nil: undefined, freq: 2 }),
 });
 
@@ -89,7 +89,11 @@ test('the counts on a screen match the trace, and a tree starts only at writers'
     }
     if (recording.view === 'beliefs') continue;
     const roots = outcomeOf(recording)?.links.filter(({ from }) => from === undefined) ?? [];
-    for (const { to } of roots) expect(writes, flags).toContain(`--write ${to}=`);
+    for (const { to } of roots)
+      expect(
+        request.scenario.writes.map(({ node }) => node),
+        flags,
+      ).toContain(to);
   }
   expect(usedRules.size).toBe(countsAfter([], 0, '').length);
 });

@@ -34,6 +34,25 @@ test.each([
   expect(lines.slice(-2).join('\n')).toMatch(/^end: .*\n.*--plain/);
 });
 
+test('a few missed nodes among 1,000 keep a symbol', async () => {
+  const lines = printedPicture(await runOf(4, { nodes: 1000, k: 4 }));
+  expect(lines.findLast((text) => ROW.test(text))).toMatch(/99\d of 1,000 {2}o+\.$/);
+});
+
+test.each([
+  [6, { '!': [1, 1], '*': [1, 1] }],
+  [7, { '-': [1, 13], '=': [14, 26], '!': [27, 39] }],
+])("the symbols of step %i add up to each row's count", async (step, worth: Record<string, number[]>) => {
+  const rows = printedPicture(await runOf(step, { seed: 2 })).filter((text) => ROW.test(text));
+  expect(rows.length).toBeGreaterThan(20);
+  for (const row of rows) {
+    const [, count, symbols] = row.trim().replace(',', '').split(/ +/);
+    const total = (bound: number) => symbols!.split('').reduce((sum, each) => sum + (worth[each]?.[bound] ?? 0), 0);
+    expect(Number(count)).toBeGreaterThanOrEqual(total(0));
+    expect(Number(count)).toBeLessThanOrEqual(total(1));
+  }
+});
+
 test('rounds in which nothing changes share a row', async () => {
   expect(printedPicture(await runOf(5))).toContain(`11-20  39 of 39  ${'D'.repeat(39)}x`);
 });

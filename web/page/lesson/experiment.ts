@@ -41,7 +41,7 @@ export function renderFinale(opensAtResult = false): HTMLElement {
     const baseline = await recorder.call('play', files, FINALE.baseline);
     return [el('strong', {}, concludeFinale(recording, baseline))];
   }
-  const run = new ConcludedRun({ args: FINALE.run, view: 'values' }, { conclude });
+  const run = new ConcludedRun({ args: FINALE.run }, { conclude });
   run.start();
   if (opensAtResult) run.figure.skipToEnd();
   return el('div', { class: 'experiment' }, el('p', {}, FINALE.setting), run.figure.element, run.conclusion);

@@ -1,18 +1,21 @@
 import { expect, test } from 'vitest';
-import { createNode } from '../../../../solutions/04-rumor-decay/rumor-decay.ts';
 import { concludeFinale, FINALE } from '../../../../src/course/content/finale.ts';
 import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
-import { Session } from '../../../../src/recording/session.ts';
+import { runOf } from '../../recording/step-runs.ts';
 
-function rumorsAlone(seed: number) {
-  const { scenario } = runForArguments(FINALE.baseline.split(' '), 'solutions').request;
-  const session = new Session({ scenario: { ...scenario, seed }, view: 'rumor' }, createNode);
-  session.record(scenario.rounds);
-  return session.recording;
-}
+const [run, baseline] = await Promise.all(
+  [FINALE.run, FINALE.baseline].map((args) => {
+    const { step, scenario } = runForArguments(args.split(' '), 'solutions').request;
+    return runOf(step, scenario);
+  }),
+);
 
-test('the finale calls it luck only if rumors alone reached every node', () => {
-  const complete = rumorsAlone(3);
-  expect(concludeFinale(complete, rumorsAlone(11))).toMatch(/reached 94 of 97 live nodes\.$/);
-  expect(concludeFinale(complete, complete)).toContain('reached all 97 live nodes. That was luck');
+test('the two runs of the finale differ only in anti-entropy', () => {
+  expect(run!.scenario).toEqual(baseline!.scenario);
+  expect(run!.features).toEqual([...baseline!.features, 'sync']);
+  expect(concludeFinale(run!, baseline!)).toMatch(/reached all 97 .* reached 80 of 97 live nodes\.$/);
+});
+
+test('the finale calls it luck if rumors alone reached every node', () => {
+  expect(concludeFinale(run!, run!)).toContain('reached all 97 live nodes. That was luck');
 });

@@ -61,6 +61,53 @@ function replay(events: Event[], { nodes }: Scenario) {
   };
 }
 
+/** What had become of the peer's refutation when the event `death` declared it dead. */
+function refutationAt(trace: Event[], death: Event, scenario: Scenario) {
+  const events = trace.slice(0, trace.indexOf(death));
+  const key = `member/${death.peer}`;
+  const incarnation = (update?: Event) => Math.floor(((update?.version ?? 1) - 1) / 3);
+  const sinceRestart = (node: number) =>
+    events.slice(events.findLastIndex((event) => matches(event, { type: 'restarted', node })) + 1);
+  const storedAt = (node: number) =>
+    sinceRestart(node).findLast((event) => matches(event, { type: 'learned', node, key }))?.update;
+  const belief = events.findLast((event) => matches(event, { node: death.node, peer: death.peer }))?.belief;
+  const refutes = (update?: Event) =>
+    update?.key === key && incarnation(update) > (belief === 'suspect' ? incarnation(storedAt(death.node)) : 0);
+  const informed = replay(events, scenario).all.filter(({ id, isUp }) => isUp && refutes(storedAt(id)));
+  return {
+    hasRefuted: events.some((event) => matches(event, { node: death.peer, value: 'alive' }) && refutes(event.update)),
+    wasDelivered: sinceRestart(death.node).some(
+      (event) => matches(event, { type: 'delivered', to: death.node }) && event.message.updates?.some(refutes),
+    ),
+    informed: informed.length,
+    isHot: informed.some(({ id }) => events.findLast((event) => matches(event, { node: id, key }))!.type === 'learned'),
+  };
+}
+
+/** The facts of a finished run, and a pattern for each failure that its ending must mention. */
+export function outcomeOf(trace: Event[], scenario: Scenario, hasProbes: boolean) {
+  const { all, live, reached, aware, wronged, falselyDead } = replay(trace, scenario);
+  const crashes = all.filter(({ isUp }) => hasProbes && !isUp).map(({ id }) => ({ node: id, aware: aware(id) }));
+  const values = new Set(all.filter(({ isUp }) => isUp).map(({ value }) => value || undefined));
+  const failures = [
+    values.size > 1 && /disagree|\d+ of \d+ nodes/,
+    wronged > 0 && /wrongly declared|each side considers/,
+    falselyDead > 0 && /considered dead by a peer|each side considers/,
+    crashes.some((crash) => crash.aware < live) && /is down, but|found out/,
+  ];
+  return {
+    facts: {
+      live,
+      reached,
+      missed: live - reached,
+      crashes,
+      stillDead: falselyDead,
+      falseDeaths: Array(wronged).fill({}),
+    },
+    failures: failures.filter((pattern) => pattern !== false),
+  };
+}
+
 function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
   const upTo = (last: number) => trace.filter((event) => event.round <= last);
   const after = (last: number) => replay(upTo(last), scenario);
@@ -101,6 +148,14 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       'A partition splits the network: # nodes cannot reach the other #',
       (a, b) => hasFault({ at: round, loss: 1 }) && a + b === scenario.nodes,
     ],
+    [
+      'one-way partition begins: nodes # to # cannot reach nodes # to #',
+      (first, last, low, high) =>
+        hasFault({ at: round, oneWay: true }) &&
+        all('lost', { reason: 'cut' }).every(
+          ({ from, to }) => first <= from && from <= last && low <= to && to <= high,
+        ),
+    ],
     ['The partition heals', () => hasFault({ until: round }) && !has('lost', { reason: 'cut' })],
     ['some nodes still consider live peers dead', () => before.falselyDead > 0],
     ['becomes slow: its messages now take # ms', (latency) => hasFault({ at: round, latency })],
@@ -121,13 +176,23 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ['A client writes % on node #', (value, node) => has('wrote', { node, value })],
     [
       'on node #, which pushes it to @',
-      (from, peers) => names(peers, receivers({ from, kind: 'push', at: all('round')[0]!.at })),
+      (from, peers) => {
+        const pushes = all('sent', { from, kind: 'push', at: all('round')[0]!.at });
+        const withRumor = pushes.filter(({ message }) => message.updates.some(({ key }: Event) => key === 'rumor'));
+        return names(
+          peers,
+          withRumor.map(({ to }) => to),
+        );
+      },
     ],
     [
       'at once: % on node #, and % on node #',
       (a, first, b, second) => has('wrote', { node: first, value: a }) && has('wrote', { node: second, value: b }),
     ],
-    ['^Node # (?:now spreads the rumor too, and )?tells node #', (from, node) => has('learned', { from, node })],
+    [
+      '^(?:In a sync, n|N)ode # (?:now spreads the rumor too, and )?tells node #',
+      (from, node) => has('learned', { from, node }),
+    ],
     [
       '# nodes? had it, but lost it',
       (count) =>
@@ -141,7 +206,10 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (from, to) => has('delivered', { from, to, news: 0 }) && before.all[to]!.value !== undefined,
     ],
     ['Node # pushes to node #.*sends a reply', (to, from) => has('sent', { from, to, kind: 'feedback' })],
-    ['(?:reached|reaches only|rumor on) # of # nodes', (reached, live) => now.reached === reached && now.live === live],
+    [
+      '(?:rumor (?:has )?reached|reaches only|rumor on) # of # nodes',
+      (reached, live) => now.reached === reached && now.live === live,
+    ],
     ['cools on node #', (node) => has('cooled', { node })],
     [
       'After # redundant push(?:es)?, the rumor cools on node #',
@@ -160,7 +228,14 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ],
     ['# nodes? (?:is|are) still spreading it', (count) => now.hot === count],
     ['still hot on #', (count) => now.hot === count],
-    ['they all stopped spreading it', () => now.hot === 0],
+    ['they all stopped spreading it|no node spreads it anymore', () => now.hot === 0],
+    ['It missed #', (count) => now.holding(undefined) === count],
+    ['no live node has the rumor', () => now.reached === 0],
+    [
+      'The (?:write of %|delete) was lost',
+      (value = '') => ever('wrote', { value }).length > 0 && now.holding(value) === 0,
+    ],
+    ['Node # discards its tombstone', (node) => before.all[node]!.value === '' && now.all[node]!.value === undefined],
     [
       'All # live nodes? know the rumor after #',
       (live, when) => now.reached === live && now.live === live && after(when).holding(undefined) === 0,
@@ -181,8 +256,10 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         compares(value, loser, reason),
     ],
     [
-      'carries % to the other side, from node # to node #',
-      (value, from, node) => has('learned', { from, node, value }),
+      'A (sync|push) carries (?:%|the rumor) to the other side, from node # to node #',
+      (carrier, value = 'a', from, node) =>
+        has('learned', { from, node, value }) &&
+        has('delivered', { from, to: node, kind: carrier === 'sync' ? 'delta' : 'push' }),
     ],
     ['Now # of # live nodes hold %', (count, live, value) => now.holding(value) === count && now.live === live],
     ['every live node holds %', (value) => now.holding(value) === now.live],
@@ -213,12 +290,15 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         all('sent', { round: round - 1, from: peer, kind: 'ack' }).some(({ message }) => message.origin === node),
     ],
     [
-      'After # rounds? with no refutation, node # (wrongly )?declares node # dead',
-      (rounds, node, wrongly, peer) => {
-        const { at } = all('believes', { node, peer, belief: 'dead' })[0]!;
-        const refutations = ever('learned', { node, key: `member/${peer}`, value: 'alive' });
-        const isLate = (event: Event) => event.at <= at && event.at > at - 1000 * rounds + 50;
-        return !refutations.some(isLate) && now.all[peer]!.isUp === (wrongly !== undefined);
+      'Node # wrongly declares node # dead: (.+)',
+      (node, peer, reason) => {
+        const death = all('believes', { node, peer, belief: 'dead' })[0]!;
+        const { hasRefuted, wasDelivered, informed, isHot } = refutationAt(trace, death, scenario);
+        if (reason.includes('disregards')) return wasDelivered;
+        if (reason.includes('has not refuted')) return !hasRefuted;
+        if (!hasRefuted || wasDelivered) return false;
+        if (reason.includes('cannot reach')) return has('lost', { reason: 'cut' });
+        return reason.includes(` ${informed} of ${now.live} `) && reason.includes(isHot ? 'on its way' : 'cooled');
       },
     ],
     [
@@ -270,7 +350,8 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       (count, live, peer) => now.aware(peer) === count && now.live === live,
     ],
     ['Node # is (down|back)\\b', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
-    ['Despite refutations, #', (count) => now.wronged === count],
+    ['# live nodes? (?:was|were) wrongly declared', (count) => now.wronged === count],
+    ['no live node is considered dead anymore', () => now.falselyDead === 0],
     [
       'each side (still )?considers (most of the|the) other',
       (isHealing, share) => {
@@ -284,14 +365,8 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         return share === 'the' ? dead === beliefs.length : dead > beliefs.length / 2;
       },
     ],
-    [
-      'Node # refuted .* never declared dead.(?: However, #)?',
-      (peer, others = 0) => ever('believes', { peer, belief: 'dead' }).length === 0 && now.wronged === others,
-    ],
-    [
-      '^(No|\\d+) live nodes? (?:was|were) declared dead',
-      (count) => now.wronged === (count === 'No' ? 0 : count) && now.falselyDead === 0,
-    ],
+    ['Node # refuted .* never declared dead', (peer) => ever('believes', { peer, belief: 'dead' }).length === 0],
+    ['No live node was declared dead', () => now.wronged === 0 && now.falselyDead === 0],
     [
       'floods the network: it sends # (\\S+) messages',
       (count, kind) => ever('round').some((event) => all('sent', { round: event.round, kind }).length === count),

@@ -24,7 +24,7 @@ function requestFor(args: string) {
   return runForArguments(args.split(' '), 'solutions').request;
 }
 
-async function compared(step: number, seed = 1) {
+async function compared(step: number | string, seed = 1) {
   const { film } = await record(requestFor(`${step} --seed ${seed}`));
   return { ...film!, gain: film!.gain! };
 }
@@ -35,10 +35,11 @@ test.each([
   [1, /would take 1,560 messages\. With 2 random peers per node, it takes 80 messages\.$/],
   [2, /^With push gossip, the rumor spread from one node to all 40 nodes in \d+ rounds\.$/],
   [3, /^Without a merge rule, .* 2 different values\. With it, all 40 nodes agreed on "b"\.$/],
-  [4, /^Without decay, nodes had sent 3,799 messages .* after 254 messages, but 2 of 40 nodes never heard/],
+  [4, /^Without decay, nodes still sent 40 messages in round 100\. .* after round \d+, but 2 of 40 nodes never heard/],
   [5, /^Without failure detection, no node noticed the crash\. With it, all 39 live nodes knew/],
-  [7, /^Without anti-entropy, .* 20 live peers dead\. With it, .* corrected by round 3\d\.$/],
-])('step %i ends on what its mechanism gained, which is whole in watch mode at 81x10', async (step, sentence) => {
+  [7, /^Without anti-entropy, 800 false positives remained\. With it, .* from round 3\d on\.$/],
+  ['7 --write 0=a@6', /^Without anti-entropy, .* only 20 of 40 nodes\. With it, all 40 .* by round 25\.$/],
+])('play %s ends on what its mechanism gained, which is whole in watch mode at 81x10', async (step, sentence) => {
   const recording = await compared(step);
   const { ending } = storyOf(recording);
   expect(ending).toMatch(sentence);
@@ -57,7 +58,7 @@ test('step 06 compares the figures of two real runs, and explains the deaths tha
     ending:
       `Without suspicion, ${was} live nodes were wrongly declared dead in 40 rounds. ` +
       `With it, only ${is} nodes were.`,
-    detail: expect.stringContaining('normal: slow node 17 suspects healthy peers'),
+    detail: expect.stringMatching(/normal\. In \d false deaths?, the refutation was still on its way/),
   });
 });
 
@@ -148,7 +149,7 @@ test('removing a tombstone is neither an expiry nor a delete', async () => {
     storyOf(film!)
       .moments.map(({ sentence }) => sentence)
       .join(),
-  ).not.toMatch(/expires on node 0|holds the deleted|simply removes/);
+  ).not.toMatch(/Node 0 discards|holds the deleted|simply removes/);
 });
 
 test.each([

@@ -4,10 +4,13 @@ import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../../src/recording/recording.ts';
+import { factsOf } from '../../../../src/recording/story/facts.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
 import { plainLines } from '../../../../src/view/plain.ts';
 import { inspect, solutionWith } from '../events/load-source.ts';
 import { runOf } from '../step-runs.ts';
+import { isTrue } from './facts.ts';
+import { recordRun } from '../../../../src/runner/playback/record-run.ts';
 
 function sentencesOf(recording: Recording): string[] {
   const { moments, ending } = storyOf(recording);
@@ -39,7 +42,7 @@ test.each([
 });
 
 test.each([
-  [6, { suspicionTimeout: 2500 }, /28 live nodes were declared dead/],
+  [6, { suspicionTimeout: 2500 }, /28 live nodes were wrongly declared dead/],
   [5, { loss: 0.05, proxies: 0 }, /^Node \d+ pings[^.]*\. No ack/],
   [2, { rounds: 12 }, /The run ends with the rumor on 39 of 40/],
   [4, { decay: 'blind-counter' }, /\. The rumor cools on node/],
@@ -47,10 +50,53 @@ test.each([
   expect(sentencesOf(await runOf(step, changes)).join(' ')).toMatch(pattern);
 });
 
+const TIE_BREAK = 'update.writer > current.writer';
+
+function play(args: string, createNode = solutionWith(parseInt(args))) {
+  const { request } = runForArguments(args.split(' '), 'solutions');
+  return recordRun(request, { loadDemo: () => createNode, motion: 'outline', hasReport: true, onRound() {} });
+}
+
+test('step 06 tells both causes of a false death, and the trace confirms them', async () => {
+  const trace: object[] = [];
+  const recording = await runOf(6, { seed: 2, rounds: 25 }, (event) => void trace.push(event));
+  const deaths = storyOf(recording).moments.filter(({ sentence }) => sentence.includes('wrongly'));
+  expect(deaths.map(({ sentence }) => sentence).join()).toMatch(/still on its way.*cooled before/);
+  for (const { sentence, round } of deaths) expect(isTrue(sentence, round, trace, recording.scenario)).toBe(true);
+});
+
+test('code without a tie-break is not credited with one, and more rounds are not advised', async () => {
+  const recording = await play('3', solutionWith(3, TIE_BREAK, 'false'));
+  expect(sentencesOf(recording).join()).toContain('lower ID');
+  expect(plainLines(recording).join()).not.toMatch(/higher ID|--rounds/);
+});
+
+test.each([
+  ['2 --rounds 5', true],
+  ['3 --rounds 7', true],
+  ['2 --partition 20@1 --rounds 20', false],
+  ['2 --write 0=a@1 --write 9=b@1', false],
+  ['2 --loss 1', false],
+  ['5 --write 0=a@1 --k 1 --fanout 1', false],
+])('play %s advises more rounds only if they help: %s', async (args, helps) => {
+  const [short, long] = [await play(args), await play(`${args} --rounds 60`)].map(factsOf);
+  expect(short!.needsMoreRounds).toBe(helps);
+  expect(long!.held[0]!.count > short!.held[0]!.count).toBe(helps);
+});
+
+test('a write is the story of its run, while the lines for scripts stay on membership', async () => {
+  const text = plainLines(await play('7 --write 0=a@6')).join('\n');
+  expect(text).toMatch(/20 of 40 nodes, and no node spreads it[^]*heals[^]*A sync carries the rumor/);
+  expect(text).toMatch(/^round 45: for "rumor", 40 hold "a"\. sent 40 ping/m);
+  expect(text).toMatch(
+    /^end: the partition ended in round 20, .* 23982 sent, 1359 lost\. For "rumor", 40 hold "a"\.$/m,
+  );
+});
+
 test('an expired tombstone is a moment', async () => {
   const flags = '7 --nodes 2 --write 0=a@1 --write 0=@10 --kill 1@9 --revive 1@50 --grace-rounds 15 --rounds 60';
   const recording = await runOf(7, runForArguments(flags.split(' '), 'solutions').request.scenario);
-  expect(sentencesOf(recording).join(' ')).toMatch(/tombstone expires on node 0.*still holds the deleted "a"/);
+  expect(sentencesOf(recording).join(' ')).toMatch(/Node 0 discards its tombstone.*still holds the deleted "a"/);
 });
 
 test.each([

@@ -4,10 +4,12 @@ import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
 import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { LOOKAHEAD_ROUNDS, storyOf } from '../../../../src/recording/story/story.ts';
+import { factsOf } from '../../../../src/recording/story/facts.ts';
+import { LOOKAHEAD_ROUNDS } from '../../../../src/recording/story/moment.ts';
+import { storyOf } from '../../../../src/recording/story/story.ts';
 import { recordRun } from '../../../../src/runner/playback/record-run.ts';
 import { compileStep } from '../events/load-source.ts';
-import { isTrue } from './facts.ts';
+import { isTrue, outcomeOf } from './facts.ts';
 
 const SEED = Number(process.env['STORY_SEED'] ?? 1);
 const AS_NODE = `
@@ -19,12 +21,14 @@ const FAULTS = [
   '--kill 3@2 --revive 3@9',
   '--slow 3@3:600',
   '--partition 4@2-12',
+  '--partition 4@2-12:out',
+  '--kill 3@3 --slow 5@2:600 --k 1 --suspicion-timeout 2500',
 ];
 const NETWORKS = ['', '', '--loss 0.2', '--latency 300', '--latency 20-700', '--duplicate 0.2'];
 const WRITES = ['--write 0=a@1 --write 6=b@1', '--write 0=a@1 --write 6=b@7', '--write 0=a@1 --write 6=@7'];
 
 function flagsFor(step: number) {
-  const writes = step === 1 ? [''] : step === 3 ? WRITES : ['', '', '', '', ...WRITES];
+  const writes = step === 1 ? [''] : step === 3 ? WRITES : ['', '', '', '', '--write 0=a@3', ...WRITES];
   return fc
     .tuple(fc.nat(1000), fc.constantFrom(...FAULTS), fc.constantFrom(...NETWORKS), fc.constantFrom(...writes))
     .map(([seed, ...flags]) => `${step} --nodes 10 --rounds 20 --seed ${seed} ${flags.join(' ')}`);
@@ -61,9 +65,16 @@ test.each(ALL_STEPS.slice(0, 7))(
             );
           },
         });
-        const { moments, ending } = storyOf(recording);
+        const { moments, ending, detail } = storyOf(recording);
         const last = recording.frames.length - 1;
-        const told = recording.fault === undefined ? [...moments, { round: last, sentence: ending! }] : moments;
+        const told: { round: number; sentence: string }[] = [...moments];
+        if (recording.fault === undefined) {
+          const { facts, failures } = outcomeOf(trace, request.scenario, step.membership === true);
+          expect.soft(factsOf(recording), `${title}, play ${flags}`).toMatchObject(facts);
+          for (const failure of failures)
+            expect.soft(`${ending} ${detail}`, `${title}, play ${flags}`).toMatch(failure);
+          told.push(...ending!.split(/(?<=\.) /).map((sentence) => ({ round: last, sentence })));
+        }
         for (const { round, sentence } of told) {
           checked++;
           if (!isTrue(sentence, round, trace, request.scenario))

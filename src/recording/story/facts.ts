@@ -1,0 +1,112 @@
+/** How a run ended, as data. Its ending is worded from these facts. */
+import type { NodeId } from '../../gossip/types.ts';
+import { splitIn, type Split } from '../camps.ts';
+import { holdsSince, isCutOff, isDown, knownByAll, liveNodes, opinionOf, partitionSide, valueIn } from '../reading.ts';
+import type { FalseDeath, Frame, Recording } from '../recording.ts';
+import { leastKnownCrash } from '../views/beliefs.ts';
+import { VIEWS } from '../views/views.ts';
+
+/** An update that reaches no further node for this many rounds has stalled. */
+const STALLED_ROUNDS = 5;
+/** Correct code can miss this many nodes for much longer. */
+const LAST_FEW = 2;
+
+/** All counts are of the nodes that are up at the end. */
+export interface RunFacts {
+  readonly live: number;
+  /** The nodes that hold a value for the watched key, those that hold none, and those of them that once did. */
+  readonly reached: number;
+  readonly missed: number;
+  readonly lost: number;
+  /** The nodes that are still spreading the winning write, which last-writer-wins determines. */
+  readonly hot: number;
+  readonly reachedAllIn: number | undefined;
+  /** The most common value comes first. */
+  readonly held: readonly { readonly value: string; readonly count: number }[];
+  /** The value of the winning write, if no node holds it. */
+  readonly lostWrite: string | undefined;
+  /** The round limit ended the run while the winning write was spreading to nodes that it can reach. */
+  readonly needsMoreRounds: boolean;
+  /** The nodes that are down, starting with the one that the fewest peers know about. */
+  readonly crashes: readonly Crash[];
+  readonly falseDeaths: readonly FalseDeath[];
+  /** The live nodes that a peer still considers dead. */
+  readonly stillDead: number;
+  readonly split: Split | undefined;
+  readonly isPartitioned: boolean;
+}
+
+export interface Crash {
+  readonly node: NodeId;
+  /** The nodes that consider it dead, and the round since which all of them have. */
+  readonly aware: number;
+  readonly knownIn: number | undefined;
+}
+
+const FACTS = new WeakMap<Recording, RunFacts>();
+
+export function factsOf(recording: Recording): RunFacts {
+  if (!FACTS.has(recording)) FACTS.set(recording, collectFacts(recording, recording.frames.at(-1)!));
+  return FACTS.get(recording)!;
+}
+
+function collectFacts(recording: Recording, last: Frame): RunFacts {
+  const { frames, values, falseDeaths, features } = recording;
+  const live = [...last.cells.keys()].filter((node) => !isDown(last, node));
+  const empty = live.filter((node) => heldBy(last, node) === -1);
+  const held = values.map((value, index) => ({ value, count: last.holders[index] ?? 0 }));
+  return {
+    live: liveNodes(recording, last),
+    reached: last.knowing,
+    missed: last.susceptible,
+    lost: empty.filter((node) => frames.some((frame) => heldBy(frame, node) !== -1)).length,
+    hot: last.spreading,
+    reachedAllIn: knownByAll(recording),
+    held: held.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count),
+    lostWrite: held[last.latest]?.count === 0 ? values[last.latest] : undefined,
+    needsMoreRounds: needsMoreRounds(recording, last, live),
+    crashes: features.includes('probes') || recording.view === 'beliefs' ? crashesIn(recording, last) : [],
+    falseDeaths,
+    stillDead: last.falselyDead,
+    split: splitIn(recording, last),
+    isPartitioned: partitionSide(recording, last.round) !== undefined,
+  };
+}
+
+function heldBy({ cells }: Frame, node: NodeId): number {
+  return valueIn(cells[node]!);
+}
+
+function crashesIn(recording: Recording, last: Frame): Crash[] {
+  const first = leastKnownCrash(recording, last);
+  if (first === undefined) return [];
+  const others = recording.followed.filter((node) => node !== first && isDown(last, node));
+  return [first, ...others].map((node) => {
+    const awareIn = (frame: Frame): number => opinionOf(recording, frame, node).dead;
+    const knownIn = holdsSince(
+      recording,
+      (frame) => isDown(frame, node) && awareIn(frame) === liveNodes(recording, frame),
+    );
+    return { node, aware: awareIn(last), knownIn };
+  });
+}
+
+/** Code may lack the rule that replaces a value, so only progress that the run has shown counts. */
+function needsMoreRounds(recording: Recording, last: Frame, live: readonly NodeId[]): boolean {
+  const { frames, ending, view, features } = recording;
+  if (ending !== 'rounds' || VIEWS[view].messages !== 'watched' || last.spreading === 0) return false;
+  const holders = live.filter((node) => heldBy(last, node) === last.latest);
+  // A rumor cools while it waits for a partition to heal.
+  const round = features.includes('decay') ? last.round + 1 : Number.MAX_SAFE_INTEGER;
+  const isReachable = (node: NodeId): boolean =>
+    [holders[0]!, holders.at(-1)!].some((holder) => !isCutOff(recording, holder, node, round));
+  const behind = live.filter((node) => heldBy(last, node) !== last.latest);
+  const recent = frames.slice(-1 - STALLED_ROUNDS);
+  const recentlyHeld = (matches: (value: number) => boolean): boolean =>
+    holders.some((node) => recent.some((frame) => matches(heldBy(frame, node))));
+  const replaces = features.includes('merge') && recentlyHeld((value) => value !== -1 && value !== last.latest);
+  const fills = behind.length <= LAST_FEW || recentlyHeld((value) => value === -1);
+  return (
+    last.now.sent > 0 && behind.some((node) => (heldBy(last, node) === -1 ? fills : replaces) && isReachable(node))
+  );
+}
