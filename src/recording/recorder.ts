@@ -36,7 +36,7 @@ export class Recorder {
   readonly #traffic: Traffic;
   readonly #changes = new ChangeLog();
   readonly #stored: Stored[] = [];
-  readonly #refutations = new Refutations((node) => this.#values.isDown(node));
+  readonly #refutations: Refutations;
   readonly #falseDeaths: FalseDeath[] = [];
   /** Present only if the view explains beliefs. */
   readonly #probes: Probes | undefined;
@@ -53,6 +53,7 @@ export class Recorder {
     this.key = options.key ?? writes[0]?.key ?? DEFAULT_KEY;
     this.#values = new Values(nodes, view.detail === 'versions');
     this.#beliefs = new Beliefs(options.scenario, (node) => this.#values.isDown(node));
+    this.#refutations = new Refutations(options.scenario, (node) => this.#values.isDown(node));
     this.#traffic = new Traffic(nodes, view, this.key);
     if (view.detail === 'causes') this.#probes = new Probes();
     if (options.motion !== undefined) {
@@ -91,7 +92,7 @@ export class Recorder {
         break;
       case 'learned':
         if (event.update.key === this.key) this.#learn(event.node, event.update, event.from);
-        else this.#refutations.learned(this.#round, event.node, event.update, this.#delivery?.message);
+        else this.#refutations.learned(event, this.#delivery?.message);
         break;
       case 'cooled':
         if (event.key === this.key) this.#values.cooled(event.node);
@@ -101,6 +102,7 @@ export class Recorder {
         this.#delivery = undefined;
         break;
       case 'believes':
+        this.#noteDoubt(event);
         this.#believes(event.node, event.peer, BELIEF_CODES[event.belief]);
         break;
       case 'crashed':
@@ -194,15 +196,18 @@ export class Recorder {
     this.#beliefs.toggledDown(node);
   }
 
+  #noteDoubt({ at, node, peer, belief }: Extract<TraceEvent, { type: 'believes' }>): void {
+    if (belief === 'suspect') this.#refutations.suspected(at, node, peer);
+    if (!this.#beliefs.isFirstFalseDeath(peer, BELIEF_CODES[belief])) return;
+    const wasSuspect = this.#beliefs.subjects.get(peer)?.beliefs[node] === BELIEF_CODES.suspect;
+    const explanation = this.#delivery?.to === node ? {} : this.#refutations.explain(at, node, peer, wasSuspect);
+    this.#falseDeaths.push({ round: this.#round, node, peer, ...explanation });
+  }
+
   #believes(node: NodeId, peer: NodeId, belief: number): void {
-    const from = this.#delivery?.to === node ? this.#delivery.from : -1;
-    if (this.#beliefs.isFirstFalseDeath(peer, belief)) {
-      const wasSuspect = this.#beliefs.subjects.get(peer)?.beliefs[node] === BELIEF_CODES.suspect;
-      const explanation = from === -1 ? this.#refutations.explain(node, peer, wasSuspect) : {};
-      this.#falseDeaths.push({ round: this.#round, node, peer, ...explanation });
-    }
     this.#beliefs.believes(node, peer, belief);
     if (this.#probes === undefined) return;
+    const from = this.#delivery?.to === node ? this.#delivery.from : -1;
     const change = this.#changes.add(this.#round, this.#motion?.at ?? 0, node, from, belief, peer);
     if (from === -1 && belief !== BELIEF_CODES.alive) this.#probes.explain(change, node, peer);
   }

@@ -172,12 +172,13 @@ export interface FalseDeath {
   readonly peer: NodeId;
   /**
    * Why no refutation prevented it. Undefined if the protocol has none, or if `node` only heard of the death.
+   * - `early`: the suspicion timeout had not expired.
    * - `unrefuted`: the peer had not refuted.
    * - `ignored`: the refutation had been delivered to `node`.
    * - `spreading`: it had not, but it was still hot on a live node.
    * - `cooled`: it had not, and no live node was spreading it anymore.
    */
-  readonly cause?: 'unrefuted' | 'ignored' | 'spreading' | 'cooled';
+  readonly cause?: 'early' | 'unrefuted' | 'ignored' | 'spreading' | 'cooled';
   /** The live nodes that had stored the refutation, or something newer. */
   readonly informed?: number;
 }

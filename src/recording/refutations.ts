@@ -1,5 +1,7 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
 import { incarnationOf, memberKey } from '../host/node/membership.ts';
+import type { TraceEvent } from '../host/node/trace.ts';
+import type { Scenario } from '../sim/scenario.ts';
 import type { FalseDeath, Refutation } from './recording.ts';
 
 /** How far the updates about one member have spread. */
@@ -18,8 +20,12 @@ export class Refutations {
   /** By key, from the member's first refutation on. */
   readonly #spreads = new Map<string, Spread>();
   readonly #isDown: (node: NodeId) => boolean;
+  readonly #scenario: Scenario;
+  /** When each node's latest suspicion of each peer may expire. */
+  readonly #deadlines = new Map<number, number>();
 
-  constructor(isDown: (node: NodeId) => boolean) {
+  constructor(scenario: Scenario, isDown: (node: NodeId) => boolean) {
+    this.#scenario = scenario;
     this.#isDown = isDown;
   }
 
@@ -31,10 +37,15 @@ export class Refutations {
     }
   }
 
+  suspected(at: number, node: NodeId, peer: NodeId): void {
+    this.#deadlines.set(node * this.#scenario.nodes + peer, at + this.#scenario.suspicionTimeout);
+  }
+
   /** `message` is the one that the node is handling. */
-  learned(round: number, node: NodeId, update: Update, message: Message | undefined): void {
+  learned({ round, at, node, update }: Extract<TraceEvent, { type: 'learned' }>, message: Message | undefined): void {
     const { key, writer, value, version } = update;
     const incarnation = incarnationOf(version);
+    if (value === 'suspect') this.suspected(at, node, writer);
     if (writer === node && value === 'alive' && key === memberKey(node) && incarnation > 0) {
       const heard = message?.updates?.find((each) => each.key === key)?.value;
       const accusation = heard === 'suspect' || heard === 'dead' ? heard : undefined;
@@ -59,7 +70,8 @@ export class Refutations {
   }
 
   /** Call this as `node` declares `peer` dead. `wasSuspect` is whether it suspected the peer until then. */
-  explain(node: NodeId, peer: NodeId, wasSuspect: boolean): Pick<FalseDeath, 'cause' | 'informed'> {
+  explain(at: number, node: NodeId, peer: NodeId, wasSuspect: boolean): Pick<FalseDeath, 'cause' | 'informed'> {
+    if (wasSuspect && at < this.#deadlines.get(node * this.#scenario.nodes + peer)!) return { cause: 'early' };
     const spread = this.#spreads.get(memberKey(peer));
     if (spread === undefined) return wasSuspect ? { cause: 'unrefuted' } : {};
     const { refuted, stored, delivered, hot } = spread;

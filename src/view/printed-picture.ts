@@ -88,23 +88,24 @@ function rowOf(context: Context, groups: readonly NodeId[][]): Row {
   };
 }
 
-/** Each group's most common role. A role that this would hide takes the nearest place that another can spare. */
+/** One role for each group. Each role gets its share of the symbols, and at least one, where most of its nodes are. */
 function representatives(groups: readonly Role[][]): Role[] {
-  const shown = groups.map(mostCommon);
-  for (const role of new Set(groups.flat())) {
-    if (shown.includes(role)) continue;
-    const home = groups.findLastIndex((group) => group.includes(role));
-    const spare = [...shown.keys()].filter((i) => shown.indexOf(shown[i]!) !== shown.lastIndexOf(shown[i]!));
-    const [nearest = home] = spare.sort((a, b) => Math.abs(a - home) - Math.abs(b - home));
-    shown[nearest] = role;
+  const counts = groups.map(countRoles);
+  const totals = [...countRoles(groups.flat())].sort(([, a], [, b]) => a - b);
+  const shown = Array<Role>(groups.length).fill(totals.pop()![0]);
+  const free = [...groups.keys()];
+  for (const [role, total] of totals) {
+    const shareIn = (index: number): number => (counts[index]!.get(role) ?? 0) / groups[index]!.length;
+    free.sort((a, b) => shareIn(b) - shareIn(a) || b - a);
+    for (const index of free.splice(0, Math.max(1, Math.round(total / groups[0]!.length)))) shown[index] = role;
   }
   return shown;
 }
 
-function mostCommon(roles: readonly Role[]): Role {
+function countRoles(roles: readonly Role[]): Map<Role, number> {
   const counts = new Map<Role, number>();
   for (const role of roles) counts.set(role, (counts.get(role) ?? 0) + 1);
-  return [...counts].sort(([, a], [, b]) => b - a)[0]![0];
+  return counts;
 }
 
 /** Rounds that look the same share a row. A round with a key moment keeps its own. */

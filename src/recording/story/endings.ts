@@ -7,6 +7,7 @@ import { factsOf, type RunFacts } from './facts.ts';
 import { counted, outOf } from './moment.ts';
 
 const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
+  early: 'the timeout had not expired',
   spreading: 'the refutation was still on its way',
   cooled: 'the refutation had cooled before it reached the accuser',
   ignored: 'the accuser had already received a refutation',
@@ -43,10 +44,13 @@ function describeReach(recording: Recording): string {
   const { live, reached, missed, lost, hot, reachedAllIn, needsMoreRounds, isPartitioned } = factsOf(recording);
   if (reachedAllIn !== undefined) {
     const spreading = hot === 0 ? '' : ` ${counted(hot, 'node is', 'nodes are')} still spreading it.`;
-    return `All ${counted(live, 'live node')} know the rumor after ${counted(reachedAllIn, 'round')}.${spreading}`;
+    const isLate = recording.scenario.writes.every(({ round }) => round > 1);
+    const when = isLate ? `by round ${reachedAllIn}` : `after ${counted(reachedAllIn, 'round')}`;
+    return `All ${counted(live, 'live node')} know the rumor ${when}.${spreading}`;
   }
   const share = outOf(reached, live, 'node');
-  if (lost > 0) return `The run ends with the rumor on ${share}. Another ${counted(lost, 'node')} had it, but lost it.`;
+  if (lost > 0)
+    return `The run ends with the rumor on ${share}. Of the others, ${counted(lost, 'node')} had it, but lost it.`;
   if (reached === 0) return 'In the end, no live node has the rumor.';
   if (isPartitioned) return `The run ends with the rumor on ${share}, and the network still partitioned.`;
   // A later sync can still carry a rumor that has cooled.
@@ -106,12 +110,17 @@ export function membershipFailures(recording: Recording): string[] {
   return recording.hidesCauses === true ? [] : [...describeFalseDeaths(facts), ...describeUndetected(facts)];
 }
 
-function describeFalseDeaths({ falseDeaths, stillDead, split, isPartitioned }: RunFacts): string[] {
+function describeFalseDeaths({ falseDeaths, stillDead, mostDoubted, split, isPartitioned }: RunFacts): string[] {
   if (split !== undefined) {
     const state = isPartitioned ? 'is partitioned' : 'stays split';
     return [`The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`];
   }
-  const remaining = `At the end, ${counted(stillDead, 'live node is', 'live nodes are')} considered dead by a peer.`;
+  const peers = counted(mostDoubted?.peers ?? 0, 'peer');
+  const bound = mostDoubted?.peers === 1 ? peers : `up to ${peers}`;
+  const remaining =
+    stillDead === 1
+      ? `At the end, live node ${mostDoubted!.node} is considered dead by ${peers}.`
+      : `At the end, ${stillDead} live nodes are considered dead by ${bound} each.`;
   if (falseDeaths.length === 0) return stillDead === 0 ? [] : [remaining];
   const declared = `${counted(falseDeaths.length, 'live node was', 'live nodes were')} wrongly declared dead`;
   return stillDead === 0 ? [`${declared}, but no live node is considered dead anymore.`] : [`${declared}.`, remaining];

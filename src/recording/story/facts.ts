@@ -1,7 +1,17 @@
 /** How a run ended, as data. Its ending is worded from these facts. */
 import type { NodeId } from '../../gossip/types.ts';
 import { splitIn, type Split } from '../camps.ts';
-import { holdsSince, isCutOff, isDown, knownByAll, liveNodes, opinionOf, partitionSide, valueIn } from '../reading.ts';
+import {
+  holdsSince,
+  isCutOff,
+  isDown,
+  knownByAll,
+  latestHolders,
+  liveNodes,
+  opinionOf,
+  partitionSide,
+  valueIn,
+} from '../reading.ts';
 import type { FalseDeath, Frame, Recording } from '../recording.ts';
 import { leastKnownCrash } from '../views/beliefs.ts';
 import { VIEWS } from '../views/views.ts';
@@ -32,6 +42,9 @@ export interface RunFacts {
   readonly falseDeaths: readonly FalseDeath[];
   /** The live nodes that a peer still considers dead. */
   readonly stillDead: number;
+  /** The one of them that the most peers consider dead. */
+  readonly mostDoubted: { readonly node: NodeId; readonly peers: number } | undefined;
+  /** Known only if the run recorded each node's beliefs. */
   readonly split: Split | undefined;
   readonly isPartitioned: boolean;
 }
@@ -55,6 +68,7 @@ function collectFacts(recording: Recording, last: Frame): RunFacts {
   const live = [...last.cells.keys()].filter((node) => !isDown(last, node));
   const empty = live.filter((node) => heldBy(last, node) === -1);
   const held = values.map((value, index) => ({ value, count: last.holders[index] ?? 0 }));
+  const doubted = recording.subjects.map((node, index) => ({ node, peers: last.opinions[index]?.dead ?? 0 }));
   return {
     live: liveNodes(recording, last),
     reached: last.knowing,
@@ -68,7 +82,10 @@ function collectFacts(recording: Recording, last: Frame): RunFacts {
     crashes: features.includes('probes') || recording.view === 'beliefs' ? crashesIn(recording, last) : [],
     falseDeaths,
     stillDead: last.falselyDead,
-    split: splitIn(recording, last),
+    mostDoubted: doubted
+      .filter(({ node, peers }) => peers > 0 && !isDown(last, node))
+      .sort((a, b) => b.peers - a.peers)[0],
+    split: splitIn(recording.report ?? recording, last),
     isPartitioned: partitionSide(recording, last.round) !== undefined,
   };
 }
@@ -95,18 +112,21 @@ function crashesIn(recording: Recording, last: Frame): Crash[] {
 function needsMoreRounds(recording: Recording, last: Frame, live: readonly NodeId[]): boolean {
   const { frames, ending, view, features } = recording;
   if (ending !== 'rounds' || VIEWS[view].messages !== 'watched' || last.spreading === 0) return false;
+  // Without a merge rule, replicas that differ never agree.
+  if (!features.includes('merge') && latestHolders(last) < last.knowing) return false;
   const holders = live.filter((node) => heldBy(last, node) === last.latest);
   // A rumor cools while it waits for a partition to heal.
   const round = features.includes('decay') ? last.round + 1 : Number.MAX_SAFE_INTEGER;
   const isReachable = (node: NodeId): boolean =>
     [holders[0]!, holders.at(-1)!].some((holder) => !isCutOff(recording, holder, node, round));
   const behind = live.filter((node) => heldBy(last, node) !== last.latest);
-  const recent = frames.slice(-1 - STALLED_ROUNDS);
+  const recent = frames.slice(-1 - Math.min(STALLED_ROUNDS, Math.ceil(last.round / 2)));
   const recentlyHeld = (matches: (value: number) => boolean): boolean =>
     holders.some((node) => recent.some((frame) => matches(heldBy(frame, node))));
-  const replaces = features.includes('merge') && recentlyHeld((value) => value !== -1 && value !== last.latest);
+  const replaces = recentlyHeld((value) => value !== -1 && value !== last.latest);
   const fills = behind.length <= LAST_FEW || recentlyHeld((value) => value === -1);
   return (
-    last.now.sent > 0 && behind.some((node) => (heldBy(last, node) === -1 ? fills : replaces) && isReachable(node))
+    recent.some(({ now }) => now.sent > 0) &&
+    behind.some((node) => (heldBy(last, node) === -1 ? fills : replaces) && isReachable(node))
   );
 }

@@ -186,7 +186,7 @@ function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): C
   if (now >= before) return undefined;
   const facts = factsOf(recording);
   const isUnusual = now > NORMAL_FALSE_DEATHS;
-  const verdict = isUnusual ? 'That is unusually many.' : 'A few are normal.';
+  const verdict = isUnusual ? 'That is unusually many.' : 'A few mistakes are normal.';
   const remaining = facts.stillDead === 0 ? '' : `, and a peer still considers ${facts.stillDead} of them dead`;
   return {
     sentence: contrast(

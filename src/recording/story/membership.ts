@@ -241,6 +241,7 @@ function verdict(recording: Recording, change: Change): Moment {
 }
 
 function describeCause(recording: Recording, { round, node, peer, cause, informed = 0 }: FalseDeath): string {
+  if (cause === 'early') return 'it does not wait for the timeout of its latest suspicion';
   if (cause === 'ignored') return 'it has received a refutation, but disregards it';
   if (cause === 'unrefuted') {
     const isUnreachable = isCutOff(recording, node, peer, round);

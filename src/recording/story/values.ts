@@ -159,8 +159,8 @@ function conflictMoments(recording: Recording): (Moment | undefined)[] {
       .filter((choice) => choice !== undefined)
       .sort((a, b) => a.moment.round - b.moment.round || a.moment.at - b.moment.at);
   const withReason = ({ moment: bare, winner, loser }: Choice): Moment => {
-    const reason = compareWrites(recording, winner, loser)?.sentence;
-    return reason === undefined ? bare : { ...bare, sentence: `${bare.sentence} ${reason}` };
+    const ending = compareWrites(recording, winner, loser)?.ending ?? '.';
+    return { ...bare, sentence: bare.sentence.slice(0, -1) + ending };
   };
   const [wrong] = firstChoices(breaksRule);
   const right = firstChoices((winner, loser) => !breaksRule(winner, loser));
@@ -207,12 +207,12 @@ function firstKept(recording: Recording, filter: ChoiceFilter): Choice | undefin
   return { moment: moment(found, sentence, [flight.from, flight.to], [valueLeg(recording, [flight])]), winner, loser };
 }
 
-/** How the winner differs from the loser, if each was written only once, and whether last-writer-wins picks it. */
+/** If each value was written once: whether last-writer-wins picks the winner, and how to end the sentence about it. */
 function compareWrites(
   { scenario, key, features, values }: Recording,
   winner: string,
   loser: string,
-): { readonly sentence: string; readonly isRight: boolean } | undefined {
+): { readonly ending: string; readonly isRight: boolean } | undefined {
   const [won, lost] = [winner, loser].map((value) => {
     const writes = scenario.writes.filter((write) => write.key === key && write.value === value);
     return writes.length === 1 ? writes[0] : undefined;
@@ -220,10 +220,13 @@ function compareWrites(
   if (won === undefined || lost === undefined || !features.includes('merge')) return undefined;
   const name = valueText(winner, values);
   const isRight = (won.version - lost.version || won.node - lost.node) > 0;
+  const isTie = won.version === lost.version;
+  if (isTie && won.node === lost.node)
+    return { isRight, ending: '. Both have the same version number and the same writer.' };
   const rank = isRight ? 'higher' : 'lower';
-  if (won.version !== lost.version) return { isRight, sentence: `Of the two, ${name} has the ${rank} version number.` };
-  if (won.node === lost.node) return { isRight, sentence: 'Both have the same version number and the same writer.' };
-  return { isRight, sentence: `Their version numbers tie, and ${name} was written on the node with the ${rank} ID.` };
+  const fact = isTie ? `${name} was written on the node with the ${rank} ID` : `${name} has the ${rank} version number`;
+  if (!isRight) return { isRight, ending: `, although ${isTie ? 'their versions tie and ' : ''}${fact}.` };
+  return { isRight, ending: `. ${isTie ? 'Their version numbers tie, and' : 'Of the two,'} ${fact}.` };
 }
 
 /** The rounds in which another value gains the majority. They name no node, so they also suit an incident. */
@@ -293,6 +296,6 @@ function plainDeleteMoments(recording: Recording): (Moment | undefined)[] {
 function resurrection(recording: Recording, change: Change | undefined): Moment | undefined {
   if (change?.from === undefined) return undefined;
   const value = valueText(recording.values[change.value - 1]!, recording.values);
-  const sentence = `Node ${change.from} still holds the deleted ${value}, and node ${change.node} takes it back.`;
+  const sentence = `Node ${change.from} holds the deleted ${value}, and node ${change.node} takes it back.`;
   return delivery(recording, change, sentence);
 }

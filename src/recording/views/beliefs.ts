@@ -123,7 +123,7 @@ function deathCategories(recording: Recording): Category[] {
   return DEAD_ROLES.map((role, index) => {
     const range = [...new Set([peersIn(index) + 1, peersIn(index + 1)])];
     const meaning = `is running, but considered dead by ${range.join(' to ')} of its peers`;
-    return { label: `falsely dead to ${range.join('-')}`, role, meaning, isRare: true };
+    return { label: `dead to ${['some', 'many', 'most'][index]}`, role, meaning, isRare: true };
   });
 }
 

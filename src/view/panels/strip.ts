@@ -31,9 +31,11 @@ function outcomeSoFar(context: Context): string {
       return `reached ${latestHolders(frame)} of ${live}`;
     case 'values':
       return `${Math.max(0, ...frame.holders)} of ${live} agree`;
-    case 'beliefs':
+    case 'beliefs': {
       if (subject === undefined) return `${frame.everFalselyDead} falsely dead so far`;
-      return `${isDown(frame, subject) ? 'crash seen' : `${subject} seen dead`} by ${opinionOf(recording, frame, subject).dead}`;
+      const { dead } = opinionOf(recording, frame, subject);
+      return isDown(frame, subject) ? `crash seen by ${dead}` : `node ${subject} seen dead by ${dead}`;
+    }
     default:
       return `${rolesAfter(context).filter((role) => role === 'right').length} of ${live} nodes are correct`;
   }

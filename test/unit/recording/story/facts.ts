@@ -92,7 +92,7 @@ export function outcomeOf(trace: Event[], scenario: Scenario, hasProbes: boolean
   const failures = [
     values.size > 1 && /disagree|\d+ of \d+ nodes/,
     wronged > 0 && /wrongly declared|each side considers/,
-    falselyDead > 0 && /considered dead by a peer|each side considers/,
+    falselyDead > 0 && /considered dead by|each side considers/,
     crashes.some((crash) => crash.aware < live) && /is down, but|found out/,
   ];
   return {
@@ -237,7 +237,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ],
     ['Node # discards its tombstone', (node) => before.all[node]!.value === '' && now.all[node]!.value === undefined],
     [
-      'All # live nodes? know the rumor after #',
+      'All # live nodes? know the rumor (?:after|by round) #',
       (live, when) => now.reached === live && now.live === live && after(when).holding(undefined) === 0,
     ],
 
@@ -295,6 +295,14 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         const death = all('believes', { node, peer, belief: 'dead' })[0]!;
         const { hasRefuted, wasDelivered, informed, isHot } = refutationAt(trace, death, scenario);
         if (reason.includes('disregards')) return wasDelivered;
+        const suspicion = trace
+          .slice(0, trace.indexOf(death))
+          .findLast(
+            (event) =>
+              matches(event, { node, peer, belief: 'suspect' }) ||
+              matches(event, { node, writer: peer, value: 'suspect' }),
+          )!;
+        if (death.at - suspicion.at < scenario.suspicionTimeout) return reason.includes('does not wait');
         if (reason.includes('has not refuted')) return !hasRefuted;
         if (!hasRefuted || wasDelivered) return false;
         if (reason.includes('cannot reach')) return has('lost', { reason: 'cut' });
@@ -339,6 +347,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         ),
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
+    ['live node # is considered dead by #', (node, peers) => now.falselyDead === 1 && now.aware(node) === peers],
     ['At the end, # live node', (count) => now.falselyDead === count],
     [
       'By round #, all # live nodes know that node #',

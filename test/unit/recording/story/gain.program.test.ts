@@ -139,7 +139,7 @@ test('a plain delete is seen to fail', async () => {
   const { film } = await record(requestFor('7 --nodes 8 --write 0=a@1 --forget 0@12'));
   expect(storyOf(film!).moments.slice(-2)).toMatchObject([
     { round: 12, sentence: 'A client deletes the key on node 0, which simply removes it.' },
-    { round: 15, sentence: expect.stringContaining('still holds the deleted "a", and node 0 takes it back') },
+    { round: 15, sentence: expect.stringContaining('holds the deleted "a", and node 0 takes it back') },
   ]);
 });
 

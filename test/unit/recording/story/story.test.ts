@@ -65,6 +65,11 @@ test('step 06 tells both causes of a false death, and the trace confirms them', 
   for (const { sentence, round } of deaths) expect(isTrue(sentence, round, trace, recording.scenario)).toBe(true);
 });
 
+test("an old suspicion's timer is not excused as a late refutation", async () => {
+  const stale = solutionWith(6, 'this.versionOf(peer) !== version', "this.stateOf(peer) !== 'suspect'");
+  expect((await play('6 --rounds 16', stale)).falseDeaths[0]).toMatchObject({ peer: 17, cause: 'early' });
+});
+
 test('code without a tie-break is not credited with one, and more rounds are not advised', async () => {
   const recording = await play('3', solutionWith(3, TIE_BREAK, 'false'));
   expect(sentencesOf(recording).join()).toContain('lower ID');
@@ -74,6 +79,7 @@ test('code without a tie-break is not credited with one, and more rounds are not
 test.each([
   ['2 --rounds 5', true],
   ['3 --rounds 7', true],
+  ['7 --write 0=a@6 --rounds 21', true],
   ['2 --partition 20@1 --rounds 20', false],
   ['2 --write 0=a@1 --write 9=b@1', false],
   ['2 --loss 1', false],
@@ -96,7 +102,7 @@ test('a write is the story of its run, while the lines for scripts stay on membe
 test('an expired tombstone is a moment', async () => {
   const flags = '7 --nodes 2 --write 0=a@1 --write 0=@10 --kill 1@9 --revive 1@50 --grace-rounds 15 --rounds 60';
   const recording = await runOf(7, runForArguments(flags.split(' '), 'solutions').request.scenario);
-  expect(sentencesOf(recording).join(' ')).toMatch(/Node 0 discards its tombstone.*still holds the deleted "a"/);
+  expect(sentencesOf(recording).join(' ')).toMatch(/Node 0 discards its tombstone.*holds the deleted "a"/);
 });
 
 test.each([
