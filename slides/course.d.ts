@@ -2,6 +2,7 @@
 declare module 'virtual:course' {
   /** Each lesson's prediction question, by step number. */
   export const questions: Readonly<Record<number, import('./question.ts').Question>>;
+  export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
   /** The repository that learners clone, and the folder that cloning creates. */
   export const repository: import('./slides.ts').Course['repository'];
   /** Loads the standalone protocol file, without its driver. Undefined if the file is withheld. */

@@ -4,6 +4,7 @@ import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository } from 'virtual:course';
+import { GossipDecision } from './element/gossip-decision.ts';
 import { GossipSim } from './element/gossip-sim.ts';
 import { GossipWalkthrough } from './element/gossip-walkthrough.ts';
 import { deckOf, pathIn } from './sections.ts';
@@ -37,6 +38,7 @@ const tallies = new Map<Element, Tally>();
 const theme = new Theme();
 
 customElements.define('gossip-sim', GossipSim);
+customElements.define('gossip-decision', GossipDecision);
 customElements.define('gossip-walkthrough', GossipWalkthrough);
 const run = linkedRunSlide(query);
 if (run === undefined) fill(document.querySelector('.slides')!);
@@ -109,6 +111,7 @@ deck.on('fragmentshown', (event) => {
   if (fragments.length === 1 && !isCopy) fragments[0]!.closest<GossipWalkthrough>('gossip-walkthrough')?.play(fragments[0]!);
 });
 deck.on('pdf-ready', async () => {
+  for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.run();
   await Promise.all([...document.querySelectorAll<GossipWalkthrough>('gossip-walkthrough')].map(({ ready }) => ready));
   await Promise.all([...document.querySelectorAll('gossip-sim')].map((sim) => standStill(sim as GossipSim)));
   requestAnimationFrame(() => {
@@ -192,6 +195,7 @@ function currentSims(): GossipSim[] {
 
 /** What goes by itself does so on the wall only: the speaker's copies are told, and paper waits for nobody. */
 function enter(): void {
+  void deck.getCurrentSlide()?.querySelector<GossipDecision>('gossip-decision')?.run();
   if (isCopy || onPaper || deck.isOverview()) return;
   updateCountdowns();
   const still = matchMedia('(prefers-reduced-motion: reduce)').matches;

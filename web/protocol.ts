@@ -1,5 +1,5 @@
 /** The data that passes between the build, the page and its workers. */
-import type { Conclusion, Experiment } from '../src/course/content/experiments.ts';
+import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
@@ -12,6 +12,8 @@ import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
 import type { Line } from '../src/terminal/line.ts';
 import type { Sequence } from '../src/view/sequence/diagram.ts';
+import type { Decision } from '../src/course/claims/decision.ts';
+import type { Figure } from '../src/course/claims/measures.ts';
 import type { Gain, ViewName } from '../src/recording/recording.ts';
 import type { RunRecording } from '../src/runner/playback/record-run.ts';
 import type { Spot } from '../src/course/scenario/replay.ts';
@@ -132,7 +134,9 @@ export interface RunnerApi {
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
   /** Repeats an experiment's run to measure it, with `flags` added to its command. */
-  conclude: (files: Files, experiment: Experiment, prediction: string) => Promise<Conclusion>;
+  conclude: (files: Files, experiment: Prediction, prediction: string) => Promise<Conclusion>;
+  /** Measures one run of a decision. */
+  trial: (files: Files, decision: Decision, value: string, seed: number) => Promise<Figure[]>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
   inspect: (files: Files, args: string, view: ViewName, inspection: Inspection) => Promise<NodeHistory>;
   inspectTest: (files: Files, step: number, inspect: string) => Promise<readonly NodeHistory[]>;

@@ -1,16 +1,36 @@
-import type { CreateNode, Update } from '../gossip/types.ts';
+import type { CreateNode, GossipNode, NodeId, NodeSetup, Update } from '../gossip/types.ts';
 
 const HOT_ROUNDS = 8;
 
-/** Spreads one rumor for a few rounds. It illustrates gossip without containing the solution to any step. */
-export const createDemoNode: CreateNode = ({ id, members, random }) => {
+/** What gossip replaces: the writer tells every other node itself, one per round. */
+export const createBroadcastNode: CreateNode = ({ id, members }) => {
+  let rumor: Update | undefined;
+  let untold: NodeId[] = [];
+  return {
+    id,
+    write(update) {
+      rumor = update;
+      untold = members.toSpliced(id, 1);
+    },
+    read: () => rumor,
+    isHot: () => rumor !== undefined,
+    handle(event) {
+      if (event.type === 'message') rumor = event.message.updates?.[0];
+      const to = event.type === 'round' ? untold.shift() : undefined;
+      return to === undefined ? [] : [{ type: 'send', to, message: { type: 'push', updates: [{ ...rumor! }] } }];
+    },
+  };
+};
+
+/** Spreads one rumor for `hotRounds`. It illustrates gossip without containing the solution to any step. */
+export function createDemoNode({ id, members, random }: NodeSetup, hotRounds = HOT_ROUNDS): GossipNode {
   let rumor: Update | undefined;
   let roundsLeft = 0;
 
   function hear(update: Update | undefined): void {
     if (update === undefined || update.version <= (rumor?.version ?? 0)) return;
     rumor = update;
-    roundsLeft = HOT_ROUNDS;
+    roundsLeft = hotRounds;
   }
 
   return {
@@ -26,4 +46,4 @@ export const createDemoNode: CreateNode = ({ id, members, random }) => {
       return [{ type: 'send', to, message: { type: 'push', updates: [{ ...rumor! }] } }];
     },
   };
-};
+}

@@ -61,7 +61,9 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     const sizes = await page.$$eval('#tour canvas', (all) =>
       all.map((each) => Math.min(each.clientWidth, each.clientHeight)),
     );
-    expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(280);
+    // A decision shares the screen with its marks.
+    const least = (await page.isVisible('.trial-goals')) ? 180 : 280;
+    expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
     story += await page.innerText('#tour-words');
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
     await page.tap('#tour-next');
@@ -80,16 +82,21 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.reload();
   await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is under 20.');
   for (const key of ['PageDown', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
-  await reach(page, 9);
+  await reach(page, 11);
   await page.goBack();
-  await reach(page, 10);
+  await reach(page, 12);
 
   await page.goto(`${url}#4?watch=stop-5`);
+  await reach(page, 23);
+  expect(await page.innerText('#tour-outcome')).toBe('');
+  await page.locator('#tour-slider').press('PageUp');
   await expectText(page, '#tour-verdict', 'Too soon');
-  await page.locator('#tour-slider').fill('2');
+  await page.tap('text=See a failure');
+  await expectText(page, '#tour-result', 'This run missed');
+  await page.locator('#tour-slider').fill('3');
   await expectText(page, '#tour-verdict', 'You met the goal');
   await page.reload();
-  await expectText(page, '#tour-value', '3 replies');
+  await expectText(page, '#tour-value', '4 in a row');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
   await page.tap('text=Full walkthrough');
@@ -97,15 +104,43 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.keyboard.press('PageDown');
   await expectText(page, '#dialog figcaption', '2 of ');
   await page.keyboard.press('Escape');
-  await page.waitForURL(/choice=3$/);
+  await page.waitForURL(/choice=4$/);
   await page.tap('#tour-write');
   await page.waitForURL(/#4$/);
   await page.goBack();
-  await reach(page, 21);
+  await reach(page, 23);
 
   await page.goto(url);
   await page.tap('text=Continue watching');
-  await reach(page, 21);
+  await reach(page, 23);
+});
+
+test('Next finishes a running picture first, and an open menu keeps the arrow keys', async () => {
+  const page = await openPhone('#1?watch=rumor-6');
+  await reach(page, 6);
+  await page.$$eval('#tour-guesses button, #tour-next', (buttons) =>
+    buttons.forEach((each) => (each as HTMLElement).click()),
+  );
+  await expectText(page, '#tour-result', 'You crashed 1 node. The news reached 99 of the other 99.');
+  await page.press('#tour-menu summary', 'Enter');
+  await page.keyboard.press('ArrowDown');
+  expect(await page.innerText(':focus')).toBe('A rumor');
+  expect(page.url()).toMatch(/rumor-6$/);
+});
+
+test("a lesson's decision runs the learner's code, and says where that fails", async () => {
+  const sources = answersUpTo(4);
+  sources[3] = sources[3]!.replace(
+    /export function createNode.*/,
+    "$& if (setup.k === 5 && setup.id === 199) throw new Error('five');",
+  );
+  const page = await openPhone('#4?section=now-break-it', sources);
+  const slider = page.locator('#lesson .decision input');
+  await slider.scrollIntoViewIfNeeded();
+  await slider.fill('3');
+  await expectText(page, '.decision > [role=status]', 'You met the goals');
+  await slider.fill('4');
+  await expect.poll(() => page.innerText('.decision > [role=status]')).toMatch(/Run 1 failed: .*five.*rumor-decay.ts:/);
 });
 
 test('the tour runs on the first 250 kB of the page, and says that the workshop is loading', async () => {
@@ -156,7 +191,7 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   while ((await page.innerText(PRIMARY)) === 'Next') await page.tap(PRIMARY);
   expect(await page.evaluate(screenFaults, PRIMARY)).toEqual([]);
   await page.tap('text=Keep watching');
-  await reach(page, 17);
+  await reach(page, 19);
   await page.goto(`${url}#4?watch=stop-5`);
   await page.tap('#tour-write');
   await page.tap('#guide button:text("Catch up")');

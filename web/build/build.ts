@@ -8,7 +8,15 @@ import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Files } from '../protocol.ts';
-import { parseTour, runsIn, TOUR_DEMO_SUFFIX, TOUR_FILE, tourDemoFile } from '../../src/canvas/model/tour.ts';
+import {
+  parseTour,
+  runsIn,
+  TOUR_DEMO_SUFFIX,
+  TOUR_FILE,
+  tourDemoFile,
+  trialsFile,
+} from '../../src/canvas/model/tour.ts';
+import { decisionsOf } from '../../src/course/content/experiments.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { Reference } from './reference.ts';
@@ -51,7 +59,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
       workers: { runner, language, intake },
     }),
   });
-  const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css'];
+  const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css', 'src/canvas/draw/trials.css'];
   const sheets = [...shared, ...STYLES.map((name) => `web/page/style/${name}.css`)];
   const style = transformSync(sheets.map((path) => readText(ROOT, path)).join('\n'), {
     loader: 'css',
@@ -72,14 +80,17 @@ function scriptElement(script: string): string {
 /** The tour's script, followed by the recordings of withheld steps in the order in which it plays them. */
 async function buildTour(reference: Reference): Promise<string[]> {
   const markdown = readText(ROOT, TOUR_FILE);
-  const runs = runsIn(parseTour(markdown));
+  const decisions = decisionsOf(ROOT);
+  const runs = runsIn(parseTour(markdown, decisions));
   const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
   const script = await bundle('tour/main.ts', {
     'generated:files': dataModule({ files: {} }),
-    'generated:tour': dataModule({ markdown }) + reference.nodesModule(steps),
+    'generated:tour': dataModule({ markdown, decisions }) + reference.nodesModule(steps),
   });
   const demos = await reference.demos();
-  const files = [...new Set(runs.map(tourDemoFile))].filter((file) => file in demos);
+  const results = Object.values(decisions).flatMap((each) => each.options.map(({ value }) => trialsFile(each, value)));
+  const replays = Object.keys(demos).filter((file) => file.endsWith(TOUR_DEMO_SUFFIX));
+  const files = [...new Set([...results, ...runs.map(tourDemoFile), ...replays])].filter((file) => file in demos);
   return [
     scriptElement(script),
     ...files.map((file) => `<script type="text/plain" id="${file}">${demos[file]}</script>`),

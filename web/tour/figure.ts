@@ -12,12 +12,15 @@ import type { Attributes, Screen } from '../../src/canvas/model/tour.ts';
 import { prefersStillness } from '../page/dom.ts';
 import { TourPicture } from './picture.ts';
 
+/** Slow enough to crash a node or two in each round. */
+const ATTACK_SECONDS_PER_ROUND = 1.5;
+
 interface Shown {
   readonly screen: Screen;
   readonly run: Run;
   readonly clip: Clip;
   readonly picture: TourPicture;
-  readonly onEnd: () => void;
+  readonly onChange: () => void;
 }
 
 export class TourFigure {
@@ -36,7 +39,7 @@ export class TourFigure {
     listenToTaps(
       canvas,
       () => places(this.#shown?.run.places.length ?? 0),
-      (node) => this.#startAt(node),
+      (node) => (this.#shown?.screen.attributes.tap === 'crash' ? this.crash(node) : this.#startAt(node)),
     );
     new ResizeObserver(() => {
       this.#surface.measureAgain();
@@ -44,15 +47,48 @@ export class TourFigure {
     }).observe(network);
   }
 
-  show(screen: Screen, figure: Attributes, run: Run, onEnd: () => void): void {
+  get isPlaying(): boolean {
+    return this.#shown?.run.head.playing === true;
+  }
+
+  /** Undefined unless the picture rests at the end of its part. */
+  get finishedRun(): Run | undefined {
+    const { run, clip } = this.#shown ?? {};
+    return run !== undefined && run.head.position >= Math.min(clip!.end, run.end) ? run : undefined;
+  }
+
+  /** `onChange` is called whenever the picture starts or stops. */
+  show(screen: Screen, figure: Attributes, run: Run, onChange: () => void): void {
     const clip = clipOf(screen, run);
-    this.#shown = { screen, run, clip, onEnd, picture: new TourPicture(run, figure, clip) };
+    this.#shown = { screen, run, clip, onChange, picture: new TourPicture(run, figure, clip) };
     this.#title.textContent = screen.figures.length > 1 ? (figure.title ?? '') : '';
     this.#round.hidden = 'untimed' in screen.attributes || screen.figures.length > 1;
     this.#surface.canvas.ariaLabel = `A network of ${run.places.length} nodes`;
     this.element.classList.toggle('tappable', 'tap' in screen.attributes);
     this.element.classList.toggle('numbered', run.places.length <= NUMBERED);
-    this.#moveTo(prefersStillness() ? clip.end : clip.start);
+    if (screen.attributes.tap !== 'crash') return this.#moveTo(prefersStillness() ? clip.end : clip.start);
+    // The rumor waits for the reader's first move.
+    run.seek(clip.start);
+    this.#paint();
+    onChange();
+  }
+
+  finish(): void {
+    if (this.#shown !== undefined) this.#moveTo(this.#shown.clip.end);
+  }
+
+  /** Crashes a node, or else the first that has heard, and plays on until all the others have. */
+  crash(wanted?: number): void {
+    if (this.#shown === undefined) return;
+    const { screen, run, picture } = this.#shown;
+    const { position } = run.head;
+    const node = wanted ?? picture.looksAt(position).findIndex(({ role }) => role === 'hot');
+    if (node === -1 || picture.tapped.has(node)) return;
+    picture.tapped.add(node);
+    run.kill(node);
+    const clip = clipOf({ ...screen, from: run.now.round }, run);
+    this.#shown = { ...this.#shown, clip: { ...clip, seconds: (clip.end - clip.start) * ATTACK_SECONDS_PER_ROUND } };
+    this.#moveTo(position);
   }
 
   /** The reader asks for this, so it moves even if they prefer reduced motion. */
@@ -78,16 +114,17 @@ export class TourFigure {
     this.#shown!.run.moveTo({ position, playing: true });
     this.#ticker.start();
     this.#advance(0);
+    if (this.isPlaying) this.#shown!.onChange();
   }
 
   #advance(seconds: number): void {
-    const { run, clip, onEnd } = this.#shown!;
+    const { run, clip, onChange } = this.#shown!;
     const position = Math.min(clip.end, run.head.position + (seconds / clip.seconds) * (clip.end - clip.start));
     run.moveTo({ position, playing: position < Math.min(clip.end, run.end) });
     this.#paint();
     if (run.head.playing) return;
     this.#ticker.stop();
-    onEnd();
+    onChange();
   }
 
   #paint(): void {

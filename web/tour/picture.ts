@@ -16,6 +16,8 @@ const SUBSTITUTES = new Map<Role, Role>([[1, 2]]);
 export class TourPicture extends Picture {
   /** By the role that the view gives a node. */
   readonly legend = new Map<Role | undefined, Look>();
+  /** The nodes that the reader has crashed. They are drawn so at once, and stop when the next round begins. */
+  readonly tapped = new Set<number>();
   readonly #run: Run;
   readonly #clip: Clip;
   readonly #looks = new WeakMap<readonly Look[], readonly Look[]>();
@@ -35,10 +37,11 @@ export class TourPicture extends Picture {
   override looksAt(position: number): readonly Look[] {
     const original = super.looksAt(position);
     if (!this.#looks.has(original)) {
-      const mistaken = this.#wronglyDeclaredDead();
+      const roles = new Map<number, Role>(this.#wronglyDeclaredDead().map((node) => [node, 'dead']));
+      for (const node of this.tapped) roles.set(node, 'down');
       this.#looks.set(
         original,
-        original.map((look, node) => this.legend.get(mistaken.has(node) ? 'dead' : look.role) ?? look),
+        original.map((look, node) => this.legend.get(roles.get(node) ?? look.role) ?? look),
       );
     }
     return this.#looks.get(original)!;
@@ -85,12 +88,8 @@ export class TourPicture extends Picture {
   }
 
   /** They stay marked after they have refuted, so that the last picture shows every mistake. */
-  #wronglyDeclaredDead(): Set<number> {
-    if (!this.legend.has('dead')) return new Set();
-    const { about, values, rounds } = this.#run.film!.changes;
-    const { round } = this.#run.now;
-    return new Set(
-      about.filter((node, i) => node !== this.about && values[i] === BELIEF_CODES.dead && rounds[i]! <= round),
-    );
+  #wronglyDeclaredDead(): number[] {
+    const { film, frame } = this.#run;
+    return this.legend.has('dead') ? film!.falseDeaths.slice(0, frame!.everFalselyDead).map(({ peer }) => peer) : [];
   }
 }

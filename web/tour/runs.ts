@@ -1,33 +1,55 @@
 /** The tour's runs. They use the reference solutions, or the recordings that replace withheld ones. */
 import { solutions } from 'generated:tour';
+import { TrialsView } from '../../src/canvas/draw/trials.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import type { Settings } from '../../src/canvas/model/settings.ts';
-import { tourDemoFile } from '../../src/canvas/model/tour.ts';
-import { replayNodes } from '../../src/course/source/recorded-nodes.ts';
+import { TOUR_NODES, tourDemoFile, trialsFile } from '../../src/canvas/model/tour.ts';
+import { measureTrial } from '../../src/canvas/model/trial.ts';
+import { SEEDS, type Decision } from '../../src/course/claims/decision.ts';
+import type { Figure } from '../../src/course/claims/measures.ts';
+import { replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { unpack } from '../page/worker-client.ts';
 
 const POLL_MS = 100;
 const runs = new Map<string, Promise<Run>>();
+const views = new Map<Decision, TrialsView>();
 
 /** Screens that show the same run share it, so it is simulated once. */
-export function runFor(settings: Settings): Promise<Run> {
+export function runFor(settings: Settings, code: string | undefined): Promise<Run> {
+  // The reader may change these runs.
+  if (code !== undefined) return createRun(settings, TOUR_NODES[code]);
   const key = JSON.stringify(settings);
   if (!runs.has(key)) runs.set(key, createRun(settings));
   return runs.get(key)!;
 }
 
-async function createRun(settings: Settings): Promise<Run> {
+/** The values that the reader has tried are kept until the page is closed. */
+export function trialsOf(decision: Decision): TrialsView {
+  const createNode = solutions[Number(decision.run[0])];
+  const measure = async (value: string, seed: number, signal: AbortSignal): Promise<Figure[]> => {
+    if (createNode !== undefined) return measureTrial(decision, value, seed, createNode, signal);
+    const published = (await loadRecording(trialsFile(decision, value))) as Figure[][];
+    return published[SEEDS.indexOf(seed)]!;
+  };
+  if (!views.has(decision)) views.set(decision, new TrialsView(decision, measure));
+  return views.get(decision)!;
+}
+
+async function createRun(
+  settings: Settings,
+  createNode: CreateNode | undefined = solutions[settings.step],
+): Promise<Run> {
   const run = new Run(settings, () => []);
-  run.load(solutions[settings.step] ?? (await loadRecording(tourDemoFile(settings))));
+  run.load(createNode ?? replayNodes((await loadRecording(tourDemoFile(settings))) as NodeRecording));
   return run;
 }
 
 /** The recordings follow this script in the page. One is complete once another node follows it. */
-async function loadRecording(id: string): Promise<CreateNode> {
+async function loadRecording(id: string): Promise<unknown> {
   while (document.readyState === 'loading' && !document.getElementById(id)?.nextSibling) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
   const packed = await unpack(document.getElementById(id)?.textContent ?? '');
-  return replayNodes(JSON.parse(await packed.text()));
+  return JSON.parse(await packed.text());
 }

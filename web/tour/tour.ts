@@ -1,14 +1,15 @@
 /** Shows the screen of the tour that the address names, so that reloads, links and Back all work. */
-import { markdown } from 'generated:tour';
-import { button, el } from '../../src/canvas/draw/controls.ts';
-import { judgeGuess, judgeRun, resultOf, type Verdict } from '../../src/canvas/model/tour-clip.ts';
-import { findScreen, pairsIn, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
+import { decisions, markdown } from 'generated:tour';
+import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { judgeGuess, resultOf } from '../../src/canvas/model/tour-clip.ts';
+import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
+import type { Verdict } from '../../src/course/claims/decision.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
 import { TourFigure } from './figure.ts';
-import { runFor } from './runs.ts';
+import { runFor, trialsOf } from './runs.ts';
 
-const SCREENS = parseTour(markdown);
+const SCREENS = parseTour(markdown, decisions);
 /** A clicker sends Page Up and Page Down, or arrows. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
@@ -19,35 +20,80 @@ const KEYS: Readonly<Record<string, number>> = {
   PageUp: -1,
 };
 
+/** One showing of a screen. Work that finishes late applies only if `shown` is still the same object. */
+interface Showing {
+  readonly screen: Screen;
+  readonly choice: string | undefined;
+  /** The value of the slider, if there is one. */
+  readonly value: string | undefined;
+  /** The failed run of a decision that the reader asked for. */
+  readonly seed?: number | undefined;
+  status: 'loading' | 'loaded' | 'failed';
+  /** Next has been pressed once, to get to the result. */
+  isHurried?: boolean;
+}
+
 const figures = [new TourFigure(), new TourFigure()];
 const menu = byId<HTMLDetailsElement>('tour-menu');
 const slider = byId<HTMLInputElement>('tour-slider');
 const choices = new Map<Screen, string | undefined>();
-/** The screen and the reader's choice on it. A run that loads late plays only if this is still the same object. */
-let shown: { readonly screen: Screen; readonly choice: string | undefined } | undefined;
+let shown: Showing | undefined;
 
 export function setUpTour(): void {
   byId('tour-back').onclick = () => (currentScreen() === SCREENS[0] ? location.assign('#home') : move(-1));
-  byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : move(1));
-  byId('tour-replay').onclick = () => figures[0]!.replay();
+  byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : goOn());
+  byId('tour-replay').onclick = replay;
   slider.oninput = () => {
     const { screen } = shown!;
-    location.replace(linkTo(screen, pairsIn(screen.attributes.values)[slider.valueAsNumber]![0]));
+    location.replace(linkTo(screen, screen.options[slider.valueAsNumber]!.value));
   };
-  // A focused slider would take the arrow keys, which only someone who tabbed to it expects.
-  slider.onpointerup = () => byId('tour-next').focus({ preventScroll: true });
   addEventListener('click', ({ target }) => {
     if (!(target as Element).closest('summary')) menu.open = false;
   });
   addEventListener('keydown', (event) => {
     const { key, target, altKey, ctrlKey, metaKey } = event;
     if (shown === undefined || altKey || ctrlKey || metaKey || byId<HTMLDialogElement>('dialog').open) return;
-    if (key === 'Escape') menu.open = false;
-    if (KEYS[key] === undefined || (target === slider && key.startsWith('Arrow'))) return;
+    if (key === 'Escape' && menu.open) {
+      menu.open = false;
+      menu.querySelector('summary')!.focus();
+    }
+    if (KEYS[key] === undefined || target === slider) return;
     event.preventDefault();
+    if (menu.open) return moveInMenu(KEYS[key]);
     byId('tour-next').focus({ preventScroll: true });
-    move(KEYS[key]);
+    if (KEYS[key] > 0) goOn();
+    else move(-1);
   });
+}
+
+function moveInMenu(by: number): void {
+  const items = [...menu.querySelectorAll<HTMLElement>('summary, a')];
+  items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)!.focus();
+}
+
+/** The first press finishes a running picture, so that no reader misses its result. */
+function goOn(): void {
+  // The address changes at once, but its event comes later.
+  showScreen(currentScreen());
+  const { state } = byId('tour').dataset;
+  if (shown === undefined || state === 'ended' || state === 'failed') return move(1);
+  // A slow download or phone must not hold the reader up.
+  if (shown.isHurried && !figures[0]!.isPlaying) return move(1);
+  shown.isHurried = true;
+  for (const figure of figures) figure.finish();
+}
+
+function replay(): void {
+  const { screen, choice, value } = shown!;
+  const seed = failedSeed(shown!);
+  if (seed === undefined && screen.attributes.tap !== 'crash') return figures[0]!.replay();
+  void play({ screen, choice, value, seed, status: 'loading' });
+}
+
+/** A student edition has the recording of only one failed run for each value. */
+function failedSeed({ screen: { decision }, value }: Showing): number | undefined {
+  const trials = decision && trialsOf(decision).trials;
+  return trials?.pendingSeeds(value!).length === 0 ? trials.failedSeeds(value!)[0] : undefined;
 }
 
 export function currentScreen(): Screen | undefined {
@@ -74,13 +120,14 @@ export function showScreen(screen: Screen | undefined): void {
   const { choice } = currentRoute();
   if (screen === shown?.screen && choice === shown?.choice) return;
   const isNew = screen !== shown?.screen;
-  shown = screen && { screen, choice };
+  if (shown?.screen.decision) trialsOf(shown.screen.decision).stop();
+  shown = undefined;
   for (const figure of figures) figure.clear();
   if (screen === undefined) return;
   choices.set(screen, choice);
   showPlace(screen, choice);
   if (isNew) showText(screen);
-  void play(screen, choice);
+  void play({ screen, choice, value: showSlider(screen, choice), status: 'loading' });
 }
 
 function showPlace(screen: Screen, choice: string | undefined): void {
@@ -105,58 +152,87 @@ function showPlace(screen: Screen, choice: string | undefined): void {
 }
 
 function showText(screen: Screen): void {
-  const { text, guesses, attributes } = screen;
+  const { text, guesses, attributes, decision, options } = screen;
   byId('tour-figures').replaceChildren(...screen.figures.map((_, index) => figures[index]!.element));
   byId('tour-text').replaceChildren(
     ...text.split('**').map((part, index) => (index % 2 === 0 ? part : el('strong', {}, part))),
   );
   byId('tour-guesses').replaceChildren(
     ...guesses.map((guess, index) => button(guess.text, () => move(1, String(index)))),
+    ...(attributes.tap === 'crash' ? [button('Crash a node that has heard', () => figures[0]!.crash())] : []),
   );
-  byId('tour-decision').hidden = attributes.slider === undefined;
+  byId('tour-decision').hidden = options.length === 0;
+  byId('tour-trials').replaceChildren(...(decision ? [trialsOf(decision).goals] : []));
+  byId('tour-history').replaceChildren(...(decision ? [trialsOf(decision).history] : []));
   byId('tour-replay').hidden = screen.figures.length > 1 || guesses.length > 0;
   const onward = guesses.length > 0 ? 'Just show me' : 'Next';
   byId('tour-next').textContent = isLast(screen) ? 'Write it yourself' : onward;
-  if (document.activeElement !== byId('tour-back')) byId('tour-next').focus({ preventScroll: true });
+  // In a frame, focusing would take the keyboard from the page around it.
+  const ownsKeyboard = window === window.top || document.hasFocus();
+  if (ownsKeyboard && document.activeElement !== byId('tour-back')) byId('tour-next').focus({ preventScroll: true });
 }
 
 /** Returns the slider's value, or undefined on a screen without one. */
-function showSlider({ attributes }: Screen, choice: string | undefined): string | undefined {
-  const values = pairsIn(attributes.values);
+function showSlider({ options }: Screen, choice: string | undefined): string | undefined {
   const index = Math.max(
     0,
-    values.findIndex(([value]) => value === choice),
+    options.findIndex(({ value }) => value === choice),
   );
-  const [value, label = ''] = values[index] ?? [];
-  slider.max = String(values.length - 1);
+  const { value, label = '' } = options[index] ?? {};
+  slider.max = String(options.length - 1);
   slider.value = String(index);
   slider.setAttribute('aria-valuetext', label);
   byId('tour-value').textContent = label;
   return value;
 }
 
-async function play(screen: Screen, choice: string | undefined): Promise<void> {
-  const request = shown;
-  const value = showSlider(screen, choice);
-  const question = SCREENS[SCREENS.indexOf(screen) - 1];
-  showResult('');
-  byId('tour').dataset.state = 'loading';
-  const runs = await Promise.all(screen.figures.map((figure) => runFor(settingsOf(screen, figure, value)))).catch(
-    () => undefined,
-  );
-  if (request !== shown) return;
-  byId('tour').dataset.state = runs === undefined ? 'failed' : 'playing';
-  if (runs === undefined) return showResult('This picture did not load. Reload the page to try again.');
-  for (const [index, run] of runs.entries()) {
-    figures[index]!.show(screen, screen.figures[index]!, run, () => {
-      showResult(resultOf(screen, run), judgeRun(screen, run) ?? (question && judgeGuess(question, Number(choice))));
-      byId('tour').dataset.state = 'ended';
-    });
+async function play(showing: Showing): Promise<void> {
+  const { screen, value, seed } = showing;
+  shown = showing;
+  for (const figure of figures) figure.clear();
+  showOutcome();
+  const playFigures = async (): Promise<void> => {
+    const runs = await Promise.all(
+      screen.figures.map((figure) => runFor(settingsOf(screen, figure, value, seed), figure.code)),
+    );
+    if (showing !== shown) return;
+    showing.status = 'loaded';
+    for (const [index, run] of runs.entries()) {
+      figures[index]!.show(screen, screen.figures[index]!, run, showOutcome);
+      if (showing.isHurried) figures[index]!.finish();
+    }
+  };
+  try {
+    await Promise.all([playFigures(), screen.decision && trialsOf(screen.decision).run(value!)]);
+  } catch {
+    showing.status = 'failed';
   }
+  if (showing === shown) showOutcome();
 }
 
-function showResult(result: string, verdict?: Verdict): void {
-  byId('tour-result').textContent = result;
-  byId('tour-verdict').textContent = verdict?.text ?? '';
+function showOutcome(): void {
+  const { screen, value, seed, status } = shown!;
+  const { finishedRun, isPlaying } = figures[0]!;
+  const isCounting = screen.decision !== undefined && trialsOf(screen.decision).trials.pendingSeeds(value!).length > 0;
+  // The marks are a decision's result. One run has its own only when the reader asks why it failed.
+  const hasResult = finishedRun !== undefined && (screen.decision === undefined || seed !== undefined);
+  const result = hasResult ? resultOf(screen, finishedRun) : '';
+  const verdict = seed === undefined ? verdictOn(shown!, hasResult) : undefined;
+  const activity = isPlaying || isCounting ? 'playing' : 'ended';
+  byId('tour').dataset.state = status === 'loaded' ? activity : status;
+  setText(
+    byId('tour-result'),
+    status === 'failed' ? 'This picture did not load. Reload the page to try again.' : result,
+  );
+  setText(byId('tour-verdict'), verdict?.text ?? '');
   byId('tour-verdict').className = verdict?.isRight === true ? 'good' : 'bad';
+  byId('tour-replay').textContent = failedSeed(shown!) === undefined ? 'Replay' : 'See a failure';
+}
+
+/** Undefined until the reader has guessed, or moved the slider. */
+function verdictOn({ screen, choice, value }: Showing, hasResult: boolean): Verdict | undefined {
+  if (choice === undefined) return undefined;
+  if (screen.decision !== undefined) return trialsOf(screen.decision).trials.verdict(value!);
+  const question = SCREENS[SCREENS.indexOf(screen) - 1];
+  return hasResult && question !== undefined ? judgeGuess(question, Number(choice)) : undefined;
 }

@@ -11,6 +11,10 @@ export function hasDemo(step: Step, scenario: Scenario): boolean {
 }
 
 export function loadDemo(step: Step, scenario: Scenario): CreateNode {
-  const packed = Uint8Array.from(atob(readText(demoFile(step, scenario))), (letter) => letter.charCodeAt(0));
-  return replayNodes(JSON.parse(new TextDecoder().decode(gunzipSync(packed))) as NodeRecording);
+  return replayNodes(readDemo(demoFile(step, scenario)) as NodeRecording);
+}
+
+export function readDemo(file: string): unknown {
+  const packed = Uint8Array.from(atob(readText(file)), (letter) => letter.charCodeAt(0));
+  return JSON.parse(new TextDecoder().decode(gunzipSync(packed)));
 }

@@ -9,10 +9,13 @@ import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
 import { guarded } from '../../src/runner/jobs/guard.ts';
 import { parse, UsageError } from '../../src/terminal/usage.ts';
+import { trialsFile } from '../../src/canvas/model/tour.ts';
+import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../src/course/claims/decision.ts';
+import { existsSync } from '../platform/files.ts';
 import { beat } from '../platform/heartbeat.ts';
 import type { Author, PageRecording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
-import { hasDemo, loadDemo } from './demos.ts';
+import { hasDemo, loadDemo, readDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
 import { loadRun, recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
 import { hasGain, measureGain } from '../../src/runner/playback/measure-gain.ts';
@@ -79,6 +82,14 @@ export async function measure(text: string, readings: readonly Reading[]): Promi
     beat('round');
     return guarded({ nodes: scenario.nodes, step: step.number }, work);
   });
+}
+
+/** Until the learner has begun a withheld step, the figures are those that were published. */
+export async function trial(decision: Decision, value: string, seed: number): Promise<Figure[]> {
+  const file = trialsFile(decision, value);
+  const { isRecorded } = chooseCode(ALL_STEPS[Number(decision.run[0]) - 1]!, 'steps', existsSync(`/${file}`));
+  if (isRecorded) return (readDemo(file) as Figure[][])[SEEDS.indexOf(seed)]!;
+  return measure(trialArguments(decision, value, seed).join(' '), conditionsOf(decision));
 }
 
 function planOf(text: string): Plan {

@@ -1,6 +1,6 @@
 /** The only place where learner code runs. */
 import type { Figure } from '../../src/course/claims/measures.ts';
-import { conclude, runsToMeasure, type Conclusion, type Experiment } from '../../src/course/content/experiments.ts';
+import { conclude, runsToMeasure, type Conclusion, type Prediction } from '../../src/course/content/experiments.ts';
 import { hintsOf } from '../../src/course/content/hints.ts';
 import { ALL_STEPS, fileOf, kindOf } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
@@ -31,7 +31,7 @@ import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
 import { captureConsole, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
-import { compare, measure } from './record.ts';
+import { compare, measure, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
@@ -43,6 +43,7 @@ serve<RunnerApi>(
     locate,
     play: withFiles(recordWithFallback),
     conclude: withFiles(concludeExperiment),
+    trial: withFiles(trial),
     inspect: withFiles(inspectWithFallback, { marksLines: true }),
     compare: withFiles(compare),
     inspectTest: withFiles(inspectTest, { marksLines: true }),
@@ -52,7 +53,7 @@ serve<RunnerApi>(
   cancel,
 );
 
-async function concludeExperiment(experiment: Experiment, prediction: string): Promise<Conclusion> {
+async function concludeExperiment(experiment: Prediction, prediction: string): Promise<Conclusion> {
   const figures: Figure[] = [];
   for (const { run, readings } of runsToMeasure(experiment)) figures.push(...(await measure(run.join(' '), readings)));
   return conclude(experiment, prediction, figures);

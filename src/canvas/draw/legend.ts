@@ -33,7 +33,8 @@ export class Legend {
 
   show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0, sent: readonly SceneMessage[] = []): void {
     const isFeatured = ({ word, role }: Look): boolean =>
-      this.#featured !== undefined && (word.startsWith(this.#featured) || role === this.#featured);
+      this.#featured !== undefined && (word.startsWith(this.#featured) || role === this.#featured ||
+        (this.#featured === 'falsely dead' && String(role).startsWith('dead')));
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look) || isFeatured(look));
     const messages = messageLooks(sent);
     const shown = [...listed, ...messages];

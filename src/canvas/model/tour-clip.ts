@@ -1,10 +1,11 @@
 /** The part of a run that a screen of the tour plays, and what the reader is told about it. */
+import type { Verdict } from '../../course/claims/decision.ts';
 import { holdsSince, liveNodes, opinionOf } from '../../recording/reading.ts';
 import type { Flight, Frame, Recording } from '../../recording/recording.ts';
 import { counted, flightsIn } from '../../recording/story/moment.ts';
 import { warpOf } from '../../recording/warp.ts';
 import type { Run } from './run.ts';
-import { pairsIn, type Screen } from './tour.ts';
+import type { Screen } from './tour.ts';
 
 const SECONDS = { message: 1.3, round: 1.2, shortest: 2.5, longest: 5 };
 /** A message has taken effect this far after its arrival, as a share of a round. */
@@ -21,7 +22,7 @@ export interface Clip {
 
 export function clipOf({ from, to, messages }: Screen, run: Run): Clip {
   const source = run.source!;
-  const end = to === 'all' ? roundOfLastNews(run) : Math.min(to, run.end);
+  const end = to === 'all' ? roundOfLastNews(run, from) : Math.min(to, run.end);
   if (messages.length > 0) source.record(end);
   const flights = flightsIn(source.recording, end);
   const featured = new Map<Flight, string>();
@@ -46,18 +47,21 @@ export function clipOf({ from, to, messages }: Screen, run: Run): Clip {
   };
 }
 
-function roundOfLastNews({ source }: Run): number {
-  let round = 1;
-  while (source!.record(round) >= round && source!.recording.frames[round]!.susceptible > 0) round++;
+/** The first round after `from` in which all live nodes have heard, or none has. */
+function roundOfLastNews({ source }: Run, from: number): number {
+  const isSpreading = ({ knowing, susceptible }: Frame): boolean => knowing > 0 && susceptible > 0;
+  let round = from + 1;
+  while (source!.record(round) >= round && isSpreading(source!.recording.frames[round]!)) round++;
   return Math.min(round, source!.record(round));
 }
 
-/** What a screen's result and goal can name. */
+/** What a screen's result can name. */
 const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => number | string>> = {
   round: ({ round }) => round,
   heard: ({ knowing }) => knowing,
   missed: ({ susceptible }) => susceptible,
   live: (frame, recording) => liveNodes(recording, frame),
+  crashed: ({ crashed }) => crashed,
   messages: ({ total }) => total.sent + total.others,
   mistakes: ({ everFalselyDead }) => everFalselyDead,
   growth: ({ round }, { frames }) => [1, ...frames.slice(1, round + 1).map(({ knowing }) => knowing)].join(' → '),
@@ -74,22 +78,6 @@ export function resultOf({ result }: Screen, { frame, film }: Run): string {
     const figure = FIGURES[name]!(frame!, film!);
     return noun === undefined ? String(figure) : counted(Number(figure), noun);
   });
-}
-
-export interface Verdict {
-  readonly isRight: boolean;
-  readonly text: string;
-}
-
-/** Undefined if the screen has no goal. Each part of a goal is an upper limit, with what to say if it is exceeded. */
-export function judgeRun({ attributes }: Screen, { frame, film }: Run): Verdict | undefined {
-  if (attributes.goal === undefined) return undefined;
-  for (const [condition, text] of pairsIn(attributes.goal)) {
-    const [name = '', limit] = condition.split(' ');
-    const figure = FIGURES[name]!(frame!, film!);
-    if (typeof figure !== 'number' || figure > Number(limit)) return { isRight: false, text };
-  }
-  return { isRight: true, text: 'You met the goal.' };
 }
 
 /** Undefined if the reader skipped the question. */

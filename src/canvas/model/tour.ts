@@ -1,12 +1,23 @@
 /** Reads the tour: chapters of screens, each of which plays a part of a `<gossip-sim>`. Its file has the format. */
+import { SEEDS, type Decision, type Option } from '../../course/claims/decision.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
-import type { NodeId } from '../../gossip/types.ts';
+import type { CreateNode, NodeId } from '../../gossip/types.ts';
+import { createBroadcastNode, createDemoNode } from '../../sim/demo-node.ts';
 import { readSettings, scenarioOf, type Settings } from './settings.ts';
+import { trialSettings } from './trial.ts';
 
 export const TOUR_FILE = 'web/tour/tour.md';
 /** Tells the tour's recordings from those of the lessons. */
 export const TOUR_DEMO_SUFFIX = '.tour.json.gz';
+
+/** What a figure's `code` can name. These solve no step, so they also run in a student edition. */
+export const TOUR_NODES: Readonly<Record<string, CreateNode>> = {
+  broadcast: createBroadcastNode,
+  gossip: (setup) => createDemoNode(setup, Infinity),
+};
+
+type Decisions = Readonly<Record<number, Decision>>;
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
@@ -37,6 +48,9 @@ export interface Screen {
   readonly from: number;
   readonly to: number | 'all';
   readonly messages: readonly FeaturedMessage[];
+  /** The lesson's decision, which supplies the run, the values of the slider, and the goals. */
+  readonly decision: Decision | undefined;
+  readonly options: readonly Option[];
   readonly text: string;
   /** Shown once the run has played, with the run's figures in place of its placeholders. */
   readonly result: string;
@@ -44,11 +58,14 @@ export interface Screen {
   readonly guesses: readonly { readonly text: string; readonly isRight: boolean }[];
 }
 
-export function parseTour(markdown: string): Screen[] {
-  return markdown.split(/^## /m).slice(1).flatMap(parseChapter);
+export function parseTour(markdown: string, decisions: Decisions = {}): Screen[] {
+  return markdown
+    .split(/^## /m)
+    .slice(1)
+    .flatMap((chapter) => parseChapter(chapter, decisions));
 }
 
-function parseChapter(markdown: string): Screen[] {
+function parseChapter(markdown: string, decisions: Decisions): Screen[] {
   const [heading = [], ...blocks] = markdown
     .trim()
     .split(/\n{2,}/)
@@ -66,6 +83,9 @@ function parseChapter(markdown: string): Screen[] {
     if (!tag.startsWith('<!-- screen ') || figures.length === 0) {
       throw new Error(`${TOUR_FILE}: expected a <gossip-sim>, or a <!-- screen --> below one, but found: ${tag}`);
     }
+    const decision = 'decision' in attributes ? decisions[chapter.step] : undefined;
+    // An instructor may have removed it from the lesson.
+    if ('decision' in attributes && decision === undefined) continue;
     const previous = screens.at(-1);
     const continues = previous?.figures.at(-1) === figures.at(-1) && Number.isFinite(previous?.to);
     screens.push({
@@ -76,6 +96,8 @@ function parseChapter(markdown: string): Screen[] {
       from: Number(attributes.from ?? (continues ? previous?.to : 0)),
       to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
       messages: pairsIn(attributes.messages).map(parseMessage),
+      decision,
+      options: decision?.options ?? pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
       text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
       result: lines.find((line) => line.startsWith('> '))?.slice(2) ?? '',
       guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),
@@ -114,21 +136,36 @@ export function findScreen(screens: readonly Screen[], step: number, name: strin
 }
 
 /** `value` is that of the screen's slider, if it has one. */
-export function settingsOf({ attributes }: Screen, figure: Attributes, value?: string): Settings {
+export function settingsOf(
+  screen: Screen,
+  figure: Attributes,
+  value = screen.options[0]?.value,
+  seed = SEEDS[0]!,
+): Settings {
+  const { attributes, decision } = screen;
+  if (decision !== undefined) return trialSettings(decision, value!, seed);
   return readSettings({
     getAttribute: (name) => (name === attributes.slider ? value : undefined) ?? figure[name] ?? null,
   });
 }
 
-/** Every run that a reader can see, in order. */
+/** Every run of a step's code that a screen opens with, in order. */
 export function runsIn(screens: readonly Screen[]): Settings[] {
   return screens.flatMap((screen) => {
-    const values = [undefined, ...pairsIn(screen.attributes.values).map(([value]) => value)];
-    return screen.figures.flatMap((figure) => values.map((value) => settingsOf(screen, figure, value)));
+    const values = [undefined, ...screen.options.map(({ value }) => value)];
+    return screen.figures
+      .filter(({ code }) => code === undefined)
+      .flatMap((figure) => values.map((value) => settingsOf(screen, figure, value)));
   });
 }
 
 /** Where a student edition keeps the recording of a run. */
 export function tourDemoFile(settings: Settings): string {
   return demoFile(ALL_STEPS[settings.step - 1]!, scenarioOf(settings)).replace('.json.gz', TOUR_DEMO_SUFFIX);
+}
+
+/** Where a student edition keeps the figures of a value's runs, in the order of their seeds. */
+export function trialsFile(decision: Decision, value: string): string {
+  const settings = trialSettings(decision, value, 0);
+  return demoFile(ALL_STEPS[settings.step - 1]!, scenarioOf(settings)).replace('.json.gz', '.trials.json.gz');
 }

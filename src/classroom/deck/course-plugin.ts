@@ -12,6 +12,7 @@ import {
   STANDALONE_FILES,
 } from '../../course/content/material.ts';
 import { styledSolution } from '../../course/content/variants.ts';
+import { decisionsOf } from '../../course/content/experiments.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
@@ -99,6 +100,7 @@ function courseModule(): string {
     `export const standalone = ${protocolLoader(STANDALONE.file)};`,
     `export const reliable = ${protocolLoader(RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
+    `export const decisions = ${JSON.stringify(decisionsOf(ROOT))};`,
     `export const repository = ${JSON.stringify(repositoryOf(originOf(ROOT)))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,
   ].join('\n');

@@ -1,7 +1,10 @@
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
-import { scenarioOf } from '../../canvas/model/settings.ts';
-import { parseTour, runsIn, TOUR_FILE, tourDemoFile } from '../../canvas/model/tour.ts';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { scenarioOf, type Settings } from '../../canvas/model/settings.ts';
+import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/model/tour.ts';
+import { measureTrial, trialSettings } from '../../canvas/model/trial.ts';
+import { SEEDS, Trials, type Decision } from '../../course/claims/decision.ts';
+import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
 import {
   ALL_STEPS,
@@ -23,7 +26,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
 import { incidentPages } from '../../course/content/incidents.ts';
 import { FINALE } from '../../course/content/finale.ts';
-import { experimentsOf } from '../../course/content/experiments.ts';
+import { decisionsOf, experimentsOf, isDecision } from '../../course/content/experiments.ts';
 
 /** Its imports include the simulator and the recorder. */
 const THIS_FILE = 'src/classroom/publish/record-demos.ts';
@@ -39,35 +42,70 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
-  const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step)).map(({ run }) => run.join(' '));
+  const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step))
+    .filter((each) => !isDecision(each))
+    .map(({ run }) => run.join(' '));
   const commands = [FINALE.run, FINALE.baseline, ...experiments, ...pages.flatMap(commandsIn)];
   const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({
     ...run,
     file: demoFile(run.step, run.scenario),
   }));
-  const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
+  const read = readerOf(ROOT);
+  const demos = new Map<string, Buffer>();
+  const decisions = decisionsOf(ROOT);
+  const shown = runsIn(parseTour(readText(ROOT, TOUR_FILE), decisions));
+  for (const step of REQUIRED_STEPS.filter(({ number }) => number > released && number in decisions)) {
+    shown.push(...(await recordTrials(step, decisions[step.number]!, read, demos)));
+  }
+  const tourRuns = shown.map((settings) => ({
     step: ALL_STEPS[settings.step - 1]!,
     scenario: scenarioOf(settings),
     file: tourDemoFile(settings),
   }));
-  const read = readerOf(ROOT);
-  const demos = new Map<string, Buffer>();
   for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
     if (step.number <= released || demos.has(file)) continue;
-    demos.set(file, await recordDemo(step, scenario, read));
+    demos.set(file, await recordDemo(step, scenario, read, (createNode) => recordNodes(scenario, createNode)));
   }
   return demos;
 }
 
+/** Adds the figures of each value to `demos`. Returns the failed runs that the tour can replay. */
+async function recordTrials(
+  step: Step,
+  decision: Decision,
+  read: FileReader,
+  demos: Map<string, Buffer>,
+): Promise<Settings[]> {
+  const trials = new Trials(decision);
+  for (const { value } of decision.options) {
+    const packed = await recordDemo(step, [decision, value], read, (createNode) =>
+      Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
+    );
+    demos.set(trialsFile(decision, value), packed);
+    for (const figures of JSON.parse(gunzipSync(packed).toString())) trials.add(value, figures);
+  }
+  return decision.options.flatMap(({ value }) =>
+    trials
+      .failedSeeds(value)
+      .slice(0, 1)
+      .map((seed) => trialSettings(decision, value, seed)),
+  );
+}
+
 /** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */
-async function recordDemo(step: Step, scenario: Scenario, read: FileReader): Promise<Buffer> {
+async function recordDemo(
+  step: Step,
+  input: object,
+  read: FileReader,
+  record: (createNode: CreateNode) => unknown,
+): Promise<Buffer> {
   const solution = importGraph([`solutions/${fileOf(step)}`], read, () => true);
   const sources = [...solution.files, ...importGraph([THIS_FILE], read, () => true).files];
-  const entry = entryFor([JSON.stringify(scenario), ...sources.map(([name, text]) => `${name}\0${text}`)], 'txt');
+  const entry = entryFor([JSON.stringify(input), ...sources.map(([name, text]) => `${name}\0${text}`)], 'txt');
   const cached = solution.isComplete ? readEntry(entry) : undefined;
   if (cached !== undefined) return Buffer.from(cached, 'base64');
   const createNode = await loadCode(join(ROOT, 'solutions'), step);
-  const demo = gzipSync(JSON.stringify(recordNodes(scenario, createNode)), { level: 9 });
+  const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9 });
   writeEntry(entry, demo.toString('base64'));
   return demo;
 }

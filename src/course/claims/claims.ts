@@ -4,7 +4,7 @@
  */
 import type { CreateNode } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { Refusal } from '../../platform/refusal.ts';
 import { kindOf, type Step } from '../content/steps.ts';
 import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
@@ -30,6 +30,8 @@ export interface Claim {
   readonly conditions: readonly Condition[];
 }
 
+class ClaimError extends Refusal {}
+
 const CLAIM = /^<!-- claim(?: play (.+?))?: (.+) -->\s*$/;
 const CONDITION = /^(?:(median|quoted) )?(\w+)(?:@([1-9]\d*))? = (.+)$/;
 const READING = /^(\w+)(?:@([1-9]\d*))?$/;
@@ -39,15 +41,15 @@ const RANGE = /^(?=.*\d)(\d*)\.\.(\d*)$/;
 export function parseClaim(line: string): Claim | undefined {
   if (!/^\s*<!--\s*claim/.test(line)) return undefined;
   const [, play, conditions] = CLAIM.exec(line) ?? [];
-  if (conditions === undefined) throw new UsageError(`${line}: expected <!-- claim: MEASURE = VALUE -->`);
+  if (conditions === undefined) throw new ClaimError(`${line}: expected <!-- claim: MEASURE = VALUE -->`);
   return { play, conditions: conditions.split(';').map((text) => parseCondition(text.trim())) };
 }
 
-function parseCondition(text: string): Condition {
+export function parseCondition(text: string): Condition {
   const [, scope = 'every', measure = '', round, expected = ''] = CONDITION.exec(text) ?? [];
   if (!Object.hasOwn(MEASURES, measure)) {
     const known = Object.keys(MEASURES).join(', ');
-    throw new UsageError(`claim "${text}": expected MEASURE = VALUE, with one of ${known}`);
+    throw new ClaimError(`claim "${text}": expected MEASURE = VALUE, with one of ${known}`);
   }
   const seeds = scope as Condition['seeds'];
   return { text, measure: measure as Measure, round: round ? Number(round) : undefined, seeds, expected };
@@ -57,7 +59,7 @@ function parseCondition(text: string): Condition {
 export function parseReading(text: string): Reading {
   const [, measure = '', round] = READING.exec(text) ?? [];
   if (!Object.hasOwn(MEASURES, measure)) {
-    throw new UsageError(`"${text}" is not a measure; expected one of ${Object.keys(MEASURES).join(', ')}`);
+    throw new ClaimError(`"${text}" is not a measure; expected one of ${Object.keys(MEASURES).join(', ')}`);
   }
   return { measure: measure as Measure, round: round ? Number(round) : undefined };
 }
@@ -72,12 +74,17 @@ export function isMet({ expected }: Condition, figure: Figure): boolean {
  * Returns each condition's figure in one run. A condition may name a round after the scenario's last, to check that
  * an outcome lasts. `guard` wraps every call into the step's code.
  */
-export function measureRun(
+export function measureRun(...args: Parameters<typeof measureByRound>): Figure[] {
+  return [...measureByRound(...args)].at(-1) ?? [];
+}
+
+/** The same, for a caller that must stay responsive. It yields the figures so far after each round. */
+export function* measureByRound(
   { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Reading[] },
   createNode: CreateNode,
   guard: <T>(work: () => T) => T = (work) => work(),
   workload?: Workload<unknown>,
-): Figure[] {
+): Generator<Figure[]> {
   const rounds = conditions.map(({ round }) => round ?? scenario.rounds);
   const run = guard(() => new MeasuredRun(scenario, createNode, kindOf(step).sendsJson, workload));
   const figures: Figure[] = [];
@@ -88,6 +95,6 @@ export function measureRun(
         if (rounds[index] === round) figures[index] = MEASURES[measure](run);
       }
     });
+    yield figures;
   }
-  return figures;
 }

@@ -1,18 +1,22 @@
 /**
- * A lesson's experiments: a fault, a prediction, a run of the learner's code, and an explanation. Both editions offer
- * them once the step passes. See docs/authoring.md for the Markdown.
+ * A lesson's experiments: a prediction about one run of the learner's code, or a decision that many runs judge. Both
+ * editions offer them once the step passes. See docs/authoring.md for the Markdown.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { Refusal } from '../../platform/refusal.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { isMet, parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
+import { isMet, parseClaim, parseCondition, parseReading, type Condition, type Reading } from '../claims/claims.ts';
+import { SEEDS, type Decision, type Goal } from '../claims/decision.ts';
 import type { Figure } from '../claims/measures.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
-import { labeledAnswer, parseQuestion, PLACES, type Question } from './questions.ts';
+import { labeledAnswer, parseQuestion, PLACES, plain, type Question } from './questions.ts';
 import { ALL_STEPS, featuredArguments, type Step } from './steps.ts';
 
-export interface Experiment {
+export type Experiment = Prediction | Decision;
+
+export interface Prediction {
   /** What it does, such as `drop packets`. */
   readonly title: string;
   readonly question: Question;
@@ -42,6 +46,18 @@ export interface Conclusion {
 /** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
 const PLACEHOLDER = /\{(standard )?(.*?)\}/g;
+const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.+?); otherwise: (.+) -->`, 'gm');
+const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
+
+export function isDecision(experiment: Experiment): experiment is Decision {
+  return 'goals' in experiment;
+}
+
+/** The first decision of each lesson that has one, by step number. The tour and the deck show these. */
+export function decisionsOf(root: string): Record<number, Decision> {
+  const found = ALL_STEPS.map((step) => [step.number, experimentsOf(root, step).find(isDecision)]);
+  return Object.fromEntries(found.filter(([, decision]) => decision !== undefined));
+}
 
 /** A lesson that the learner has deleted or damaged has no experiments. */
 export function experimentsOf(root: string, { folder }: Pick<Step, 'folder'>): Experiment[] {
@@ -50,12 +66,12 @@ export function experimentsOf(root: string, { folder }: Pick<Step, 'folder'>): E
   try {
     return parseExperiments(readText(root, page));
   } catch (error) {
-    if (error instanceof UsageError) return [];
+    if (error instanceof Refusal) return [];
     throw error;
   }
 }
 
-/** Throws a UsageError that names the missing part of an incomplete experiment. */
+/** Throws a Refusal that names the missing part of an incomplete experiment. */
 export function parseExperiments(markdown: string): Experiment[] {
   const matches = [...markdown.matchAll(EXPERIMENT)];
   if (matches.length !== (markdown.match(/^\*\*Experiment\b/gm)?.length ?? 0)) {
@@ -69,10 +85,12 @@ export function parseExperiments(markdown: string): Experiment[] {
 
 function parseExperiment(title: string, prompt: string, details: string): Experiment {
   const missing = (part: string): UsageError => new UsageError(`the experiment "${title}" needs ${part}`);
-  const question = parseQuestion(prompt.split('\n'), /^\*\*[abc]\)\*\* .+/m.exec(details)?.[0] ?? '');
-  if (question === undefined) throw missing('the options a) to c), and an answer that starts like "**c)**"');
   const words = /^(?:\$ )?node rumor play (.+)$/m.exec(details)?.[1]?.match(/\S+/g);
   if (!words) throw missing('a play command');
+  const run = words.filter((word) => word !== '--plain');
+  if (OPTIONS.test(details)) return { title, ...parseDecision(prompt, details, run, missing) };
+  const question = parseQuestion(prompt.split('\n'), /^\*\*[abc]\)\*\* .+/m.exec(details)?.[0] ?? '');
+  if (question === undefined) throw missing('the options a) to c), and an answer that starts like "**c)**"');
   const caption = /^<!-- caption: (.+) -->/m.exec(details)?.[1] ?? '';
   const figures: Reading[] = [];
   const standardReadings: Reading[] = [];
@@ -86,13 +104,47 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
     .flatMap((claim) => claim.conditions)
     .filter(({ seeds }) => seeds === 'every');
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
-  const run = words.filter((word) => word !== '--plain');
   const readings = [...conditions, ...figures];
   return { title, question, run, caption, round: figures[0]!.round, conditions, readings, standardReadings };
 }
 
+function parseDecision(
+  prompt: string,
+  details: string,
+  words: readonly string[],
+  missing: (part: string) => UsageError,
+): Omit<Decision, 'title'> {
+  const goals = [...prompt.matchAll(GOAL)].map(([, label, needed, condition, advice]): Goal => ({
+    label: label!,
+    needed: Number(needed),
+    condition: parseCondition(condition!),
+    advice: advice!,
+  }));
+  if (goals.length !== prompt.match(/^- /gm)?.length) throw missing('a list of goals, each with its condition');
+  const [, flag = '', list = ''] = OPTIONS.exec(details)!;
+  const options = list.split(' | ').map((text) => {
+    const [value = '', label = value] = text.split(': ');
+    return { value, label };
+  });
+  const answer = words.at(-1)!;
+  if (words.at(-2) !== flag || !options.some(({ value }) => value === answer)) {
+    throw missing(`a play command that ends with ${flag} and the winning value`);
+  }
+  const lesson = /^\*\*.+?\*\* (.+)/m.exec(details)?.[1];
+  if (lesson === undefined) throw missing('an explanation that starts with the winning value in bold');
+  return {
+    prompt: plain(prompt.split('\n', 1)),
+    run: words.slice(0, -2),
+    flag,
+    options,
+    answer,
+    goals,
+    lesson: plain([lesson]),
+  };
+}
+
 /** The experiment's own run, followed by the step's standard run if the caption compares the two. */
-export function runsToMeasure({ run, readings, standardReadings }: Experiment): Pick<Experiment, 'run' | 'readings'>[] {
+export function runsToMeasure({ run, readings, standardReadings }: Prediction): Pick<Prediction, 'run' | 'readings'>[] {
   const standard = { run: featuredArguments(pickStep(run[0], ALL_STEPS)).split(' '), readings: standardReadings };
   return [{ run, readings }, ...(standardReadings.length > 0 ? [standard] : [])];
 }
@@ -101,7 +153,7 @@ export function runsToMeasure({ run, readings, standardReadings }: Experiment): 
  * `figures` has one entry for each reading of `runsToMeasure`. Code that passes its tests can still behave
  * differently from the lesson, and then the prediction is not judged. An empty prediction gets only the answer.
  */
-export function conclude(experiment: Experiment, prediction: string, figures: readonly Figure[]): Conclusion {
+export function conclude(experiment: Prediction, prediction: string, figures: readonly Figure[]): Conclusion {
   const { question, caption, conditions, readings } = experiment;
   const own = figures.slice(conditions.length, readings.length);
   const standard = figures.slice(readings.length);

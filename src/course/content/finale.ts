@@ -20,7 +20,7 @@ export const FINALE = {
 export function concludeFinale(run: Recording, baseline: Recording): string {
   const result = `With anti-entropy, the update reached ${reach(run)} live nodes.`;
   if (baseline.fault !== undefined) return result;
-  const comparison = `${result} Under the same faults, but without anti-entropy, it reached ${reach(baseline)} live nodes.`;
+  const comparison = `${result} Without it, the update reached ${reach(baseline)} live nodes.`;
   return reachesAll(baseline) ? `${comparison} That was luck: rumors alone usually miss some.` : comparison;
 }
 

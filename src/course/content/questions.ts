@@ -80,7 +80,7 @@ function detailsText({ prose }: Document, summary: string): string {
 }
 
 /** Strips Markdown formatting and joins the lines. */
-function plain(lines: readonly string[]): string {
+export function plain(lines: readonly string[]): string {
   return lines
     .join(' ')
     .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')

@@ -16,7 +16,7 @@ import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { Measurement } from '../../runner/claims/child.ts';
+import type { Measurement } from '../../runner/claims/measure.ts';
 import { measureRuns } from '../../runner/claims/measure-runs.ts';
 import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
 import { showRun } from '../../runner/playback/show-run.ts';
@@ -191,10 +191,14 @@ class WatchMode implements Host {
     return this.#work.record(request, onGrowth, onBusy);
   }
 
-  async measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement> {
-    const run = { ...request, step: ALL_STEPS[request.step - 1]!, conditions: readings };
-    const [measurement] = await measureRuns(request.code, [run], signal);
-    return measurement!;
+  measure(
+    requests: readonly RunRequest[],
+    conditions: readonly Reading[],
+    signal: AbortSignal,
+    onMeasured?: (measurement: Measurement) => void,
+  ): Promise<readonly Measurement[]> {
+    const runs = requests.map((request) => ({ ...request, step: ALL_STEPS[request.step - 1]!, conditions }));
+    return measureRuns(requests[0]!.code, runs, signal, onMeasured);
   }
 
   runExamples(): void {

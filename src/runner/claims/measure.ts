@@ -1,11 +1,12 @@
-/** Measures runs in a child process, where an infinite loop can be stopped. */
+/** Measures runs in the recorder's child process, where an infinite loop can be stopped. */
 import { measureRun, type Condition, type Reading } from '../../course/claims/claims.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import type { Step } from '../../course/content/steps.ts';
+import { filterOutput } from '../../host/node/output.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { faultOutside, guarded } from '../jobs/guard.ts';
 import type { RoundProgress } from '../jobs/job.ts';
-import { reportProgress, serveJob } from '../jobs/serve-job.ts';
+import { reportProgress } from '../jobs/serve-job.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { loadRun } from '../playback/record-run.ts';
 import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
@@ -26,11 +27,14 @@ export type Measurement = { readonly figures: readonly Figure[] } | { readonly f
 
 export interface ClaimJob {
   readonly request: { readonly code: string; readonly runs: readonly RunToMeasure[] };
-  readonly progress: RoundProgress;
+  /** Each run's last report has its measurement. */
+  readonly progress: RoundProgress & { readonly measurement?: Measurement };
   readonly result: readonly Measurement[];
 }
 
-serveJob<ClaimJob>(async ({ code, runs }) => {
+export async function measureAll({ code, runs }: ClaimJob['request']): Promise<Measurement[]> {
+  // Over many runs, a leftover log line would exceed the output limit.
+  filterOutput(() => '');
   const measurements: Measurement[] = [];
   // A slide often repeats a lesson's claim.
   const known = new Map<string, Measurement>();
@@ -38,9 +42,10 @@ serveJob<ClaimJob>(async ({ code, runs }) => {
     const key = JSON.stringify(run);
     if (!known.has(key)) known.set(key, await measure(code, run));
     measurements.push(known.get(key)!);
+    reportProgress<ClaimJob>({ type: 'playing', round: 0, measurement: known.get(key)! });
   }
   return measurements;
-});
+}
 
 async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;

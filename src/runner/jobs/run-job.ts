@@ -27,6 +27,8 @@ export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'hea
   readonly yieldsSoon?: boolean;
   /** Whether only optional work follows this report. That work must not delay the next save's spare. */
   readonly isWindingDown?: (progress: J['progress']) => boolean;
+  /** Whether to start the next spare after this report, while the job keeps its priority. */
+  readonly wantsSpare?: (progress: J['progress']) => boolean;
   /** Aborting kills the child. */
   readonly signal?: AbortSignal;
 }
@@ -95,9 +97,10 @@ export function runJob<J extends Job>(
       onMessage(message: JobMessage<J>) {
         last = message;
         if (message.type === 'progress') options.onProgress?.(message.progress);
-        if (standing && message.type === 'progress' && options.isWindingDown?.(message.progress)) {
-          child.lowerPriority();
-          setImmediate(() => standing.prepare());
+        if (standing && message.type === 'progress') {
+          const isWindingDown = options.isWindingDown?.(message.progress);
+          if (isWindingDown) child.lowerPriority();
+          if (isWindingDown || options.wantsSpare?.(message.progress)) setImmediate(() => standing.prepare());
         }
         // A spare is kept because the learner is waiting, and exiting takes the child a while.
         if (standing && message.type === 'result' && message.isSilent) {

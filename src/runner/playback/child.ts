@@ -16,6 +16,7 @@ import { needsDemo } from '../../course/source/edition.ts';
 import { packRecording, type Packed } from '../../recording/packed-motion.ts';
 import { drawsNetwork } from '../../view/panels/network/geometry.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
+import { measureAll, type ClaimJob } from '../claims/measure.ts';
 import { warmUp } from './warm-up.ts';
 import { LOOKAHEAD_ROUNDS } from '../../recording/story/moment.ts';
 import { hasGain, measureGain } from './measure-gain.ts';
@@ -32,7 +33,8 @@ export interface RecordJob {
 const FIRST_PIECE_MS = 25;
 const INTERVAL_FACTOR = 1.5;
 
-serveJob<RecordJob>(play, { warmUp });
+// Measurements share this program, so that they can take its spare process.
+serveJob<RecordJob | ClaimJob>((request) => ('runs' in request ? measureAll(request) : play(request)), { warmUp });
 
 async function play(request: RecordJob['request']): Promise<RecordJob['result']> {
   const step = ALL_STEPS[request.step - 1]!;

@@ -1,18 +1,30 @@
 import { expect, test } from 'vitest';
 import { Run } from '../../../src/canvas/model/run.ts';
-import { clipOf, judgeGuess, judgeRun, resultOf } from '../../../src/canvas/model/tour-clip.ts';
-import { findScreen, pairsIn, parseTour, settingsOf, TOUR_FILE, type Screen } from '../../../src/canvas/model/tour.ts';
+import { clipOf, judgeGuess, resultOf } from '../../../src/canvas/model/tour-clip.ts';
+import {
+  findScreen,
+  pairsIn,
+  parseTour,
+  settingsOf,
+  TOUR_FILE,
+  TOUR_NODES,
+  type Screen,
+} from '../../../src/canvas/model/tour.ts';
+import { scenarioOf } from '../../../src/canvas/model/settings.ts';
+import { trialArguments } from '../../../src/course/claims/decision.ts';
+import { decisionsOf } from '../../../src/course/content/experiments.ts';
+import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { contextOf, rolesAfter } from '../../../src/recording/views/scene.ts';
 import { solutionWith } from '../recording/events/load-source.ts';
 
-const screens = parseTour(readText(ROOT, TOUR_FILE));
+const screens = parseTour(readText(ROOT, TOUR_FILE), decisionsOf(ROOT));
 const named = (name: string) => screens.find((screen) => screen.name === name)!;
 
 function play(screen: Screen, value?: string) {
   const run = new Run(settingsOf(screen, screen.figures.at(-1)!, value), () => []);
-  run.load(solutionWith(run.settings.step));
+  run.load(TOUR_NODES[screen.figures[0]!.code ?? ''] ?? solutionWith(run.settings.step));
   const clip = clipOf(screen, run);
   run.seek(clip.end);
   return { run, clip };
@@ -31,6 +43,8 @@ test.each(screens)('screen $name has the messages that it names, and a word for 
 });
 
 test.each([
+  ['rumor-2', '4 nodes will never'],
+  ['rumor-5', 'All 7'],
   ['fast', '1 → 2 → 4 → 8 → 16'],
   ['fast-2', '10 rounds'],
   ['finale', '80 of 97'],
@@ -39,15 +53,22 @@ test.each([
   expect(resultOf(named(name), play(named(name)).run)).toContain(result);
 });
 
-test.each([
-  ['stop-5', ['Too soon', 'You met the goal.', 'Too late']],
-  ['slow-7', ['Too short', 'You met the goal.', 'Too long']],
-])('in the decision %s, too little and too much both fail', (name, expected) => {
+test.each(['stop-5', 'slow-7'])("screen %s plays the same runs as its lesson's decision", (name) => {
   const screen = named(name);
-  const verdicts = pairsIn(screen.attributes.values).map(
-    ([value]) => judgeRun(screen, play(screen, value).run)!.text.split(':')[0],
-  );
-  expect(verdicts.filter((verdict, index) => verdict !== verdicts[index - 1])).toEqual(expected);
+  const { value } = screen.options[1]!;
+  const { request } = runForArguments(trialArguments(screen.decision!, value, 7), 'solutions');
+  expect(scenarioOf(settingsOf(screen, screen.figures[0]!, value, 7))).toEqual(request.scenario);
+});
+
+test('crashing three nodes that have heard in every round does not stop the rumor', () => {
+  const screen = named('rumor-6');
+  const { run } = play(screen);
+  for (run.seek(screen.from); run.frame!.susceptible > 0; run.step(1)) {
+    const hot = rolesAfter(contextOf(run.film!, run.frame!)).flatMap((role, node) => (role === 'hot' ? node : []));
+    expect(hot.length).toBeGreaterThan(3);
+    for (const node of hot.slice(0, 3)) run.kill(node);
+  }
+  expect(run.frame!.crashed).toBeGreaterThan(9);
 });
 
 test.each([
@@ -62,7 +83,7 @@ test.each([
 });
 
 test('a guess is judged, unless it was skipped', () => {
-  expect([0, 1, NaN].map((index) => judgeGuess(named('fast-3'), index)?.isRight)).toEqual([true, false, undefined]);
+  expect([2, 1, NaN].map((index) => judgeGuess(named('fast-3'), index)?.isRight)).toEqual([true, false, undefined]);
 });
 
 test.each([

@@ -1,15 +1,21 @@
 /** A question beside its network, then the run, and at its end what happened. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
-import type { Experiment } from '../../../src/course/content/experiments.ts';
+import type { Experiment, Prediction } from '../../../src/course/content/experiments.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { ConcludedRun } from './concluded-run.ts';
+import { renderDecision } from './decision.ts';
 
 const LETTERS = 'abc';
 const recorder = createRecorder();
 
-export function renderExperiment(experiment: Experiment, onPredicted?: () => void): HTMLElement[] {
+/** `onTried` is called once the learner has answered, or changed a value. */
+export function renderExperiment(experiment: Experiment, onTried?: () => void): HTMLElement[] {
+  return 'goals' in experiment ? [renderDecision(experiment, onTried)] : renderPrediction(experiment, onTried);
+}
+
+function renderPrediction(experiment: Prediction, onPredicted?: () => void): HTMLElement[] {
   const { title, question, round } = experiment;
   let prediction = '';
   const run = new ConcludedRun({ args: experiment.run.join(' ') }, { round, conclude });

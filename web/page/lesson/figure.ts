@@ -21,7 +21,8 @@ const HELP = matchMedia('(pointer: coarse)').matches
   : 'Click a node to crash it, or drag to partition the network.';
 const PUBLISHED = 'This is a recording: the solution is not released, so the run cannot be changed.';
 
-const recorder = createRecorder();
+/** A decision's runs use it too, because its worker has already started. */
+export const recorder = createRecorder();
 const figures = new Map<Element, Figure>();
 const observer = new IntersectionObserver(
   (entries) => {

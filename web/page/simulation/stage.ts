@@ -278,7 +278,9 @@ export class Stage {
     const isResting = this.isAtEnd && run.chosen === undefined && run.message === undefined;
     picture.cue = isResting && run.end > 1 && recording.fault === undefined ? { hidesMessages: true } : cue;
     this.element.classList.toggle('telling', playing && run.chosen === undefined);
-    setText(this.#sentence, [cue.caption?.text, cue.caption?.detail].filter(Boolean).join(' '));
+    // On a phone, the detail would take the network's room.
+    const detail = matchMedia('(max-width: 460px)').matches ? undefined : cue.caption?.detail;
+    setText(this.#sentence, [cue.caption?.text, detail].filter(Boolean).join(' '));
     this.#showCards(cue.spotlight === undefined ? [] : spotlightCards(recording, cue.spotlight));
     this.#sentence.classList.toggle('past', cue.caption?.isCurrent !== true);
     const { round, phase } = run.now;

@@ -7,9 +7,10 @@ import { SOLUTION_STYLES } from '../../../course/content/variants.ts';
 import { styledFolder } from '../../../course/source/code-folder.ts';
 import { inCopyOfSteps } from '../../../course/source/workspace.ts';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
-import type { ClaimedRun, Measurement } from '../../../runner/claims/child.ts';
+import type { ClaimedRun, Measurement } from '../../../runner/claims/measure.ts';
 import { measureRuns } from '../../../runner/claims/measure-runs.ts';
 import type { Finding } from '../finding.ts';
+import { checkDecisions } from './check-decisions.ts';
 import { checkEndings } from './check-endings.ts';
 import { claimsIn, pagesWithClaims, type PageClaim } from './find-claims.ts';
 
@@ -36,7 +37,8 @@ export async function checkClaims(
   const claims = found.filter((each) => 'step' in each).filter((claim) => claim.step.number === step.number);
   for (const [name, folder] of Object.entries(code)) {
     const problems = await inCopyOfSteps(root, [], (copy) => checkFolder(copy, claims, seeds), folder);
-    if (options.code === undefined) problems.push(...(await checkEndings(step, folder, seeds)));
+    if (options.code === undefined)
+      problems.push(...(await checkEndings(step, folder, seeds)), ...(await checkDecisions(root, step, folder)));
     findings.push(...problems.map(({ where, problem }) => ({ where, problem: `${problem} (--code ${name})` })));
   }
   return { findings, checked: [`${claims.length} ${claims.length === 1 ? 'claim' : 'claims'}`] };

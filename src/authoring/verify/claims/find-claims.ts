@@ -9,7 +9,7 @@ import { filesIn, readText } from '../../../course/content/material.ts';
 import { ALL_STEPS } from '../../../course/content/steps.ts';
 import { mistakesOf } from '../../../course/content/variants.ts';
 import { runForArguments } from '../../../course/scenario/wanted-run.ts';
-import type { ClaimedRun } from '../../../runner/claims/child.ts';
+import type { ClaimedRun } from '../../../runner/claims/measure.ts';
 import type { Finding } from '../finding.ts';
 import { isApplication } from '../../../sim/clients/workloads.ts';
 

@@ -1,6 +1,13 @@
 /** The lesson's experiment on a passing step: a prediction, the run, what happened, and why. */
 import type { Figure } from '../../../course/claims/measures.ts';
-import { conclude, runsToMeasure, type Conclusion, type Experiment } from '../../../course/content/experiments.ts';
+import {
+  conclude,
+  isDecision,
+  runsToMeasure,
+  type Conclusion,
+  type Experiment,
+  type Prediction,
+} from '../../../course/content/experiments.ts';
 import { labeledAnswer, LETTERS } from '../../../course/content/questions.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { join, line, type Line } from '../../../terminal/line.ts';
@@ -9,9 +16,10 @@ import { textBlock, type Block, type Priority, type TextBlock } from '../screen/
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
 import { isPassing, phaseIn, type WatchState } from '../session/state.ts';
+import { DecisionPages } from './decision.ts';
 import { optionLines } from './question.ts';
 import type { Recording } from '../../../recording/recording.ts';
-import type { Measurement } from '../../../runner/claims/child.ts';
+import type { Measurement } from '../../../runner/claims/measure.ts';
 import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { isAtEnd, seek } from '../../../view/playing/player.ts';
@@ -58,6 +66,13 @@ function untriedExperiment(state: WatchState): Experiment | undefined {
 function openExperiment(session: Session): void {
   const all = experimentsIn(session.state);
   const experiment = all[(session.state.experimentsTried ?? 0) % all.length]!;
+  if (isDecision(experiment)) {
+    return new DecisionPages(session, experiment, {
+      page: (bindings, content) =>
+        experimentPage(experiment, [...bindings, pageKey([KEY], undefined, openExperiment)], content),
+      failureLines,
+    }).start();
+  }
   session.show(predictionPage(experiment));
   // The run is recorded while the learner reads the question.
   session.request({ run: () => session.host.record(requestFor(experiment, session.state)) });
@@ -72,34 +87,44 @@ function isOngoing(state: WatchState, experiment: Experiment): boolean {
   return phaseIn(state, { experiment }).kind === 'experiment' && !state.tests.isRunning;
 }
 
-function predictionPage(experiment: Experiment): Page {
-  const { title, question } = experiment;
+function experimentPage(experiment: Experiment, bindings: readonly Shortcut[], content: Page['content']): Page {
   return {
-    bindings: [
-      pageKey(LETTERS, 'predict', (session, key) => new ExperimentRun(session, experiment, key).start()),
-      ...LEAVING,
-    ],
+    bindings: [...bindings, ...LEAVING],
     isModal: true,
     staysOpen: (state) => isOngoing(state, experiment),
-    content: (_state, { columns }) => [
-      { priority: 'normal', lines: [line(`  Experiment: ${title}`, 'good')] },
-      textBlock([line(`  ${question.text}`, 'bold')]),
-      { priority: 'low', lines: [[]] },
-      { priority: 'essential', lines: optionLines(question, columns) },
-    ],
+    content,
   };
+}
+
+function predictionPage(experiment: Prediction): Page {
+  const { title, question } = experiment;
+  const predict = pageKey(LETTERS, 'predict', (session, key) => new ExperimentRun(session, experiment, key).start());
+  return experimentPage(experiment, [predict], (_state, { columns }) => [
+    { priority: 'normal', lines: [line(`  Experiment: ${title}`, 'good')] },
+    textBlock([line(`  ${question.text}`, 'bold')]),
+    { priority: 'low', lines: [[]] },
+    { priority: 'essential', lines: optionLines(question, columns) },
+  ]);
+}
+
+function failureLines(sentence: string, place?: string): Line[] {
+  return [
+    line('  Your code passes its tests, but failed in this experiment:', 'bad'),
+    line(`    ${sentence}`),
+    ...(place === undefined ? [] : [join(line('    at '), line(place, 'place'))]),
+  ];
 }
 
 /** The pages that follow a prediction. Ten rows cannot hold the picture and the explanation, so each has its own. */
 class ExperimentRun {
   readonly #session: Session;
-  readonly #experiment: Experiment;
+  readonly #experiment: Prediction;
   readonly #prediction: string;
   /** Undefined until the run has been measured. */
   #conclusion: Conclusion | undefined;
   #isSkipped = false;
 
-  constructor(session: Session, experiment: Experiment, prediction: string) {
+  constructor(session: Session, experiment: Prediction, prediction: string) {
     this.#session = session;
     this.#experiment = experiment;
     this.#prediction = prediction;
@@ -140,7 +165,7 @@ class ExperimentRun {
     const figures: Figure[] = [];
     for (const run of runsToMeasure(this.#experiment)) {
       signal.throwIfAborted();
-      const measurement = await host.measure(requestFor(run, state), run.readings, signal);
+      const measurement = (await host.measure([requestFor(run, state)], run.readings, signal))[0]!;
       if ('fault' in measurement) return measurement;
       figures.push(...measurement.figures);
     }
@@ -205,12 +230,7 @@ class ExperimentRun {
   }
 
   #failurePage(sentence: string, place?: string): Page {
-    const lines = [
-      line('  Your code passes its tests, but failed in this experiment:', 'bad'),
-      line(`    ${sentence}`),
-      ...(place === undefined ? [] : [join(line('    at '), line(place, 'place'))]),
-    ];
-    return this.#page([this.#viewKey('view the run')], () => [textBlock(lines)]);
+    return this.#page([this.#viewKey('view the run')], () => [textBlock(failureLines(sentence, place))]);
   }
 
   #viewKey(label: string | undefined): Shortcut {
@@ -221,8 +241,7 @@ class ExperimentRun {
   }
 
   #page(bindings: readonly Shortcut[], content: Page['content']): Page {
-    const staysOpen = (state: WatchState): boolean => isOngoing(state, this.#experiment);
-    return { bindings: [...bindings, ...LEAVING], isModal: true, staysOpen, content };
+    return experimentPage(this.#experiment, bindings, content);
   }
 }
 

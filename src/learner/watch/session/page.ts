@@ -3,7 +3,7 @@ import type { Reading } from '../../../course/claims/claims.ts';
 import type { Step } from '../../../course/content/steps.ts';
 import type { Spot } from '../../../course/scenario/replay.ts';
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
-import type { Measurement } from '../../../runner/claims/child.ts';
+import type { Measurement } from '../../../runner/claims/measure.ts';
 import type { GrowthListener, RecordedRun } from '../../../runner/playback/record.ts';
 import type { StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Io } from '../../../terminal/io.ts';
@@ -140,7 +140,12 @@ export interface Host {
   view(wanted: RunToView, run: RecordedRun): Promise<void>;
   /** The same request is recorded only once per save, so only the next test run aborts it. */
   record(request: RunRequest, onGrowth?: GrowthListener, onBusy?: () => void): Promise<RecordedRun>;
-  measure(request: RunRequest, readings: readonly Reading[], signal: AbortSignal): Promise<Measurement>;
+  measure(
+    requests: readonly RunRequest[],
+    readings: readonly Reading[],
+    signal: AbortSignal,
+    onMeasured?: (measurement: Measurement) => void,
+  ): Promise<readonly Measurement[]>;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */

@@ -2,8 +2,10 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkExperiments } from '../../../../src/authoring/verify/lessons.ts';
-import { conclude, experimentsOf, runsToMeasure } from '../../../../src/course/content/experiments.ts';
+import { conclude, experimentsOf, runsToMeasure, type Prediction } from '../../../../src/course/content/experiments.ts';
 import { readDocument } from '../../../../src/course/content/markdown.ts';
+import { readText } from '../../../../src/course/content/material.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const PAGE = 'steps/02-push/README.md';
@@ -36,7 +38,7 @@ function read(lesson: string) {
   mkdirSync(join(root, 'steps/02-push'), { recursive: true });
   writeFileSync(join(root, PAGE), lesson);
   const problems = checkExperiments(root, readDocument(root, PAGE)).map(({ problem }) => problem);
-  return { experiments: experimentsOf(root, { folder: '02-push' }), problems };
+  return { experiments: experimentsOf(root, { folder: '02-push' }) as Prediction[], problems };
 }
 
 test.each(['\n', '\r\n'])('an experiment is read from a lesson with line ends %j', (end) => {
@@ -92,4 +94,14 @@ test("a caption can compare the run with the step's standard run", () => {
     readings: [{ measure: 'missed', round: 4 }],
   });
   expect(conclude(experiment!, 'a', [0, 31, 0, 25]).result).toMatch(/^Not 25: 31 had .* 0 at the end/);
+});
+
+test.each([
+  ['goal: sent', 'goal: snet', 'expected MEASURE = VALUE'],
+  ['messages in 17 of 20 runs', 'messages', 'a list of goals'],
+  ['--rounds 30 --k 4', '--rounds 30 --k 9', 'the winning value'],
+  ['**Four.**', '', 'an explanation'],
+])('with %j changed in a decision, verify reports it', (before, after, problem) => {
+  const lesson = readText(ROOT, 'steps/04-rumor-decay/README.md');
+  expect(read(lesson.replace(before, after)).problems).toEqual([expect.stringContaining(problem)]);
 });

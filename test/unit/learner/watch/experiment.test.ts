@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { setImmediate as settled } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { measureRun } from '../../../../src/course/claims/claims.ts';
-import { experimentsOf } from '../../../../src/course/content/experiments.ts';
+import { experimentsOf, isDecision } from '../../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
@@ -20,9 +20,13 @@ function passingStep(number: number, setup: Setup = {}) {
   const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
   const watch = openSession({ step: number, files: ALL_STEPS.map(() => 'own'), lesson, ...setup }).resize(81, 10);
   watch.host.record.mockResolvedValue({ printed: '', film: simulation.recording });
-  watch.host.measure.mockImplementation(async ({ scenario }, conditions) => {
+  watch.host.measure.mockImplementation(async (requests, conditions, signal, onMeasured) => {
     const createNode = await loadCode(join(ROOT, 'solutions'), step);
-    return { figures: measureRun({ step, scenario, conditions }, createNode) };
+    return (signal.aborted ? [] : requests).map(({ scenario }) => {
+      const measurement = { figures: measureRun({ step, scenario, conditions }, createNode) };
+      onMeasured?.(measurement);
+      return measurement;
+    });
   });
   watch.after(tested({ ...GREEN, step: number }), found({ simulation }));
   const finish = async (milliseconds = 60_000): Promise<void> => {
@@ -34,12 +38,12 @@ function passingStep(number: number, setup: Setup = {}) {
     }
     watch.session.play('experiment', milliseconds);
   };
-  return { ...watch, finish, experiments: lesson.experiments };
+  return { ...watch, finish, experiments: lesson.experiments.flatMap((each) => (isDecision(each) ? [] : each)) };
 }
 
 test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
   const watch = passingStep(number);
-  expect(watch.experiments).toHaveLength(number === 7 ? 3 : 1);
+  expect(watch.experiments).toHaveLength(number === 7 ? 4 : 1);
   expect(watch.screen()).toContain(`Now break it: press b to ${watch.experiments[0]!.title}.`);
   expect(watch.screen()).toMatch(/b break it {2}n next step/);
   for (const { question } of watch.experiments) {
@@ -53,6 +57,8 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
     expect(watch.words()).toContain(`Correct. ${question.because}`);
     expect(watch.screen()).not.toContain('more line');
   }
+  if (number === 4 || number === 6)
+    expect(watch.after('b').screen()).toMatch(/meets both goals[^]*Each mark is one run/);
   expect(watch.after('q').screen()).not.toContain('Now break it');
   expect(watch.after('b').words()).toContain(watch.experiments[0]!.question.text);
 });
@@ -69,7 +75,7 @@ describe('an experiment', () => {
     const watch = passingStep(5);
     watch.after('b', 'c');
     await watch.finish();
-    const [{ scenario }] = watch.host.measure.mock.lastCall!;
+    const { scenario } = watch.host.measure.mock.lastCall![0][0]!;
     expect(scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', latency: 600, at: 5 }]);
   });
 
@@ -133,5 +139,64 @@ describe('an experiment', () => {
     watch.after('b', 'b');
     await watch.finish();
     expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
+  });
+});
+
+describe('a decision', () => {
+  function openDecision(setup?: Setup) {
+    const watch = passingStep(4, setup);
+    watch.after({ type: 'predicted' }, 'b');
+    return watch;
+  }
+
+  test('has no verdict at first, cancels the values that are passed, and can be won and lost', async () => {
+    const watch = openDecision();
+    await watch.finish();
+    expect(watch.words()).toMatch(/✘{20} At most 2 nodes missed in 0 of 20 runs.*Each mark is one run/);
+    watch.after('right', 'right', 'right');
+    await watch.finish();
+    expect(watch.host.measure.mock.calls.map(([, , signal]) => signal.aborted)).toEqual([false, true, true, false]);
+    expect(watch.words()).toContain('You met the goals.');
+    watch.after('right');
+    await watch.finish();
+    expect(watch.words()).toContain('Too late');
+    expect(watch.resize(100, 30).screen()).toMatch(/1 in a row +✘.*\n +4 in a row .*\n +5 in a row /);
+  });
+
+  test('replays the runs that failed, in turn', async () => {
+    const watch = openDecision();
+    watch.after('right', 'right');
+    await watch.finish();
+    const marks = /[◉✘]{20}/.exec(watch.screen())![0];
+    for (const { index } of [...marks.matchAll(/✘/g)].slice(0, 2)) {
+      watch.after('v');
+      await settled();
+      expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ k: 3, seed: index + 1 });
+    }
+    expect(watch.host.view).toHaveBeenCalledTimes(2);
+  });
+
+  test('says in which run and line the code failed', async () => {
+    const watch = openDecision();
+    watch.host.record.mockResolvedValue({
+      printed: '',
+      fault: { sentence: 'node 3 threw', round: 4, place: 'a.ts:9' },
+    });
+    watch.host.measure.mockImplementation(async (_requests, _readings, _signal, onMeasured) => {
+      [{ figures: [0, 0] }, { fault: 'it threw' }].forEach(onMeasured!);
+      return [];
+    });
+    watch.after('right');
+    await watch.finish();
+    expect(watch.words()).toContain('run 2, node 3 threw at a.ts:9');
+  });
+
+  test('prints each result once it is complete, in plain mode', async () => {
+    const watch = openDecision({ plain: true });
+    const before = watch.after('+').session.view;
+    await watch.finish();
+    expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
+      /With 2 in a row.*of 20 runs.*Too soon/,
+    );
   });
 });

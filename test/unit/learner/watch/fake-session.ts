@@ -88,7 +88,7 @@ export function openSession({
     findFaultyGap: vi.fn<Host['findFaultyGap']>(async () => undefined),
     view: vi.fn<Host['view']>(async () => undefined),
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),
-    measure: vi.fn<Host['measure']>(async () => ({ figures: [] })),
+    measure: vi.fn<Host['measure']>(async () => [{ figures: [] }]),
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),

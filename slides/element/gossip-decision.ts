@@ -1,0 +1,33 @@
+import { decisions } from 'virtual:course';
+import { el } from '../../src/canvas/draw/controls.ts';
+import '../../src/canvas/draw/trials.css';
+import { TrialsView } from '../../src/canvas/draw/trials.ts';
+import { measureTrial } from '../../src/canvas/model/trial.ts';
+import { SEEDS } from '../../src/course/claims/decision.ts';
+import { loadNode } from '../model/code.ts';
+
+/** The debrief of a lesson's decision: the runs of every value, on the reference solution. */
+export class GossipDecision extends HTMLElement {
+  #finished: Promise<void> | undefined;
+
+  /** The runs take seconds, so they start only when the slide is shown or printed. */
+  run(): Promise<void> {
+    this.#finished ??= this.#render().catch((error: Error) => {
+      this.replaceChildren(el('p', { class: 'source', role: 'alert' }, `No results. ${error.message}`));
+    });
+    return this.#finished;
+  }
+
+  async #render(): Promise<void> {
+    const step = Number(this.getAttribute('step'));
+    const decision = decisions[step];
+    if (decision === undefined) throw new Error(`Lesson ${step} has no decision.`);
+    const createNode = await loadNode({ step, chooser: 'step', mistake: undefined }, 'solutions');
+    const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
+    const needed = [...new Set(decision.goals.map((goal) => goal.needed))].join(' and ');
+    const rule = `Each mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+    this.replaceChildren(el('p', { class: 'source' }, rule), view.history);
+    for (const { value } of decision.options) await view.run(value);
+    this.append(el('p', {}, decision.lesson));
+  }
+}
