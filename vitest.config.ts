@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { readableSteps } from './src/course/source/readable-steps.ts';
 import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-selection.ts';
-import { bonusReporter } from './src/runner/tests/bonus-reporter.ts';
+import { nextActionReporter } from './src/learner/progress/next-action-reporter.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
 import { stepTests } from './src/runner/tests/step-tests.ts';
@@ -52,7 +52,7 @@ export default defineConfig({
   plugins: [uiPage()],
   test: {
     maxWorkers: '100%',
-    ...(learnerFiles && { reporters: ['default', bonusReporter] }),
+    ...(learnerFiles && { reporters: ['default', nextActionReporter] }),
     projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },

@@ -4,7 +4,7 @@ declare module 'generated:page' {
   export const articles: readonly import('./protocol.ts').Article[];
   export const documents: import('./protocol.ts').Files;
   /** Worker scripts, gzipped and base64-encoded. */
-  export const workers: Readonly<Record<'runner' | 'language' | 'intake', string>>;
+  export const workers: Readonly<Record<'runner', string>>;
 }
 
 declare module 'generated:tour' {

@@ -10,8 +10,10 @@ import { selectPeers } from '../01-peer-selection/select-peers.ts';
 export type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
 /**
- * Send `updates` to `setup.fanout` peers from your `selectPeers`, one message per peer. A receiver may modify what it
- * gets, so give each message its own copy of every update. If there are no updates, send nothing.
+ * Send `updates`, if there are any, to the peers that your `selectPeers` picks with `setup.id`, `setup.members`,
+ * `setup.fanout` and `setup.random`. To send, return one effect per peer:
+ * `{ type: 'send', to: 7, message: { type: 'push', updates: [...] } }`. A receiver may modify what it gets, so give
+ * each message its own copy of every update: `{ ...update }`.
  */
 export function push(setup: NodeSetup, updates: readonly Update[]): Effect<Push>[] {
   // --- your code starts here: send each chosen peer its own copy of the updates ---
@@ -39,9 +41,10 @@ class PushNode implements GossipNode<Push> {
   }
 
   /**
-   * Handle one event. At the start of a round, `push` every update in `this.known`. When a message arrives, pass its
-   * updates to `this.merge`, which decides which ones to store. Don't forward them until the next round. Ignore
-   * timers: they are for later steps.
+   * Return the effects of one event, or `[]`. `event.type` is `'round'`, `'message'` or `'timer'`. In a round, call
+   * `push` with `this.setup` and all the values in the Map `this.known`. A message is
+   * `{ type: 'message', from: 3, message: { type: 'push', updates: [...] } }`: store its updates with
+   * `this.merge(this.known, updates)`, and send nothing yet. Ignore timers.
    */
   handle(event: GossipEvent<Push>): Effect<Push>[] {
     // --- your code starts here: push each round, and merge incoming updates ---

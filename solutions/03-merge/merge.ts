@@ -8,8 +8,9 @@ import type { GossipNode, Merge, NodeSetup, Update } from '../../src/gossip/type
 import { createNode as createPushNode, type Push } from '../02-push/push.ts';
 
 /**
- * Should `update` replace `current`, which has the same key? The higher version wins, and the higher writer ID breaks
- * a tie. Compare nothing else, so that every replica picks the same winner. A duplicate is not newer.
+ * Should `update` replace `current`, which has the same key, or is undefined if the key is new? The higher `version`
+ * wins, and the higher `writer` ID breaks a tie. Compare nothing else, so that every replica picks the same winner. A
+ * duplicate is not newer.
  */
 export function isNewer(update: Update, current: Update | undefined): boolean {
   // --- your code starts here: decide which of two updates is newer ---
@@ -20,8 +21,9 @@ export function isNewer(update: Update, current: Update | undefined): boolean {
 }
 
 /**
- * Store each update in `known` if it `isNewer`, and return the ones you stored, in arrival order. `incoming` may hold
- * several updates for the same key. The array and its updates are shared, so don't modify them.
+ * Store each update in the Map `known`, under its `key`, if it `isNewer`. Return the ones you stored, in arrival
+ * order. `incoming` may hold several updates for the same key. The array and its updates are shared, so don't modify
+ * them.
  */
 export const merge: Merge = (known, incoming) => {
   // --- your code starts here: store the newer updates and return them ---

@@ -52,8 +52,8 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * At the start of a round, send each chosen peer one message with the updates of all rumors in `this.hot`. Use your
-   * `push` from step 02.
+   * At the start of a round, send each chosen peer one message with the `update` of every rumor in `this.hot`. Use
+   * your `push` from step 02, which needs `this.setup`.
    *
    * Bonus task: a blind `this.setup.decay` has no feedback, so count each push as redundant as soon as you send it.
    */
@@ -64,9 +64,9 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A push has arrived. Pass its updates to `this.learn`, and reply with one `Feedback` for each. An update counts as
-   * news while `this.rumorAbout` finds a `fresh` rumor for it, so two senders in the same round can both be told
-   * "news".
+   * A push has arrived. Pass its updates to `this.learn`, and then reply to each with a `Feedback`:
+   * `{ type: 'send', to, message: { type: 'feedback', key, version, writer, news } }`. An update counts as news while
+   * `this.rumorAbout` finds a `fresh` rumor for it, so two senders in the same round can both be told "news".
    *
    * Bonus task: with a blind `this.setup.decay`, send no feedback.
    */
@@ -77,7 +77,7 @@ class RumorNode implements StoringNode<Push | Feedback> {
   }
 
   /**
-   * A peer has replied to your push. Find the rumor with `this.rumorAbout`. If it was news, reset its counter,
+   * A peer has replied to your push. Find the rumor with `this.rumorAbout`. If it was `news`, reset its counter,
    * `unnecessary`. Otherwise, ask `this.losesInterest` whether to remove it from `this.hot`. Ignore late feedback for
    * rumors that are no longer hot.
    *

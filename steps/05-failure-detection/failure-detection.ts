@@ -59,8 +59,10 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Ping `this.nextTarget()`, if there is one, with a new `this.seq`. Record both in `this.probe`. Also return a timer
-   * effect for `this.setup.pingTimeout`, named with `timerId`, so you notice if no ack arrives.
+   * Ping `this.nextTarget()`, if there is one, with a new `this.seq`:
+   * `{ type: 'send', to, message: { type: 'ping', seq, origin } }`. Record the `target` and `seq` in `this.probe`.
+   * Also return a timer, `{ type: 'timer', id, after }`, for `this.setup.pingTimeout` and named with `timerId`, so you
+   * notice if no ack arrives.
    */
   private startProbe(): Effect<DetectorMessage>[] {
     // --- your code starts here: ping the next peer, and set a timer ---
@@ -81,9 +83,9 @@ class DetectorNode implements Detector {
   }
 
   /**
-   * Handle a ping, a ping-req (a request to ping a peer as a proxy) or an ack. An ack retraces the path of its ping,
-   * and at its `origin` it clears `this.probe` if the `seq` matches. A proxy stores nothing: the message tells it all
-   * it needs.
+   * Handle a `'ping'`, a `'ping-req'` (a request to ping its `target` as a proxy) or an `'ack'`. Their fields are at
+   * the top of this file. An ack retraces the path of its ping, and at its `origin` it clears `this.probe` if the
+   * `seq` matches. A proxy stores nothing: the message tells it all it needs.
    */
   private answer(from: NodeId, message: Ping | PingReq | Ack): Effect<DetectorMessage>[] {
     // --- your code starts here: handle pings, ping-reqs and acks ---

@@ -107,7 +107,7 @@ check('sends to `fanout` distinct peers, never to itself', () => {
   ensure(reachesFirst, () => ({
     did: `sent to ${toWhom(tries[0]!) || 'no peers'}`,
     expected: 'one message each to nodes 0, 1 and 3',
-    because: 'a member that you leave out never gets the update. Your own ID can be anywhere in `setup.members`',
+    because: 'every member but yourself must be a possible peer, wherever it is in `setup.members`',
   }));
 });
 
@@ -196,7 +196,7 @@ check('picks peers and pushes again in every round', () => {
         because:
           sent.length > 3
             ? 'extra messages flood the cluster'
-            : 'some nodes may not have heard it yet. Step 04 covers when to stop',
+            : 'some nodes may not have heard it yet',
       }));
       return toWhom(sent);
     });
@@ -224,7 +224,7 @@ check('picks peers and pushes again in every round', () => {
 
 check('stores incoming updates right away', () => {
   const cases = [
-    { from: 7, update: RED, because: 'store an update right away. Only sending waits for the next round' },
+    { from: 7, update: RED, because: 'the updates of a message go to `this.merge` as soon as it arrives' },
     { from: 7, update: { ...RED, writer: 0 }, because: 'after a restart, a node gets its own updates back from others' },
     { id: 3, from: 0, update: RED, because: '0 is a valid node ID, but `if (event.from)` treats it as false' },
     { from: 70, update: RED, because: 'a new node may not be in your member list yet, but its updates still count' },
@@ -263,7 +263,7 @@ check('keeps pushing after receiving a duplicate', () => {
     given: [`it received ${updateText(RED)} fifty times`, 'a round began'],
     did: told(sent),
     expected: 'one message with the rumor, as before',
-    because: 'you cannot tell whether every node has it. Step 04 covers when to stop',
+    because: 'you cannot tell whether every node has it',
   }));
 });
 
@@ -317,7 +317,7 @@ check('lets the given merge function decide what to store', () => {
       expected: `to hold and send ${updateText(right)}`,
       because:
         known === right.value
-          ? 'the node stores one value but sends another. Do you read this.known again each round?'
+          ? 'the node stores one value but sends another'
           : 'step 03 plugs in your own merge, so only `this.merge` may decide what `this.known` holds',
     }));
   }
@@ -376,7 +376,7 @@ function getsPush(life: Life, choice: Choice): void {
   life.story.ensure(same(known, updates), () => ({
     did: `did not store ${updatesText(updates.filter((update) => !known.some((other) => same([other], [update]))))}`,
     expected: `to store ${updatesText(updates)}`,
-    because: 'any message can carry new updates. Does every message reach this.merge?',
+    because: 'any message can carry new updates, so every message must reach `this.merge`',
   }));
 }
 
@@ -453,7 +453,7 @@ check('ignores timers', () => {
     did: `returned ${brief(effects, 60)}`,
     about: /^timer/,
     expected: 'an empty array: this node sets no timers',
-    because: 'this node sends only when a round starts. Later steps set timers, and it must ignore them',
+    because: 'this node sends only when a round starts, so it ignores a timer',
   }));
 });
 

@@ -89,7 +89,7 @@ check('pushes a rumor every round while it is hot', () => {
         did: told(sent),
         expected: `${fanout === 1 ? 'one push' : `${fanout} pushes`} with the rumor, and nothing else`,
         because: one.node.isHot('color')
-          ? 'the rumor is still hot. Does spread return exactly what push returns, in every round?'
+          ? 'the rumor is still hot, so `spread` must push it in every round'
           : 'the rumor cooled without a redundant push. What removed it from this.hot?',
       }));
     }
@@ -128,6 +128,14 @@ check('sends all hot rumors in one message to each peer', () => {
 
 exercises('hear');
 
+function whyOtherFeedback(sent: Parameters<typeof isWellFormed>[0], sender: number): string {
+  if (!isWellFormed(sent)) return 'a Feedback has exactly these fields: type, key, version, writer and news';
+  const [only, ...others] = sent;
+  return only?.to === sender && others.length === 0 && messageText(only.message) === messageText(answer(RED, false))
+    ? 'an update is news while its rumor is fresh, and `rumorAbout` finds that rumor only after `learn`'
+    : "feedback goes to the sender, repeats the update's key, version and writer, and says whether it was news";
+}
+
 check('replies news: true when an update is new', () => {
   // Node 4 is the update's writer.
   for (const from of [7, 4]) {
@@ -138,9 +146,7 @@ check('replies news: true when an update is new', () => {
       given: `it held nothing, and node ${from} pushed ${updateText(RED)}`,
       did: told(sent),
       expected: `${isWellFormed(sent) ? messageText(answer(RED, true)) : brief(answer(RED, true))} to node ${from}`,
-      because: isWellFormed(sent)
-        ? "feedback goes to the sender, repeats the update's key, version and writer, and says whether it was news"
-        : 'a Feedback has exactly these fields: type, key, version, writer and news',
+      because: whyOtherFeedback(sent, from),
     }));
   }
 });
@@ -380,7 +386,7 @@ check('cools each rumor independently', () => {
     given: "key 'a' had two redundant pushes, and in between, 'b' cooled and 'c' was news",
     did: "kept spreading 'a'",
     expected: "'a' cooled: it has had two in a row",
-    because: "each rumor has its own counter. Does feedback for one rumor change another's?",
+    because: 'each rumor has its own counter',
   });
 });
 

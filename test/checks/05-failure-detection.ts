@@ -500,7 +500,7 @@ check('keeps responsive peers in `this.alive`', () => {
 
 function whyPeersLost(one: Detector, hasChangedSeq: boolean): string {
   if (deadFor(one).length === 0) {
-    return 'rumors use the live list, too. Do you remove nodes from that array, perhaps through another variable?';
+    return 'rumors use the live list, too, so it must keep every live peer';
   }
   return hasChangedSeq
     ? "the ping-reqs had a new seq, so the target's own late ack no longer counted. A probe keeps its seq"
@@ -780,8 +780,7 @@ check('keeps its probe order after it declares a node dead', () => {
       given: [`it pinged node ${target}, heard that it is dead`, 'it declared it dead too'],
       did: `gossiped only to ${list(reached)}`,
       expected: `${list(living)} still in the live list`,
-      because:
-        'a rumor may remove the peer first, and declaring it dead must then remove no other. Did indexOf return -1?',
+      because: 'a rumor may remove the peer first, and declaring it dead must then remove no other',
     },
   );
 });
@@ -823,7 +822,7 @@ check('ignores an ack for an earlier ping', () => {
     did: `counted ping ${latest.seq} as answered`,
     about: /^probe .* → undefined/,
     expected: `node 1 dead: ping ${latest.seq} has no ack`,
-    because: "only the current probe's seq counts. Compare it exactly, and as a number",
+    because: "only the current probe's exact seq counts",
   });
 });
 
@@ -993,7 +992,7 @@ const HAPPENINGS = {
           : `${messageText({ type: 'ping-req', seq, target })} to ${count} of ${list(helpers)}`,
       because:
         target === 0 && sent.length === 0
-          ? 'does it work for other nodes? An `if` treats 0 as false'
+          ? 'a late ack from any peer starts an indirect probe, and 0 is a valid node ID'
           : sent.some(({ to }) => model.dead.has(to))
             ? 'a peer that you consider dead cannot be a proxy'
             : sent.length === 0

@@ -7,6 +7,7 @@ import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { LATE_WORKERS } from '../page/late-parts.ts';
 import type { Files } from '../protocol.ts';
 import {
   parseTour,
@@ -42,22 +43,23 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     ),
   );
   const script = await bundle('page/main.ts', {
-    'generated:page': dataModule({
-      lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
-      articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),
-      documents: readAll([
-        'docs/typescript.md',
-        'docs/node-api.md',
-        'docs/glossary.md',
-        'docs/real-systems.md',
-        'docs/next-steps.md',
-        'incidents/README.md',
-        ...ALL_STEPS.map(testFileOf),
-        ...exampleTestsIn(ROOT, options.exclude),
-        ...reference.documents(),
-      ]),
-      workers: { runner, language, intake },
-    }),
+    'generated:page':
+      dataModule({ workers: { runner } }) +
+      packedDataModule({
+        lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
+        articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),
+        documents: readAll([
+          'docs/typescript.md',
+          'docs/node-api.md',
+          'docs/glossary.md',
+          'docs/real-systems.md',
+          'docs/next-steps.md',
+          'incidents/README.md',
+          ...ALL_STEPS.map(testFileOf),
+          ...exampleTestsIn(ROOT, options.exclude),
+          ...reference.documents(),
+        ]),
+      }),
   });
   const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css', 'src/canvas/draw/trials.css'];
   const sheets = [...shared, ...STYLES.map((name) => `web/page/style/${name}.css`)];
@@ -65,8 +67,13 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     loader: 'css',
     minifyWhitespace: true,
   }).code;
-  // A browser runs each script as it arrives, so the tour does not wait for the workshop.
-  const scripts = [...(await buildTour(reference)), scriptElement(script)];
+  // A browser runs each script as it arrives, so the tour does not wait for the workshop, nor that for the compiler.
+  const scripts = [
+    ...(await buildTour(reference)),
+    scriptElement(script),
+    dataElement(LATE_WORKERS.intake, intake!),
+    dataElement(LATE_WORKERS.language, language!),
+  ];
   return readText(ROOT, 'web/page/index.html')
     .replace('<!-- style -->', () => `<style>${style}</style>`)
     .replace('<!-- script -->', () => scripts.join('\n'));
@@ -75,6 +82,10 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
 function scriptElement(script: string): string {
   // esbuild escapes closing script tags, but an HTML comment opener also changes how a script element is parsed.
   return `<script>${script.replaceAll('<!--', '\\x3c!--')}</script>`;
+}
+
+function dataElement(id: string, base64: string): string {
+  return `<script type="text/plain" id="${id}">${base64}</script>`;
 }
 
 /** The tour's script, followed by the recordings of withheld steps in the order in which it plays them. */
@@ -91,10 +102,7 @@ async function buildTour(reference: Reference): Promise<string[]> {
   const results = Object.values(decisions).flatMap((each) => each.options.map(({ value }) => trialsFile(each, value)));
   const replays = Object.keys(demos).filter((file) => file.endsWith(TOUR_DEMO_SUFFIX));
   const files = [...new Set([...results, ...runs.map(tourDemoFile), ...replays])].filter((file) => file in demos);
-  return [
-    scriptElement(script),
-    ...files.map((file) => `<script type="text/plain" id="${file}">${demos[file]}</script>`),
-  ];
+  return [scriptElement(script), ...files.map((file) => dataElement(file, demos[file]!))];
 }
 
 export async function buildRunner({
@@ -170,4 +178,11 @@ function readAll(paths: readonly string[]): Files {
 
 function dataModule(data: object): string {
   return `export const { ${Object.keys(data).join(', ')} } = ${JSON.stringify(data)};`;
+}
+
+/** Many servers send the page uncompressed, and the lessons are a third of it. */
+function packedDataModule(data: object): string {
+  const packed = gzipSync(JSON.stringify(data)).toString('base64');
+  const names = Object.keys(data).join(', ');
+  return `import { unpackJson } from './web/unpack-json.ts'; export const { ${names} } = unpackJson('${packed}');`;
 }

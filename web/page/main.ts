@@ -26,9 +26,8 @@ import { download, importFiles } from './transfer.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
 import { setUpUpdates } from './update.ts';
 import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
-import { beginVisit } from './guide/visit.ts';
+import { beginVisit, moveOn } from './guide/visit.ts';
 import { refreshSuccess } from './panels.ts';
-import { goToTask } from './guide/parts.ts';
 import { renderWalkthrough } from './lesson/walkthrough.ts';
 
 const links = lessons.map(({ number, title }) =>
@@ -77,7 +76,7 @@ function openRoute(): void {
     openStep(step);
     if (route.run) play(route.run);
     if (place) returnTo(place);
-    if (route.skipsOpening) goToTask();
+    if (route.skipsOpening) moveOn({ isOpening: false });
   }
   if (route.section !== undefined) showSection(route.section);
 }

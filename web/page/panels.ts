@@ -35,12 +35,13 @@ export function showNotice(...content: (string | Node)[]): void {
 /** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */
 export function showProblems(lesson: Lesson, { outcome, gap }: TestReport, problems: readonly Problem[]): void {
   const describe = ({ kind, line, message }: Problem): (string | Node)[] => [
-    kind === 'mistake' ? '' : 'Type error on ',
+    kind === 'mistake' || kind === 'syntax' ? '' : 'Type error on ',
     button(`line ${line}`, () => focusEditor(line), 'link'),
     ': ',
     ...withInlineCode(message),
   ];
   const rest = byRelevance(problems, { file: lesson.path, source: workOn(lesson).source, gap });
+  if (rest[0]?.replacesReason) for (const each of byId('tests').querySelectorAll('.reason')) each.remove();
   if (!isDone(outcome) && rest[0] !== undefined && rest[0].kind !== 'annotation')
     showNotice(...describe(rest.shift()!));
   if (rest.length === 0) return;

@@ -4,6 +4,7 @@ import { button, el } from '../../src/canvas/draw/controls.ts';
 import type { Lesson } from '../protocol.ts';
 import { closeDialog, saveFile, showDialog, showOutdatedDialog, table } from './dom.ts';
 import { emit } from './events.ts';
+import { isPageWhole, LATE_WORKERS } from './late-parts.ts';
 import {
   allItems,
   currentFiles,
@@ -43,6 +44,16 @@ interface Conflict {
 const original = document.documentElement.cloneNode(true) as HTMLElement;
 
 export function savePage(): void {
+  if (!isPageWhole()) {
+    return showDialog(
+      'The page is still loading',
+      'Save again once it has loaded. The zip from Download has your work even now.',
+    );
+  }
+  for (const id of Object.values(LATE_WORKERS)) {
+    original.querySelector(`#${id}`)?.remove();
+    original.querySelector('body')!.append(document.getElementById(id)!.cloneNode(true), '\n');
+  }
   const items = Object.fromEntries(Object.entries(allItems()).filter(([key]) => !LEFT_BEHIND.test(key)));
   const saved: SavedWork = { time: Date.now(), items, others: otherFiles() };
   // The learner's code may contain a closing script tag.

@@ -3,10 +3,13 @@ import type { Problem } from '../../src/course/language/problem.ts';
 import type { Files } from '../protocol.ts';
 import { asSentence } from './dom.ts';
 import { language } from './editor/language.ts';
+import { isPageWhole } from './late-parts.ts';
 import { currentFiles } from './store.ts';
 import { WorkerError } from './worker-client.ts';
 
 export async function syntaxErrorIn(files: Files, path: string): Promise<Problem | undefined> {
+  // A test result must not wait for the download.
+  if (!isPageWhole()) return undefined;
   const problems = await language.call('problems', files, path).catch(() => []);
   return problems.find(({ isSyntax }) => isSyntax);
 }

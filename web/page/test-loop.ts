@@ -6,6 +6,7 @@ import { openAtFailure } from './editor/editor.ts';
 import { language } from './editor/language.ts';
 import { emit } from './events.ts';
 import { offerHints } from './hints.ts';
+import { isPageWhole } from './late-parts.ts';
 import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
 import { currentFiles } from './store.ts';
 import { stopSurvey, surveySteps, TEST_TIMEOUT_MS, testResults, testStep, writtenSteps } from './testing.ts';
@@ -65,7 +66,7 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
 }
 
 async function addProblems(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
-  if (report.hasSyntaxError) return;
+  if (report.hasSyntaxError && isPageWhole()) return;
   const problems = await language.call('problems', currentFiles(), lesson.path).catch(() => []);
   if (isCurrent()) showProblems(lesson, report, problems);
 }

@@ -73,7 +73,10 @@ function renderExplanation({ given, did, expected, because, replay }: Explanatio
   if (given !== undefined) list.append(el('dt', {}, 'Given'), el('dd', {}, renderGiven(given)));
   list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
   if (because !== undefined)
-    list.append(el('dt', {}, 'Because'), el('dd', {}, ...withInlineCode(because.replaceAll('\n', ' '))));
+    list.append(
+      el('dt', { class: 'reason' }, 'Because'),
+      el('dd', { class: 'reason' }, ...withInlineCode(because.replaceAll('\n', ' '))),
+    );
   if (replay !== undefined) list.append(el('dt', {}, 'Replay'), el('dd', {}, commandButton(replay, replays) ?? replay));
   return list;
 }

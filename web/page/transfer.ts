@@ -1,5 +1,5 @@
 /** Download and Import. */
-import { lessons, workers } from 'generated:page';
+import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
@@ -10,13 +10,14 @@ import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDi
 import { currentFiles, isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
+import { LATE_WORKERS, textOfPart } from './late-parts.ts';
 import { savePage } from './saved-page.ts';
 import { scoreOf, type Score } from './score-preview.ts';
 import { explainTests } from '../../src/grade/report/explain-score.ts';
 import { POINTS, sum } from '../../src/grade/result.ts';
 
 const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
-const intake = new WorkerClient<IntakeApi>(workers.intake, 60_000);
+const intake = new WorkerClient<IntakeApi>(() => textOfPart(LATE_WORKERS.intake), 60_000);
 
 /** Opens the Download dialog. The zip can be saved while the preview is still running. */
 export function download(): void {

@@ -22,19 +22,22 @@ export class WorkerError extends Error {
   }
 }
 
-const scriptUrls = new Map<string, Promise<string>>();
+/** A function supplies a script that may still be downloading. */
+type PackedScript = string | (() => Promise<string>);
+
+const scriptUrls = new Map<PackedScript, Promise<string>>();
 
 /** Calls a worker, one request at a time, and replaces it if it stops responding. */
 export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => unknown>> {
   /** Receives what the current call reports before its result. */
   onProgress: ((value: unknown) => void) | undefined;
-  readonly #packedScript: string;
+  readonly #packedScript: PackedScript;
   readonly #timeoutMs: number;
   #worker: Worker | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   #calls = new AbortController();
 
-  constructor(packedScript: string, timeoutMs: number) {
+  constructor(packedScript: PackedScript, timeoutMs: number) {
     this.#packedScript = packedScript;
     this.#timeoutMs = timeoutMs;
   }
@@ -105,8 +108,11 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
   }
 }
 
-function scriptUrl(packedScript: string): Promise<string> {
-  if (!scriptUrls.has(packedScript)) scriptUrls.set(packedScript, unpack(packedScript).then(urlOfScript));
+function scriptUrl(packedScript: PackedScript): Promise<string> {
+  if (!scriptUrls.has(packedScript)) {
+    const script = typeof packedScript === 'string' ? unpack(packedScript) : packedScript().then(unpack);
+    scriptUrls.set(packedScript, script.then(urlOfScript));
+  }
   return scriptUrls.get(packedScript)!;
 }
 

@@ -3,12 +3,14 @@
  * loading. A saved page contains whatever it has drawn, so it always replaces content and never appends.
  */
 import { byId } from '../page/dom.ts';
+import { isPageWhole } from '../page/late-parts.ts';
 import { currentRoute, linkToTour, WELCOME } from '../page/route.ts';
 import { PREFIX, VERSION } from '../page/storage-format.ts';
 import { setUpDemo } from './demo.ts';
 import { currentScreen, isLast, linkTo, setUpTour, showScreen } from './tour.ts';
 
 const PLACE_KEY = 'tour';
+const STALLED_SECONDS = 10;
 
 function openRoute(): void {
   const screen = currentScreen();
@@ -25,6 +27,15 @@ function openRoute(): void {
   const canContinue = place.startsWith('#');
   byId<HTMLAnchorElement>('watch').href = canContinue ? place : linkToTour(1);
   byId('watch').textContent = canContinue ? 'Continue watching' : 'Watch without coding';
+}
+
+/** Offers a reload if the page's file has ended early, or has stopped growing. */
+function watchDownload(lastLength = 0, idleSeconds = 0): void {
+  const length = [...document.scripts].reduce((sum, { text }) => sum + text.length, 0);
+  const idle = length === lastLength ? idleSeconds + 1 : 0;
+  const isLoading = document.readyState === 'loading';
+  document.body.classList.toggle('stalled', !isPageWhole() && (!isLoading || idle >= STALLED_SECONDS));
+  if (isLoading) setTimeout(watchDownload, 1000, length, idle);
 }
 
 function recall(key: string): unknown {
@@ -48,6 +59,8 @@ document.documentElement.classList.toggle(
   Boolean(recall('dark') ?? matchMedia('(prefers-color-scheme: dark)').matches),
 );
 addEventListener('hashchange', openRoute);
+byId('reload').onclick = () => location.reload();
+watchDownload();
 setUpDemo();
 setUpTour();
 openRoute();

@@ -9,9 +9,9 @@ import { SEEDS, type Decision } from '../../src/course/claims/decision.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import { replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
+import { textOfPart } from '../page/late-parts.ts';
 import { unpack } from '../page/worker-client.ts';
 
-const POLL_MS = 100;
 const runs = new Map<string, Promise<Run>>();
 const views = new Map<Decision, TrialsView>();
 
@@ -45,11 +45,7 @@ async function createRun(
   return run;
 }
 
-/** The recordings follow this script in the page. One is complete once another node follows it. */
 async function loadRecording(id: string): Promise<unknown> {
-  while (document.readyState === 'loading' && !document.getElementById(id)?.nextSibling) {
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  }
-  const packed = await unpack(document.getElementById(id)?.textContent ?? '');
+  const packed = await unpack(await textOfPart(id));
   return JSON.parse(await packed.text());
 }

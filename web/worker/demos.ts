@@ -1,10 +1,10 @@
 /** Plays the recordings that replace unreleased solutions. */
-import { gunzipSync } from 'fflate';
 import type { Step } from '../../src/course/content/steps.ts';
 import { demoFile, replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { existsSync, readText } from '../platform/files.ts';
+import { unpackJson } from '../unpack-json.ts';
 
 export function hasDemo(step: Step, scenario: Scenario): boolean {
   return existsSync(`/${demoFile(step, scenario)}`);
@@ -15,6 +15,5 @@ export function loadDemo(step: Step, scenario: Scenario): CreateNode {
 }
 
 export function readDemo(file: string): unknown {
-  const packed = Uint8Array.from(atob(readText(file)), (letter) => letter.charCodeAt(0));
-  return JSON.parse(new TextDecoder().decode(gunzipSync(packed)));
+  return unpackJson(readText(file));
 }

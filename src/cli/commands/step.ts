@@ -71,9 +71,9 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const wouldMislead = !done && (kindOf(step).hasLevels || step.simulates !== undefined);
   if (wouldMislead || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
-  const { above, below } = aroundResult(inTime ?? [], step, outcome);
+  const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);
   const display = displayOf(options);
-  display.print([...renderVerdict(step, outcome, code, above, display.width), ...below]);
+  display.print([...renderVerdict(step, shown, code, above, display.width), ...below]);
   if (inTime === undefined) {
     const late = aroundResult(await problems, step, outcome);
     for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);

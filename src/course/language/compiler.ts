@@ -16,7 +16,10 @@ export interface Compiler {
   readonly kinds: Readonly<Partial<Record<Kind, number>>>;
   readonly checker: {
     getTypeAtLocation(node: CompilerNode): unknown;
-    getSignaturesOfType(type: unknown, kind: number): readonly unknown[];
+    getSignaturesOfType(
+      type: unknown,
+      kind: number,
+    ): readonly { getParameters(): readonly { readonly name: string }[] }[];
     getReturnTypeOfSignature(signature: unknown): unknown;
     typeToString(type: unknown, enclosing: undefined, flags: number): string;
     getApparentType(type: unknown): unknown;

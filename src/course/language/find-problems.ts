@@ -2,6 +2,7 @@
 import { blankText } from '../content/without-comments.ts';
 import { translateSyntax } from './foreign-names.ts';
 import type { Problem } from './problem.ts';
+import { describeContinuation, findRootCause, MISSING_MEMBER_CODES } from './root-causes.ts';
 import { ARRAY_RULES } from './rules/arrays.ts';
 import { COLLECTION_RULES } from './rules/collections.ts';
 import { CONDITION_RULES } from './rules/conditions.ts';
@@ -52,7 +53,6 @@ type Finding = Omit<LocatedProblem, 'file' | 'line'>;
 // TypeScript reports some of JavaScript's syntax errors only with its type errors.
 const FIRST_TYPE_ERROR_CODE = 2000;
 const REDECLARATION_CODES = [2300, 2451];
-const MISSING_MEMBER_CODES = [2339, 2353, 2551, 2561];
 const TYPE_AS_VALUE_CODE = 2693;
 
 export function findProblems(
@@ -72,10 +72,19 @@ export function findProblems(
   const errors = typeErrors.map(({ from, to, code, text }): Finding => {
     const isSyntax = code < FIRST_TYPE_ERROR_CODE || REDECLARATION_CODES.includes(code);
     const context = { code: lines[lineOf({ from, to }) - 1], ...typeDetails(root, { from, to }, code) };
-    return { from, to, isSyntax, ...describeTypeError(text, context) };
+    const wording = describeTypeError(text, context);
+    const node = root.descendants.findLast((each) => each.from <= from && to <= each.to);
+    const cause = isSyntax || node === undefined ? undefined : attempt(() => findRootCause(compiler, node, code));
+    if (cause === undefined) return { from, to, isSyntax, ...wording };
+    // A name from another language already has its translation.
+    const message = wording.kind === 'mistake' && cause.node === node ? wording.message : cause.message;
+    return { from: cause.node.from, to: cause.node.to, isSyntax, kind: 'mistake', message, replacesReason: true };
   });
   const unexplained = errors.filter((error) => error.isSyntax || !advice.some((each) => contains(each, error)));
-  const problems = [...advice, ...unexplained].map(locate);
+  // After an impossible comparison, the compiler narrows the value to `never`.
+  const hasRootCause = unexplained.some(({ replacesReason }) => replacesReason);
+  const isFollowOn = ({ message }: Finding): boolean => hasRootCause && message.includes("'never'");
+  const problems = [...advice, ...unexplained.filter((error) => !isFollowOn(error))].map(locate);
   return [...new Map(problems.map((problem) => [`${problem.line} ${problem.message}`, problem])).values()];
 }
 
@@ -95,7 +104,11 @@ function explainSyntaxError({ from, to, text }: CompilerError, lines: readonly s
   const column = from - (source.lastIndexOf('\n', from - 1) + 1);
   // An object that was taken for a block is noticed only at its second field.
   const openBlock = /=>\s*\{\s*\w+:[^;]*$/.exec(lines.slice(-4).join(' '))?.[0] ?? '';
-  const advice = translateSyntax(lines.at(-1) ?? '', column) ?? translateSyntax(openBlock, 0);
+  // As an index into the line before, a spread or an empty array does not even parse.
+  const isContinued = /[\w)\]'"]\s*\n\s*\[(?:\.{3}|\]).*$/.test(lines.join('\n').trimEnd());
+  const advice = isContinued
+    ? describeContinuation('[')
+    : (translateSyntax(lines.at(-1) ?? '', column) ?? translateSyntax(openBlock, 0));
   return { from, to, isSyntax: true, kind: advice === undefined ? 'syntax' : 'mistake', message: advice ?? text };
 }
 

@@ -13,6 +13,8 @@ export interface Problem {
   readonly line: number;
   /** Code is in backticks. */
   readonly message: string;
+  /** The code cannot do what its author meant, so a failure's reason about the protocol would mislead. */
+  readonly replacesReason?: boolean;
 }
 
 /** What the learner is working on. */
@@ -43,6 +45,7 @@ export function byRelevance<P extends Problem>(problems: readonly P[], focus: Fo
   const criteria: ((problem: Problem) => boolean)[] = [
     (problem) => isInStep(problem, focus),
     ({ kind }) => kind === 'mistake',
+    ({ replacesReason }) => replacesReason === true,
     isInGap,
     ({ kind }) => kind !== 'annotation',
   ];

@@ -3,7 +3,7 @@
  * kinds of nodes differently, so rules use the names, and read types as the compiler prints them.
  */
 import type { Compiler, CompilerNode, Kind } from './compiler.ts';
-import { describeValues, membersOf, printType } from './type-shapes.ts';
+import { CALL_SIGNATURE, describeValues, membersOf, memberTypes, printType } from './type-shapes.ts';
 
 type Field =
   | 'argumentExpression'
@@ -21,7 +21,6 @@ type Field =
   | 'thenStatement'
   | 'type';
 
-const CALL_SIGNATURE = 0;
 const MAX_QUOTED = 32;
 
 export const FUNCTIONS: readonly Kind[] = [
@@ -183,6 +182,30 @@ export class Syntax {
       this.#compiler,
       isLiteral ? checker.getContextualType(this.#node) : checker.getTypeAtLocation(this.#node),
     );
+  }
+
+  /** The types of a variable or one of its fields, before any `if` or `switch` has narrowed them. */
+  get declaredTypes(): unknown[] {
+    if (this.is('PropertyAccessExpression')) {
+      return memberTypes(this.#compiler, this.get('expression').declaredTypes, this.get('name').text);
+    }
+    const node = this.declaration.get('name').#node ?? this.#node;
+    const type = node && this.#compiler.checker.getTypeAtLocation(node);
+    return type === undefined ? [] : [this.is('ThisKeyword') ? this.#compiler.checker.getApparentType(type) : type];
+  }
+
+  /** The type that this expression should have where it is used, if there is one. */
+  get expectedTypes(): unknown[] {
+    const type = this.#node && this.#compiler.checker.getContextualType(this.#node);
+    return type === undefined ? [] : [type];
+  }
+
+  /** Undefined unless this is a function with one signature. */
+  get parameterNames(): string[] | undefined {
+    const { checker } = this.#compiler;
+    const type = this.#node && checker.getTypeAtLocation(this.#node);
+    const signatures = type === undefined ? [] : checker.getSignaturesOfType(type, CALL_SIGNATURE);
+    return signatures.length === 1 ? signatures[0]!.getParameters().map(({ name }) => name) : undefined;
   }
 
   /** If this is the name of a type, what that type's values look like. */

@@ -2,7 +2,8 @@
 import type { Compiler } from './compiler.ts';
 
 /** A type with no more members than this has all of them listed. */
-const FEW_MEMBERS = 6;
+export const FEW_MEMBERS = 6;
+export const CALL_SIGNATURE = 0;
 const MAX_NEAREST = 3;
 const MIN_SIMILARITY = 0.3;
 const MAX_VARIANTS = 4;
@@ -19,6 +20,31 @@ export function membersOf(compiler: Compiler, type: unknown): string[] {
   const variants = type === undefined ? [] : compiler.variantsOf(type);
   const symbols = variants.flatMap((variant) => checker.getPropertiesOfType(checker.getApparentType(variant)));
   return [...new Set(symbols.map(({ name }) => name))].filter((name) => /^[a-z]\w*$/i.test(name));
+}
+
+/** The types of the member `name`, in every variant of `types` that has it. */
+export function memberTypes(compiler: Compiler, types: readonly unknown[], name: string): unknown[] {
+  const { checker } = compiler;
+  return types
+    .flatMap((type) => compiler.variantsOf(type))
+    .flatMap((variant) => checker.getPropertiesOfType(variant))
+    .filter((symbol) => symbol.name === name)
+    .map((symbol) => checker.getTypeOfSymbol(symbol));
+}
+
+/** What arrays of these types hold, which is what their `at` returns. */
+export function elementTypes(compiler: Compiler, types: readonly unknown[]): unknown[] {
+  const { checker } = compiler;
+  return memberTypes(compiler, types, 'at')
+    .flatMap((method) => checker.getSignaturesOfType(method, CALL_SIGNATURE))
+    .map((signature) => checker.getReturnTypeOfSignature(signature));
+}
+
+/** The strings that `types` allow, without quotes. Empty if they allow any other value but undefined. */
+export function literalsOf(compiler: Compiler, types: readonly unknown[]): string[] {
+  const variants = types.flatMap((type) => compiler.variantsOf(type)).map((variant) => printType(compiler, variant));
+  const values = [...new Set(variants)].filter((text) => text !== 'undefined');
+  return values.every((text) => LITERAL.test(text)) ? values.map((text) => text.slice(1, -1)).sort() : [];
 }
 
 /** The members that `name` most resembles, best first. */

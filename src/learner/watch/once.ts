@@ -30,8 +30,8 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   if (code === 'steps') syncHistory(ROOT);
   if (notice !== undefined) display.print([line(notice), []]);
   const isChecked = code === 'steps' && (outcome.trouble ?? firstFailure(outcome)) !== undefined;
-  const { above, below } = aroundResult(isChecked ? await checkLanguage(ROOT, current) : [], current, outcome);
-  display.print([...progressLines(current, standings), ...renderVerdict(current, outcome, code, above, display.width), ...below]);
+  const { above, shown, below } = aroundResult(isChecked ? await checkLanguage(ROOT, current) : [], current, outcome);
+  display.print([...progressLines(current, standings), ...renderVerdict(current, shown, code, above, display.width), ...below]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: featuredScenario(current), trace: false };
   const recording = await record(request, tellBusy);
   // The test result has already said which gap to write.

@@ -72,14 +72,19 @@ function writeMoment(recording: Recording, round: number, writes: readonly Write
     const [first, second] = writes.map(({ node, value }) => `${valueText(value, recording.values)} on node ${node}`);
     return moment(when, `Two clients set the same key at once: ${first}, and ${second}.`, writers, legs);
   }
-  const { node, value } = writes[0]!;
+  const { node, value, version } = writes[0]!;
   const peers = pushes.map(({ to }) => to);
   const action =
     recording.view === 'rumor'
       ? 'starts a rumor'
       : `writes ${value === '' ? 'a tombstone' : valueText(value, recording.values)}`;
   const push = peers.length === 0 ? '' : `, which pushes it to ${nameNodes(peers)}`;
-  const term = value === '' ? ' A tombstone is an update that marks its key as deleted.' : '';
+  // A visitor's first run shows the notation on its cards before any lesson has explained it.
+  const notation =
+    recording.features.length === 0
+      ? ` It is version ${version}, written by node ${node} (v${version} by ${node}).`
+      : '';
+  const term = value === '' ? ' A tombstone is an update that marks its key as deleted.' : notation;
   return moment(when, `A client ${action} on node ${node}${push}.${term}`, [node, ...peers], legs);
 }
 

@@ -47,6 +47,11 @@ export function explanationIn(message: string): Explanation | undefined {
   return did === undefined || expected === undefined ? undefined : { ...parts, given: given?.split('\n'), did, expected };
 }
 
+export function withoutReason(message: string): string {
+  const explanation = explanationIn(message);
+  return explanation === undefined ? message : explanationText({ ...explanation, because: undefined });
+}
+
 /** How far the text of a line is from its beginning, so that what does not fit stands below it. */
 export function besideLabel(line: string): number {
   return partOf(line) === undefined ? 0 : WIDTH;

@@ -4,14 +4,14 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { linter, type Diagnostic } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip, type Tooltip } from '@codemirror/view';
-import { workers } from 'generated:page';
 import { el } from '../../../src/canvas/draw/controls.ts';
 import type { LanguageApi, SymbolInfo } from '../../protocol.ts';
 import { withInlineCode } from '../dom.ts';
+import { isPageWhole, LATE_WORKERS, textOfPart } from '../late-parts.ts';
 import { currentFiles } from '../store.ts';
 import { WorkerClient } from '../worker-client.ts';
 
-export const language = new WorkerClient<LanguageApi>(workers.language, 60_000);
+export const language = new WorkerClient<LanguageApi>(() => textOfPart(LATE_WORKERS.language), 60_000);
 
 export function languageSupport(path: string): Extension {
   return [
@@ -23,7 +23,7 @@ export function languageSupport(path: string): Extension {
 }
 
 async function diagnose(path: string): Promise<Diagnostic[]> {
-  const problems = await language.call('problems', currentFiles(), path);
+  const problems = await language.call('problems', currentFiles(), path).catch(() => []);
   return problems.map((problem) => ({
     ...problem,
     severity: problem.kind === 'annotation' ? 'warning' : 'error',
@@ -32,6 +32,8 @@ async function diagnose(path: string): Promise<Diagnostic[]> {
 }
 
 async function complete(path: string, context: CompletionContext): Promise<CompletionResult | null> {
+  // Requests would pile up while the worker is downloading.
+  if (!isPageWhole()) return null;
   if (!context.explicit && !context.matchBefore(/[\w$.]/)) return null;
   const files = currentFiles();
   const entries = await language.call('completions', files, path, context.pos);
@@ -46,6 +48,7 @@ async function complete(path: string, context: CompletionContext): Promise<Compl
 }
 
 async function hover(path: string, offset: number): Promise<Tooltip | null> {
+  if (!isPageWhole()) return null;
   const info = await language.call('hover', currentFiles(), path, offset);
   return info ? { pos: info.from, end: info.to, above: true, create: () => ({ dom: renderInfo(info) }) } : null;
 }

@@ -77,9 +77,11 @@ function taskParts(phase: Phase, { lesson, report, event }: Material): Part[] {
   const index = exampleOf(lesson.walkthrough, gap);
   const failure = phase.kind === 'failing' && event !== undefined ? [eventPart(event)] : [];
   if (index === undefined) return [heading('Your task'), ...failure, task];
-  // The comment above the gap states the task.
   const example = { key: `example ${index}`, render: () => renderExample(lesson.walkthrough!, index) };
-  return [heading('An example of ', gap), example, ...failure];
+  if (phase.kind === 'failing') return [heading('An example of ', gap), example, ...failure, task];
+  // The task is on screen before the first test result, and must stay where the learner is reading it.
+  const title = { key: `title ${gap}`, render: () => el('h2', {}, 'An example of ', el('code', {}, gap!)) };
+  return [heading('Your task'), task, title, example];
 }
 
 function heading(text: string, code?: string): Part {
@@ -107,7 +109,7 @@ function nextPart({ untried, nextStep }: NextActions): Part {
   return onwardPart(`On to step ${nextStep.number}`, () => location.assign(`#${nextStep.number}`));
 }
 
-export function goToTask(): void {
+function goToTask(): void {
   moveOn({ isOpening: false });
   const phase = currentPhase();
   if (phase.kind === 'waiting' || phase.kind === 'passed' || phase.kind === 'experiment') return;

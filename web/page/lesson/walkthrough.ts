@@ -45,7 +45,14 @@ export function renderWalkthrough(walkthrough: Walkthrough, options: Walkthrough
   select(0);
   fanout.oninput = () => scene.show(current, fanout.valueAsNumber);
   const controls = el('figcaption', {}, el('span', {}, part, ' ', count), slider, back, alternative ?? '', next);
-  const figure = el('figure', { class: 'walkthrough screen' }, scene.element, caption, controls);
+  const figure = el(
+    'figure',
+    { class: 'walkthrough screen' },
+    notationOf(walkthrough),
+    scene.element,
+    caption,
+    controls,
+  );
   figure.onkeydown = ({ key, target }) => {
     if (target === fanout) return;
     // In a lesson, the keys of a clicker scroll instead.
@@ -60,5 +67,22 @@ export function renderExample(walkthrough: Walkthrough, index: number): HTMLElem
   const scene = new Scene(walkthrough, EXAMPLE_SIZE).show(index);
   const caption = el('p', {}, walkthrough.rows[index]!.caption);
   const replay = button('Play', () => scene.play(index), '', 'Play the example');
-  return el('figure', { class: 'walkthrough example screen' }, scene.element, el('figcaption', {}, caption, replay));
+  return el(
+    'figure',
+    { class: 'walkthrough example screen' },
+    notationOf(walkthrough),
+    scene.element,
+    el('figcaption', {}, caption, replay),
+  );
+}
+
+/** A reader who comes from the tour can start in any step, so each picture explains its own notation. */
+function notationOf({ rows }: Walkthrough): HTMLElement | string {
+  const [, version, writer] = /v(\d+) by (\d+)/.exec(JSON.stringify(rows)) ?? [];
+  if (version === undefined) return '';
+  return el(
+    'small',
+    { class: 'notation dim' },
+    `“v${version} by ${writer}”: version ${version}, written by node ${writer}`,
+  );
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../runner/tests/render-outcome.ts';
 import { dimmed, join, line, textOf, type Line } from '../../../terminal/line.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
+import { belowAdvice } from '../../language/problem-lines.ts';
 import { unfinishedDependency } from '../../model/standing.ts';
 import { directionsBlock } from '../screen/header.ts';
 import type { Block, Priority, TextBlock } from '../screen/layout.ts';
@@ -85,9 +86,12 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   const telling = { width: viewport.columns, keys: true, step: stepOf(state).number };
   const { above, below } = problemBlocks(state);
   const givens = shorterGivens(shownFailure(state)?.message ?? '', viewport.columns);
-  if (early !== undefined) return [...above, ...explanationBlocks(failureLines(early, telling), givens), ...below];
+  const problems = problemsOf(state);
+  if (early !== undefined)
+    return [...above, ...explanationBlocks(failureLines(belowAdvice(early, problems), telling), givens), ...below];
   if (outcome === undefined) return [directionsBlock(state, viewport)];
-  const { explained, counted } = verdictParts(outcome, telling);
+  const tests = outcome.tests.map((test) => belowAdvice(test, problems));
+  const { explained, counted } = verdictParts({ ...outcome, tests }, telling);
   const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
   const printed = printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES);
   const directions = directionsBlock(state, viewport);

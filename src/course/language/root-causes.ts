@@ -1,0 +1,172 @@
+/**
+ * Finds what is behind a type error: a name, a value or a call that the types do not offer, or a missing semicolon.
+ * One such cause often leads to several errors, and to a test failure that has nothing to do with the protocol.
+ */
+import type { Compiler } from './compiler.ts';
+import { FUNCTIONS, type Syntax } from './syntax.ts';
+import {
+  elementTypes,
+  FEW_MEMBERS,
+  literalsOf,
+  membersOf,
+  memberTypes,
+  nearestMembers,
+  printType,
+} from './type-shapes.ts';
+import { categoryOf } from './types.ts';
+
+export const MISSING_MEMBER_CODES = [2339, 2353, 2551, 2561];
+const UNKNOWN_NAME_CODES = [2304, 2552];
+const ARGUMENT_COUNT_CODE = 2554;
+
+export interface RootCause {
+  readonly node: Syntax;
+  readonly message: string;
+}
+
+/** A value and its types, such as `event.message`. */
+interface Path {
+  readonly text: string;
+  readonly types: readonly unknown[];
+}
+
+/** `node` is the innermost one that contains the error. */
+export function findRootCause(compiler: Compiler, node: Syntax, code: number): RootCause | undefined {
+  const literals = (node.parent.is('PropertyAssignment') ? node.parent : node).descendants;
+  return (
+    continuedLine(node) ??
+    literals.map((each) => impossibleValue(compiler, each)).find((cause) => cause !== undefined) ??
+    (MISSING_MEMBER_CODES.includes(code) ? unknownMember(compiler, node) : undefined) ??
+    (UNKNOWN_NAME_CODES.includes(code) ? unqualifiedName(compiler, node) : undefined) ??
+    (code === ARGUMENT_COUNT_CODE ? wrongArguments(node) : undefined)
+  );
+}
+
+export function describeContinuation(bracket: string): string {
+  return `a line that starts with \`${bracket}\` continues the one before; end that one with a semicolon`;
+}
+
+function continuedLine(node: Syntax): RootCause | undefined {
+  for (const each of node.closest('VariableStatement', 'ExpressionStatement', 'ReturnStatement').descendants) {
+    if (!each.is('ElementAccessExpression', 'CallExpression')) continue;
+    const rest = each.text.slice(each.child(0).to - each.from);
+    const bracket = /^(?:[ \t]*(?:\/\/.*)?\r?\n)+\s*([[(])/.exec(rest)?.[1];
+    if (bracket !== undefined) return { node: each.children[1] ?? each, message: describeContinuation(bracket) };
+  }
+  return undefined;
+}
+
+function impossibleValue(compiler: Compiler, literal: Syntax): RootCause | undefined {
+  if (!literal.is('StringLiteral')) return undefined;
+  const { parent } = literal;
+  const value = literal.text.slice(1, -1);
+  const isField = parent.is('PropertyAssignment') && parent.get('initializer') === literal;
+  const subject = isField ? parent.get('name') : comparedWith(literal);
+  if (subject === undefined) return undefined;
+  const types = isField
+    ? memberTypes(compiler, expectedTypesOf(compiler, parent.parent), subject.text)
+    : subject.declaredTypes;
+  const allowed = literalsOf(compiler, types);
+  if (allowed.length === 0 || allowed.includes(value)) return undefined;
+  const inner = pathsTo(compiler, pathOf(subject.get('expression')), subject.get('name').text).find((path) =>
+    literalsOf(compiler, path.types).includes(value),
+  );
+  const options = listed(
+    allowed.map((each) => `'${each}'`),
+    'or',
+  );
+  const ending = inner === undefined ? `, not '${value}'` : `; '${value}' is a value of \`${inner.text}\``;
+  return { node: literal, message: `${isField ? 'here, ' : ''}\`${subject.code}\` is ${options}${ending}` };
+}
+
+/** The compiler infers what a callback of `map` returns from the callback itself, so this asks what the call must be. */
+function expectedTypesOf(compiler: Compiler, literal: Syntax): unknown[] {
+  const { parent } = literal;
+  if (parent.is('PropertyAssignment')) {
+    return memberTypes(compiler, expectedTypesOf(compiler, parent.parent), parent.get('name').text);
+  }
+  const call = literal.closest(...FUNCTIONS).parent;
+  if (call.method !== 'map' || !parent.is('ArrowFunction', 'ReturnStatement')) return literal.expectedTypes;
+  return elementTypes(compiler, call.expectedTypes);
+}
+
+function comparedWith(literal: Syntax): Syntax | undefined {
+  const { parent } = literal;
+  if (parent.is('CaseClause')) return parent.closest('SwitchStatement').get('expression');
+  return /^[!=]==?$/.test(parent.operator) ? parent.get(parent.get('left') === literal ? 'right' : 'left') : undefined;
+}
+
+function unknownMember(compiler: Compiler, name: Syntax): RootCause | undefined {
+  const isAccess = name.parent.is('PropertyAccessExpression');
+  const owner = isAccess ? name.parent.get('expression') : name.parent.parent;
+  const isLiteral = owner.is('ObjectLiteralExpression');
+  const types = isLiteral ? owner.expectedTypes : owner.declaredTypes;
+  const members = fieldsOf(compiler, types);
+  // A field that the learner adds without declaring it works at run time.
+  const isAdded = name
+    .closest('SourceFile')
+    .descendants.some(
+      (each) => each.is('PropertyAccessExpression') && each.get('name').text === name.text && each.isTarget,
+    );
+  if (members.length === 0 || members.includes(name.text) || isAdded) return undefined;
+  const problem = `${isAccess ? `\`${owner.code}\`` : 'this object'} has no \`${name.text}\``;
+  const [inner] = isAccess ? pathsTo(compiler, pathOf(owner), name.text) : [];
+  if (inner !== undefined) return { node: name, message: `${problem}; there is \`${inner.text}\`` };
+  const nearest = nearestMembers(name.text, members);
+  const offered = [...new Set([...nearest, ...members])].slice(0, FEW_MEMBERS).map((each) => `\`${each}\``);
+  const more = offered.length < members.length ? ['more'] : [];
+  return { node: name, message: `${problem}; it has ${listed([...offered, ...more], 'and')}` };
+}
+
+function unqualifiedName(compiler: Compiler, name: Syntax): RootCause | undefined {
+  for (let scope = name.closest(...FUNCTIONS); scope.exists; scope = scope.closest(...FUNCTIONS)) {
+    for (const owner of scope.list('parameters').map((each) => pathOf(each.get('name')))) {
+      const isMember = fieldsOf(compiler, owner.types).includes(name.text);
+      const path = isMember ? `${owner.text}.${name.text}` : pathsTo(compiler, owner, name.text)[0]?.text;
+      if (path !== undefined)
+        return { node: name, message: `\`${name.text}\` is not declared here; there is \`${path}\`` };
+    }
+  }
+  return undefined;
+}
+
+/** The compiler marks the function's name if arguments are missing, and otherwise the extra ones. */
+function wrongArguments(node: Syntax): RootCause | undefined {
+  for (const call of [node.closest('CallExpression'), node].filter((each) => each.is('CallExpression'))) {
+    const callee = call.get('expression');
+    const { length } = call.list('arguments');
+    // The compiler invents a name for a destructured parameter.
+    const names = callee.parameterNames?.map((each) => each.replace(/^__\d+$/, '{ ... }'));
+    const isMarked = call === node || node.from < callee.to === length < (names?.length ?? 0);
+    if (names === undefined || names.length === length || !isMarked) continue;
+    const given = `${length} ${length === 1 ? 'argument' : 'arguments'}`;
+    return { node, message: `this call has ${given}, but the function is \`${callee.code}(${names.join(', ')})\`` };
+  }
+  return undefined;
+}
+
+function pathOf({ code, declaredTypes }: Syntax): Path {
+  return { text: code, types: declaredTypes };
+}
+
+/** Where a member called `name` is, one level below `owner`. */
+function pathsTo(compiler: Compiler, owner: Path, name: string): Path[] {
+  return fieldsOf(compiler, owner.types).flatMap((field) => {
+    const types = memberTypes(compiler, owner.types, field);
+    if (!fieldsOf(compiler, types).includes(name)) return [];
+    return [{ text: `${owner.text}.${field}.${name}`, types: memberTypes(compiler, types, name) }];
+  });
+}
+
+/** Arrays, strings and the other built-in types have advice of their own. */
+function fieldsOf(compiler: Compiler, types: readonly unknown[]): string[] {
+  const objects = types
+    .flatMap((type) => compiler.variantsOf(type))
+    .filter((type) => ['object', 'other'].includes(categoryOf(printType(compiler, type))))
+    .filter((type) => !/^(?:Math$|\w+Constructor$|\w*Generator<|\(|true$|false$)/.test(printType(compiler, type)));
+  return [...new Set(objects.flatMap((type) => membersOf(compiler, type)))];
+}
+
+function listed(items: readonly string[], conjunction: string): string {
+  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
+}
