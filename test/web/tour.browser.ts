@@ -143,7 +143,7 @@ test("a lesson's decision runs the learner's code, and says where that fails", a
   await expect.poll(() => page.innerText('.decision > [role=status]')).toMatch(/Run 1 failed: .*five.*rumor-decay.ts:/);
 });
 
-test('the tour runs on the first 250 kB of the page, and says that the workshop is loading', async () => {
+test('the tour runs on the first 250 kB of the page, and offers a reload if the rest never comes', async () => {
   const page = await openPhone('');
   await page.route('http://localhost/', (route) =>
     route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(url)).subarray(0, 250_000) }),
@@ -151,9 +151,23 @@ test('the tour runs on the first 250 kB of the page, and says that the workshop 
   await page.goto('http://localhost/');
   await expectText(page, '#demo-count', 'of 200 know');
   await page.tap('#start');
-  await page.waitForSelector('#awaiting');
+  await page.waitForSelector('#reload');
   await page.tap('#watch');
   await reach(page, 1);
+});
+
+test('the editor and the tests work without the language worker, and the task stays in view', async () => {
+  const page = await openPhone('');
+  const html = readFileSync(new URL(url), 'utf8');
+  const body = html.slice(0, html.indexOf('id="language-worker"') + 1000);
+  await page.route('http://localhost/', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('http://localhost/#1?task');
+  await page.waitForSelector('#guide .example');
+  expect(await page.innerText('#guide')).toMatch(/^Your task[^]*fanout is how many peers/);
+  await page.tap('text=Go to the code');
+  await page.keyboard.insertText('return (');
+  await expectText(page, '#status', 'The tests cannot run');
+  expect(await page.isVisible('#reload')).toBe(true);
 });
 
 test('the page calls no method that Safari 16.4 lacks', () => {

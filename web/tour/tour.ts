@@ -76,7 +76,7 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   const { state } = byId('tour').dataset;
-  if (shown === undefined || state === 'ended' || state === 'failed') return move(1);
+  if (shown === undefined || shown.screen.guesses.length > 0 || state === 'ended' || state === 'failed') return move(1);
   // A slow download or phone must not hold the reader up.
   if (shown.isHurried && !figures[0]!.isPlaying) return move(1);
   shown.isHurried = true;

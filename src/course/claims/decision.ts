@@ -86,7 +86,7 @@ export class Trials {
     return this.decision.goals.map((goal, index) => {
       const marks = runs.map((figures) => isMet(goal.condition, figures[index]!));
       const count = marks.filter(Boolean).length;
-      const sentence = `${goal.label} in ${count} of ${SEEDS.length} runs`;
+      const sentence = `${goal.label} in ${count} of ${runs.length} ${runs.length === 1 ? 'run' : 'runs'}`;
       return { goal, marks, count, sentence, isMet: runs.length < SEEDS.length ? undefined : count >= goal.needed };
     });
   }

@@ -37,7 +37,7 @@ export function findRootCause(compiler: Compiler, node: Syntax, code: number): R
     continuedLine(node) ??
     literals.map((each) => impossibleValue(compiler, each)).find((cause) => cause !== undefined) ??
     (MISSING_MEMBER_CODES.includes(code) ? unknownMember(compiler, node) : undefined) ??
-    (UNKNOWN_NAME_CODES.includes(code) ? unqualifiedName(compiler, node) : undefined) ??
+    (UNKNOWN_NAME_CODES.includes(code) ? (undeclaredVariable(node) ?? unqualifiedName(compiler, node)) : undefined) ??
     (code === ARGUMENT_COUNT_CODE ? wrongArguments(node) : undefined)
   );
 }
@@ -116,6 +116,19 @@ function unknownMember(compiler: Compiler, name: Syntax): RootCause | undefined 
   const offered = [...new Set([...nearest, ...members])].slice(0, FEW_MEMBERS).map((each) => `\`${each}\``);
   const more = offered.length < members.length ? ['more'] : [];
   return { node: name, message: `${problem}; it has ${listed([...offered, ...more], 'and')}` };
+}
+
+/** Every use of the variable is an error, but only its first assignment needs the fix. */
+function undeclaredVariable(name: Syntax): RootCause | undefined {
+  const { text } = name;
+  const first = name.closest(...FUNCTIONS).descendants.find((each) => each.is('Identifier') && each.text === text);
+  if (first?.isTarget !== true) return undefined;
+  if (first.parent.is('ForInStatement', 'ForOfStatement')) {
+    const fix = `for (const ${text} of ${first.parent.get('expression').code})`;
+    return { node: first, message: `a loop must declare its variable; write \`${fix}\`` };
+  }
+  if (first.parent.operator !== '=') return undefined;
+  return { node: first, message: `a variable must be declared; write \`let ${text} = ...\`` };
 }
 
 function unqualifiedName(compiler: Compiler, name: Syntax): RootCause | undefined {

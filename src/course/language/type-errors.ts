@@ -142,7 +142,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'annotation',
     /^Variable '(\w+)' implicitly has (?:type|an) 'any\[\]'/,
-    (name) => `an empty array needs a type; write \`${name}: T[] = []\`, with the elements' type for \`T\``,
+    (name) => `an empty array needs a type; write \`${name}: T[] = []\`, with a type such as \`number\` for \`T\``,
   ],
   [
     'annotation',

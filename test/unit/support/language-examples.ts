@@ -43,6 +43,8 @@ const WORDING_CASES = [
   "const send = (): Effect[] => peers.map((to) => ({ type: 'message', to, message: { type: 'push' } }));",
   "const effect: Effect = { type: 'send', peer: n, message: { type: 'push' } };",
   'return [event.kind, setup.peers, updates];',
+  'for (peer in peers) ids.push(peer);',
+  'others = ids.slice(); return others.length;',
   'return this.double();',
   'return this.double(this.double(n, n));',
   'this.total = n; return this.total;',

@@ -1,14 +1,13 @@
 /** A slider for one setting, and twenty runs of the learner's code for each value. */
+import { lessons } from 'generated:page';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { TrialsView } from '../../../src/canvas/draw/trials.ts';
 import { SEEDS, trialArguments, type Decision } from '../../../src/course/claims/decision.ts';
 import { on } from '../events.ts';
-import { currentFiles } from '../store.ts';
+import { currentFiles, isStarter, workOn } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { CancelledError } from '../worker-client.ts';
 import { recorder, renderFigure } from './figure.ts';
-
-const INSTRUCTIONS = 'Each mark is one run, with its own random seed. Move the slider.';
 
 const panels = new Set<DecisionPanel>();
 
@@ -121,7 +120,13 @@ class DecisionPanel {
     const { trials } = this.#view;
     const verdict = this.#isTouched ? trials.verdict(this.#value) : undefined;
     const failed = trials.failedSeeds(this.#value);
-    if (verdict === undefined) this.#say(INSTRUCTIONS, 'dim', failed);
+    const lesson = lessons[Number(this.#decision.run[0]) - 1]!;
+    const isReference = isStarter(lesson, workOn(lesson).source);
+    const code = isReference ? 'the reference solution' : 'your code';
+    const instructions = `Each mark is one run of ${code}. Move the slider.`;
+    // A withheld solution has published results, but no code to replay.
+    this.#replay.hidden = isReference && lesson.solution === undefined;
+    if (verdict === undefined) this.#say(instructions, 'dim', failed);
     else this.#say(verdict.text, verdict.isRight ? 'good' : 'bad', failed);
   }
 

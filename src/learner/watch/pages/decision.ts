@@ -31,6 +31,7 @@ export class DecisionPages {
   readonly #trials: Trials;
   #index = 0;
   #isTouched = false;
+  #isWon = false;
   #replays = 0;
 
   constructor(session: Session, decision: Decision, parts: ExperimentParts) {
@@ -44,20 +45,16 @@ export class DecisionPages {
     return this.#decision.options[this.#index]!.value;
   }
 
-  start(): void {
-    this.#session.dispatch({ type: 'predicted' });
-    this.#run();
-  }
-
   #select(index: number): void {
     if (this.#decision.options[index] === undefined) return;
     this.#index = index;
     this.#isTouched = true;
     this.#replays = 0;
-    this.#run();
+    this.show();
   }
 
-  #run(): void {
+  /** Shows the current value, and starts the runs that it lacks. */
+  show(): void {
     const session = this.#session;
     const value = this.#value;
     const page = this.#page();
@@ -73,11 +70,19 @@ export class DecisionPages {
         }),
       onDone: (measurements) => {
         const failed = measurements.find((each) => 'fault' in each);
-        if (failed !== undefined) this.#fail(failed.fault);
+        if (failed !== undefined) return this.#fail(failed.fault);
+        this.#noteWin();
         // Plain mode prints only a page that is new.
-        else if (session.host.plain) session.show(this.#page());
+        if (session.host.plain) session.show(this.#page());
       },
     });
+  }
+
+  /** Until it is won, the decision stays on offer, so that the learner can return to it after a save. */
+  #noteWin(): void {
+    if (this.#isWon || this.#trials.verdict(this.#value)?.isRight !== true) return;
+    this.#isWon = true;
+    this.#session.dispatch({ type: 'predicted' });
   }
 
   /** Records the run in which the code failed, because a recording also knows the node, the round and the line. */
@@ -166,7 +171,10 @@ export class DecisionPages {
     const width = Math.max(...options.map(({ label }) => label.length)) + 4;
     if (this.#trials.tried.length < 2 || width + goals.length * GOAL_COLUMNS > columns) return [];
     const cellOf = (row: GoalRow): Line =>
-      join(marksOf(row, unicode), line(` ${row.count}`.padEnd(GOAL_COLUMNS - SEEDS.length), styleOf(row.isMet)));
+      join(
+        marksOf(row, unicode),
+        line(` ${row.isMet === undefined ? '' : row.count}`.padEnd(GOAL_COLUMNS - SEEDS.length), styleOf(row.isMet)),
+      );
     return [
       [],
       line(' '.repeat(width) + goals.map(({ label }) => label.padEnd(GOAL_COLUMNS)).join(''), 'dim'),

@@ -71,7 +71,7 @@ function openExperiment(session: Session): void {
       page: (bindings, content) =>
         experimentPage(experiment, [...bindings, pageKey([KEY], undefined, openExperiment)], content),
       failureLines,
-    }).start();
+    }).show();
   }
   session.show(predictionPage(experiment));
   // The run is recorded while the learner reads the question.

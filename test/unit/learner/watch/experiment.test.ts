@@ -57,8 +57,12 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
     expect(watch.words()).toContain(`Correct. ${question.because}`);
     expect(watch.screen()).not.toContain('more line');
   }
-  if (number === 4 || number === 6)
-    expect(watch.after('b').screen()).toMatch(/meets both goals[^]*Each mark is one run/);
+  if (number === 4 || number === 6) {
+    // A decision stays on offer until it is won.
+    expect(watch.after('b', 'q', 'b').screen()).toMatch(/meets both goals[^]*Each mark is one run/);
+    watch.after(...Array<string>(number === 4 ? 3 : 2).fill('right'));
+    await watch.finish();
+  }
   expect(watch.after('q').screen()).not.toContain('Now break it');
   expect(watch.after('b').words()).toContain(watch.experiments[0]!.question.text);
 });
