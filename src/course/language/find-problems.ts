@@ -104,8 +104,8 @@ function explainSyntaxError({ from, to, text }: CompilerError, lines: readonly s
   const column = from - (source.lastIndexOf('\n', from - 1) + 1);
   // An object that was taken for a block is noticed only at its second field.
   const openBlock = /=>\s*\{\s*\w+:[^;]*$/.exec(lines.slice(-4).join(' '))?.[0] ?? '';
-  // As an index into the line before, a spread or an empty array does not even parse.
-  const isContinued = /[\w)\]'"]\s*\n\s*\[(?:\.{3}|\]).*$/.test(lines.join('\n').trimEnd());
+  // As an index into the line before, a spread, an empty array or a swap may not even parse.
+  const isContinued = /[\w)\]'"]\s*\n\s*\[(?:\.{3}|\]|.*\] *=(?!=)).*$/.test(lines.join('\n').trimEnd());
   const advice = isContinued
     ? describeContinuation('[')
     : (translateSyntax(lines.at(-1) ?? '', column) ?? translateSyntax(openBlock, 0));

@@ -7,7 +7,8 @@ type Translations = Readonly<Record<string, string>>;
 const GLOBALS: Translations = {
   len: '`list.length` or `map.size`',
   append: '`list.push(item)`',
-  'None nil': '`undefined`',
+  None: '`undefined`',
+  nil: '`undefined`, or `[]` for an empty array',
   True: '`true`',
   False: '`false`',
   'Some Ok Optional': 'the value itself, or `undefined` for none',
@@ -110,6 +111,8 @@ const SYNTAX: readonly (readonly [RegExp, string])[] = [
     'there is no pattern matching; assign the value, then compare it with `undefined`',
   ],
   [/([=(,:[]|=>|return) *[A-Z][\w.]* *\{/, 'an object has no type name before it; write only `{ field: value }`'],
+  [/\[\]\w+ *\{/, 'an array has no type name in it; write `[]` or `[a, b]`'],
+  [/\bfor +\w[^;]*;.*;/, 'a counting loop is written `for (let i = 0; i < n; i++) { ... }`'],
   [/\[.+\bfor\b.+\bin\b/, 'there are no comprehensions; use `list.filter((x) => ...).map((x) => ...)`'],
   [/\bfor\s+(?!await\b)\w|\bfor\s*\([\w\s<>]+:[^=]*$/, 'a loop is written `for (const item of list) { ... }`'],
   [
@@ -122,7 +125,8 @@ const SYNTAX: readonly (readonly [RegExp, string])[] = [
   [/\bnot in\b/, 'there is no `not in`; use `!list.includes(item)` or `!map.has(key)`'],
   [/\b(and|or|not) /, 'write `&&`, `||` and `!` instead of `and`, `or` and `not`'],
   [/(=|return) ([^;{}]+ )?if\b.+\belse\b/, '`if` is not an expression; use `condition ? a : b`'],
-  [/\b(if|while|switch) +[^( ]/, 'a condition needs parentheses: `if (condition) { ... }`'],
+  [/\bswitch +[^( ]/, 'the value needs parentheses: `switch (value) { ... }`'],
+  [/\b(if|while) +[^( ]/, 'a condition needs parentheses: `if (condition) { ... }`'],
   [
     /\bmatch .+\{|\bcase .+[-=]>/,
     'write `switch (value) { case ...: ... }`, and end each case with `break` or `return`',

@@ -18,6 +18,8 @@ import { categoryOf } from './types.ts';
 export const MISSING_MEMBER_CODES = [2339, 2353, 2551, 2561];
 const UNKNOWN_NAME_CODES = [2304, 2552];
 const ARGUMENT_COUNT_CODE = 2554;
+const NOT_ASSIGNABLE_CODE = 2322;
+const UNKNOWN_SHORTHAND_CODE = 18004;
 
 export interface RootCause {
   readonly node: Syntax;
@@ -32,10 +34,21 @@ interface Path {
 
 /** `node` is the innermost one that contains the error. */
 export function findRootCause(compiler: Compiler, node: Syntax, code: number): RootCause | undefined {
-  const literals = (node.parent.is('PropertyAssignment') ? node.parent : node).descendants;
+  if (code === UNKNOWN_SHORTHAND_CODE) {
+    return {
+      node,
+      message: `there is no variable \`${node.text}\`, so this field needs a value: \`${node.text}: ...\``,
+    };
+  }
+  // A wrong object is often noticed only where its array is returned.
+  const isReturned = code === NOT_ASSIGNABLE_CODE && node.is('ReturnStatement');
+  const property = node.parent.is('PropertyAssignment', 'ShorthandPropertyAssignment') ? node.parent : node;
+  const parts = (isReturned ? node.closest(...FUNCTIONS) : property).descendants;
   return (
     continuedLine(node) ??
-    literals.map((each) => impossibleValue(compiler, each)).find((cause) => cause !== undefined) ??
+    parts
+      .map((each) => impossibleValue(compiler, each) ?? unknownField(compiler, each))
+      .find((cause) => cause !== undefined) ??
     (MISSING_MEMBER_CODES.includes(code) ? unknownMember(compiler, node) : undefined) ??
     (UNKNOWN_NAME_CODES.includes(code) ? (undeclaredVariable(node) ?? unqualifiedName(compiler, node)) : undefined) ??
     (code === ARGUMENT_COUNT_CODE ? wrongArguments(node) : undefined)
@@ -67,6 +80,12 @@ function impossibleValue(compiler: Compiler, literal: Syntax): RootCause | undef
     ? memberTypes(compiler, expectedTypesOf(compiler, parent.parent), subject.text)
     : subject.declaredTypes;
   const allowed = literalsOf(compiler, types);
+  if (!isField && allowed.length === 0 && literalsOf(compiler, memberTypes(compiler, types, 'type')).includes(value)) {
+    return {
+      node: literal,
+      message: `\`${subject.code}\` is an object; '${value}' is a value of \`${subject.code}.type\``,
+    };
+  }
   if (allowed.length === 0 || allowed.includes(value)) return undefined;
   const inner = pathsTo(compiler, pathOf(subject.get('expression')), subject.get('name').text).find((path) =>
     literalsOf(compiler, path.types).includes(value),
@@ -79,11 +98,29 @@ function impossibleValue(compiler: Compiler, literal: Syntax): RootCause | undef
   return { node: literal, message: `${isField ? 'here, ' : ''}\`${subject.code}\` is ${options}${ending}` };
 }
 
-/** The compiler infers what a callback of `map` returns from the callback itself, so this asks what the call must be. */
+function unknownField(compiler: Compiler, field: Syntax): RootCause | undefined {
+  if (!field.is('PropertyAssignment', 'ShorthandPropertyAssignment')) return undefined;
+  const name = field.get('name');
+  const tag = field.parent.children
+    .find((each) => each.get('name').text === 'type')
+    ?.get('initializer')
+    .text.slice(1, -1);
+  const variants = expectedTypesOf(compiler, field.parent).flatMap((type) => compiler.variantsOf(type));
+  const tagged = variants.filter((type) => literalsOf(compiler, memberTypes(compiler, [type], 'type')).join() === tag);
+  const members = fieldsOf(compiler, tagged.length > 0 ? tagged : variants);
+  if (!name.is('Identifier') || members.length === 0 || members.includes(name.text)) return undefined;
+  return { node: name, message: `this object takes no \`${name.text}\`; it takes ${offered(name.text, members)}` };
+}
+
+/** The compiler infers the elements of `map` or of an untyped array from the literal itself, so this asks their user. */
 function expectedTypesOf(compiler: Compiler, literal: Syntax): unknown[] {
   const { parent } = literal;
   if (parent.is('PropertyAssignment')) {
     return memberTypes(compiler, expectedTypesOf(compiler, parent.parent), parent.get('name').text);
+  }
+  if (parent.method === 'push') {
+    const returned = parent.receiver.declaration.references.find((each) => each.parent.is('ReturnStatement'));
+    if (returned !== undefined) return elementTypes(compiler, returned.expectedTypes);
   }
   const call = literal.closest(...FUNCTIONS).parent;
   if (call.method !== 'map' || !parent.is('ArrowFunction', 'ReturnStatement')) return literal.expectedTypes;
@@ -99,9 +136,7 @@ function comparedWith(literal: Syntax): Syntax | undefined {
 function unknownMember(compiler: Compiler, name: Syntax): RootCause | undefined {
   const isAccess = name.parent.is('PropertyAccessExpression');
   const owner = isAccess ? name.parent.get('expression') : name.parent.parent;
-  const isLiteral = owner.is('ObjectLiteralExpression');
-  const types = isLiteral ? owner.expectedTypes : owner.declaredTypes;
-  const members = fieldsOf(compiler, types);
+  const members = fieldsOf(compiler, owner.declaredTypes);
   // A field that the learner adds without declaring it works at run time.
   const isAdded = name
     .closest('SourceFile')
@@ -110,12 +145,21 @@ function unknownMember(compiler: Compiler, name: Syntax): RootCause | undefined 
     );
   if (members.length === 0 || members.includes(name.text) || isAdded) return undefined;
   const problem = `${isAccess ? `\`${owner.code}\`` : 'this object'} has no \`${name.text}\``;
+  const isFunction = (each: Syntax): boolean =>
+    each.is('FunctionDeclaration', 'ImportSpecifier') && each.get('name').text === name.text;
+  if (owner.is('ThisKeyword') && name.closest('SourceFile').descendants.some(isFunction)) {
+    return { node: name, message: `\`${name.text}\` is not a method; call it without \`this.\`` };
+  }
   const [inner] = isAccess ? pathsTo(compiler, pathOf(owner), name.text) : [];
   if (inner !== undefined) return { node: name, message: `${problem}; there is \`${inner.text}\`` };
-  const nearest = nearestMembers(name.text, members);
-  const offered = [...new Set([...nearest, ...members])].slice(0, FEW_MEMBERS).map((each) => `\`${each}\``);
-  const more = offered.length < members.length ? ['more'] : [];
-  return { node: name, message: `${problem}; it has ${listed([...offered, ...more], 'and')}` };
+  return { node: name, message: `${problem}; it has ${offered(name.text, members)}` };
+}
+
+/** A few of `members`, starting with those that most resemble `name`. */
+function offered(name: string, members: readonly string[]): string {
+  const shown = [...new Set([...nearestMembers(name, members), ...members])].slice(0, FEW_MEMBERS);
+  const more = shown.length < members.length ? ['more'] : [];
+  return listed([...shown.map((each) => `\`${each}\``), ...more], 'and');
 }
 
 /** Every use of the variable is an error, but only its first assignment needs the fix. */

@@ -152,7 +152,10 @@ export const FUNCTION_RULES: readonly Rule[] = [
       const owner = node.closest('FunctionExpression', 'FunctionDeclaration', 'ClassDeclaration', 'MethodDeclaration');
       if (!owner.is('FunctionExpression', 'FunctionDeclaration') || node.type !== 'any') return;
       if (/\.(bind|call|apply)\(this\b|, this\)/.test(owner.closest(...FUNCTIONS).text)) return;
-      return ['`this` is undefined inside a `function`', 'use an arrow function: `() => { ... }`'];
+      const member = node.parent.get('name').text;
+      const isParameter = owner.children.some((each) => each.is('Parameter') && each.get('name').text === member);
+      const fix = isParameter ? `write \`${member}\`, which is a parameter` : 'use an arrow function: `() => { ... }`';
+      return ['`this` is undefined inside a `function`', fix];
     },
   },
   {
