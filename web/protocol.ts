@@ -127,7 +127,7 @@ export interface SymbolInfo {
 }
 
 export interface RunnerApi {
-  test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
+  test: (files: Files, step: number, untilFailure?: boolean, only?: readonly string[]) => Promise<TestReport>;
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;

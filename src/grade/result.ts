@@ -36,16 +36,29 @@ export interface Share {
   readonly of: number;
 }
 
+export interface GapResult {
+  /** The enclosing function. */
+  readonly name: string;
+  /** A `written` gap could not be judged, because the solution is withheld or code outside the gaps fails. */
+  readonly state: 'correct' | 'failing' | 'blocked' | 'written' | 'unwritten';
+  /** The line of the leftover TODO in a `blocked` gap. */
+  readonly line?: number;
+}
+
 /** A run, counted. */
 export interface Marked extends RunResult {
-  /** 0 … {@link POINTS}, to one decimal: the share of the rubric that is met, beyond its baseline. */
+  /** 0 … {@link POINTS}, to one decimal: the share of the rubric that is met, beyond its baseline, or what its `gaps` earn. */
   readonly points: number;
   /** Includes the baseline criteria. Reports from earlier releases lack this field. */
   readonly criteria?: Share & { readonly baseline: number };
   readonly required: Share;
   readonly further: Share;
-  /** The functions that still have their TODO. In a begun step, they are scored as if they did nothing. */
+  /** The functions that have only their TODO. In a begun step, they are scored as if they did nothing. */
   readonly unwritten?: readonly string[];
+  /** Present if the step is unfinished and was scored by its gaps. */
+  readonly gaps?: readonly GapResult[];
+  /** The step's solution is withheld, and a grader that has it may award more points. */
+  readonly atLeast?: true;
 }
 
 export interface StepResult {
@@ -131,11 +144,16 @@ export function mark(run: RunResult, { scored, baseline = [] }: Rubric): Marked 
   return {
     ...run,
     tests: run.tests.map(withRole),
-    points: earned === 0 ? 0 : Math.floor((10 * POINTS * earned) / scored.length) / 10,
+    points: shareOfPoints(earned, scored.length),
     criteria: { passed: met, of: criteria.length, baseline: baseline.length },
     required: share(required(run)),
     further: share(run.tests.filter(({ further }) => further)),
   };
+}
+
+/** Rounded down to one decimal. */
+export function shareOfPoints(earned: number, of: number): number {
+  return earned === 0 ? 0 : Math.floor((10 * POINTS * earned) / of) / 10;
 }
 
 function share(tests: readonly TestResult[]): Share {

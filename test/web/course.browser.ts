@@ -97,13 +97,17 @@ test('Catch up names the withheld step that fails, not an earlier one that passe
 test("Download previews the grader's points, and says which step is waiting", async () => {
   const page = await openWith({
     [path(1)]: { source: solution(1), caughtUp: true, attempt: ATTEMPT },
-    [path(2)]: { source: starterOf(solution(2), 2, 1), caughtUp: false },
+    [path(2)]: {
+      source: fillGaps(solution(2), (_, gap) => (gap === 1 ? ['if (event) {'] : undefined)),
+      caughtUp: false,
+    },
     [path(3)]: { source: starterOf(solution(3), 3, 1), caughtUp: false },
     [path(4)]: { source: solution(4), caughtUp: false },
   });
   await page.click('#download');
-  await expectText(page, 'dialog', `Total: at least 10.6 of ${10 * REQUIRED_STEPS.length} points`);
-  await expectText(page, 'dialog', 'with merge unwritten (6 of 10 points)');
+  await expectText(page, 'dialog', `Total: at least 13.8 of ${10 * REQUIRED_STEPS.length} points`);
+  await expectText(page, 'dialog', 'isNewer is written; merge is unwritten (at least 6 of 10 points)');
+  await expectText(page, 'dialog', 'push is correct; handle fails (5 of 10 points)');
   expect(await page.innerText('dialog')).toMatch(/01 .*attempt counts \(2.8 of[^]*04 .*waiting.* step 03 passes/);
 });
 

@@ -116,6 +116,7 @@ export async function buildRunner({
     ...Object.fromEntries(limitedHints(ROOT, readCourse(ROOT))),
     ...reference.providedHelpers(),
     ...reference.files(),
+    ...reference.manifest(),
     ...Object.fromEntries(Object.entries(await reference.demos()).filter(([path]) => !path.endsWith(TOUR_DEMO_SUFFIX))),
     ...scenarioFilesIn(articleRoot, exclude),
     ...Object.fromEntries(articlesIn(articleRoot, exclude).map(({ id, markdown }) => [`${id}/README.md`, markdown])),

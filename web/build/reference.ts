@@ -17,7 +17,13 @@ import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/impo
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 import type { Files } from '../protocol.ts';
-import { knownStarters, readManifest } from '../../src/course/source/edition.ts';
+import {
+  knownStarters,
+  MANIFEST_FILE,
+  MANIFEST_SCHEMA,
+  MANIFEST_VERSION,
+  readManifest,
+} from '../../src/course/source/edition.ts';
 import { DEMO_FOLDER } from '../../src/course/source/recorded-nodes.ts';
 
 /** The only way in which reference code reaches the page. A solution that is missing counts as not released. */
@@ -89,6 +95,17 @@ export class Reference {
     paths.push(...helpers.filter((path) => isForStudents(path, this.#releasedThrough)));
     const plain = released.map((step) => [`plain/${fileOf(step)}`, this.plainSolution(step)]);
     return Object.fromEntries([...paths.map((path) => [path, readText(ROOT, path)]), ...plain]);
+  }
+
+  /** Gives the runner the starters of the withheld steps, as in a student edition. They show which code is provided. */
+  manifest(): Files {
+    const withheld = ALL_STEPS.filter((step) => this.solution(step) === undefined);
+    if (withheld.length === 0) return {};
+    const steps = Object.fromEntries(
+      withheld.map((step) => [step.folder, { starters: [this.starter(step)], tests: [], baseline: [] }]),
+    );
+    const released = withheld[0]!.number - 1;
+    return { [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps }) };
   }
 
   /** Recordings of the lessons' runs for the steps that are not released, in base64. */

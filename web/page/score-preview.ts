@@ -1,11 +1,10 @@
-/** Scores saved work by the grader's rules. Unlike the Tests panel, it never fills open gaps with the reference. */
+/** Scores saved work by the grader's rules. */
 import { workers } from 'generated:page';
 import { withoutMarks } from '../../src/course/content/gaps.ts';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
-import { mark, type Marked } from '../../src/grade/result.ts';
+import { isDoneHere, mark, type Marked } from '../../src/grade/result.ts';
 import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
-import { scoreAttempt } from '../../src/grade/scoring/unwritten-gaps.ts';
-import { isDone } from '../../src/runner/tests/outcome.ts';
+import { scoreAttempt } from '../../src/grade/scoring/gap-credit.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
 import { allWork, currentFiles, isStarter, lessonAt, lessonOf, startersOf, workOn } from './store.ts';
 import { TEST_TIMEOUT_MS } from './testing.ts';
@@ -29,10 +28,10 @@ export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score
   const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles(), runAsGraded);
   const waitsFor = dependenciesOf(lesson).find((step) => {
     const other = earlier.get(step.number)?.run;
-    return lessonOf(step).solution === undefined && (other === undefined || !isDone(other));
+    return lessonOf(step).solution === undefined && (other === undefined || !isDoneHere(other));
   });
-  if (waitsFor !== undefined && !isDone(run)) return { points: undefined, run, waitsFor };
-  const isKnown = lesson.folder in RUBRICS && run.trouble === undefined;
+  if (waitsFor !== undefined && !isDoneHere(run)) return { points: undefined, run, waitsFor };
+  const isKnown = lesson.folder in RUBRICS && (run.trouble === undefined || run.gaps !== undefined);
   return { points: isKnown ? run.points : undefined, run };
 }
 
@@ -42,23 +41,36 @@ export async function bestRun(lesson: Lesson, files: Files, run = runAsWritten):
   const solutions = dependenciesOf(lesson)
     .map(lessonOf)
     .flatMap(({ path, solution }) => (solution === undefined ? [] : [[path, solution] as const]));
-  if (isDone(own) || solutions.length === 0) return own;
+  if (isDoneHere(own) || solutions.length === 0) return own;
   const reference = await run(lesson, { ...files, ...Object.fromEntries(solutions) });
   return reference.points >= own.points ? reference : own;
 }
 
 function runAsGraded(lesson: Lesson, files: Files): Promise<Marked> {
   const rubric = RUBRICS[lesson.folder] ?? { scored: [] };
-  const attempt = { source: files[lesson.path]!, starters: startersOf(lesson), rubric };
-  return scoreAttempt(attempt, (source) => runAsWritten(lesson, { ...files, [lesson.path]: source }));
+  const attempt = {
+    step: lesson,
+    source: files[lesson.path]!,
+    solutions: lesson.references,
+    starters: startersOf(lesson),
+    rubric,
+  };
+  return scoreAttempt(attempt, (source, only) => runAsWritten(lesson, { ...files, [lesson.path]: source }, only));
 }
 
-async function runAsWritten({ number, folder, path }: Lesson, files: Files): Promise<Marked> {
+async function runAsWritten({ number, folder, path }: Lesson, files: Files, only?: readonly string[]): Promise<Marked> {
   const rubric = RUBRICS[folder] ?? { scored: [] };
   try {
-    // The runner fills only the gaps that have markers.
-    const { outcome } = await runner.call('test', { ...files, [path]: withoutMarks(files[path]!) }, number);
-    const tests = outcome.tests.map(({ title, passed, further, message }) => ({ title, passed, further, message }));
+    // The runner fills only the gaps that have markers. Line numbers must stay the same.
+    const source = files[path]!.split('\n').map(withoutMarks).join('\n');
+    const { outcome } = await runner.call('test', { ...files, [path]: source }, number, only !== undefined, only);
+    const tests = outcome.tests.map(({ title, passed, further, message, place }) => ({
+      title,
+      passed,
+      further,
+      message,
+      place: place && `${place.file.replace('steps/', '')}:${place.line}`,
+    }));
     return mark({ tests, trouble: outcome.trouble && { message: outcome.trouble.message } }, rubric);
   } catch (error) {
     return mark({ tests: [], trouble: { message: (error as Error).message } }, rubric);

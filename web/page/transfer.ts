@@ -13,8 +13,8 @@ import { WorkerClient } from './worker-client.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';
 import { savePage } from './saved-page.ts';
 import { scoreOf, type Score } from './score-preview.ts';
-import { explainTests } from '../../src/grade/report/explain-score.ts';
-import { POINTS, sum } from '../../src/grade/result.ts';
+import { describePoints, explainTests } from '../../src/grade/report/explain-score.ts';
+import { isDoneHere, POINTS, sum } from '../../src/grade/result.ts';
 
 const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
 const intake = new WorkerClient<IntakeApi>(() => textOfPart(LATE_WORKERS.intake), 60_000);
@@ -65,14 +65,14 @@ async function preview(
     scores.set(lesson.number, score);
     cell.textContent = statusOf(lesson, score);
     if (score.run !== undefined && score.waitsFor === undefined) {
-      cell.append(` (${score.points ?? '?'} of ${POINTS} points)`);
-      cell.className = isDone(score.run) ? 'good' : 'bad';
+      cell.append(` (${score.points === undefined ? `? of ${POINTS} points` : describePoints(score.run)})`);
+      cell.className = isDoneHere(score.run) ? 'good' : 'bad';
     }
     const isChanged = lastPassing(lesson).source !== workOn(lesson).source;
     if (isChanged && !isDone((await testStep(lesson)).outcome)) warnings.append(regression(lesson, basis));
   }
   const points = [...scores.values()].flatMap((score) => score.points ?? []);
-  const bound = points.length < scores.size ? 'at least ' : '';
+  const bound = points.length < scores.size || [...scores.values()].some(({ run }) => run?.atLeast) ? 'at least ' : '';
   total.append(`Total: ${bound}${sum(points)} of ${POINTS * scores.size} points. `);
   total.append('Your instructor decides which steps count.');
   if ([...scores.values()].some(({ waitsFor }) => waitsFor !== undefined)) {
@@ -84,8 +84,8 @@ function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
   if (waitsFor !== undefined) return `waiting: cannot be scored here until step ${labelOf(waitsFor.number)} passes`;
   if (workOn(lesson).caughtUp) return `» caught up: ${run === undefined ? 'no points' : 'your attempt counts'}`;
   if (run === undefined) return 'not started';
-  if (isDone(run)) return '✓ passes';
-  if (run.trouble !== undefined) return '✗ the tests cannot run';
+  if (isDoneHere(run)) return '✓ passes';
+  if (run.trouble !== undefined && run.gaps === undefined) return '✗ the tests cannot run';
   return `✗ ${explainTests(run)}`;
 }
 

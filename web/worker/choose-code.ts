@@ -1,5 +1,4 @@
 /** Decides whose code a simulation or an experiment runs. */
-import { gapsIn, todoIn } from '../../src/course/content/gaps.ts';
 import { solutionIfGiven } from '../../src/course/content/material.ts';
 import { dependenciesOf, fileOf, labelOf, type Step } from '../../src/course/content/steps.ts';
 import { readPartialStep, isBegun, type PartialStep } from '../../src/course/source/partial-step.ts';
@@ -20,10 +19,10 @@ export interface Choice {
 export function chooseCode(step: Step, requested = 'steps', hasDemo = false): Choice {
   const code = codeFolder(requested);
   if (requested === 'solutions') return reference(step, 'reference', hasDemo);
-  if (isUnwritten(step)) return reference(step, 'goal', hasDemo);
   trustIfReference(step);
   const partial = fillOpenGaps(step);
-  return { code, author: partial !== undefined && isBegun(partial) ? 'mixed' : 'learner' };
+  if (partial !== undefined && !isBegun(partial)) return reference(step, 'goal', hasDemo);
+  return { code, author: partial === undefined ? 'learner' : 'mixed' };
 }
 
 /** A learner who has caught up runs the reference solution as their own code. */
@@ -37,11 +36,6 @@ export function fillOpenGaps(step: Step): PartialStep | undefined {
   const partial = readPartialStep(ROOT, 'steps', step);
   if (partial && isBegun(partial)) replaceFile(`steps/${fileOf(step)}`, partial.completed);
   return partial;
-}
-
-function isUnwritten(step: Step): boolean {
-  const gaps = gapsIn(readText(`steps/${fileOf(step)}`));
-  return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
 }
 
 function reference(step: Step, author: Author, hasDemo: boolean): Choice {

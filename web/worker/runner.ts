@@ -20,7 +20,8 @@ import {
   type Trouble,
 } from '../../src/runner/tests/outcome.ts';
 import { locationLines, verdictParts, warningLines } from '../../src/runner/tests/render-outcome.ts';
-import { lineOfGap } from '../../src/course/source/partial-step.ts';
+import { gapStatesOf, lineOfGap } from '../../src/course/source/partial-step.ts';
+import { withTodoAdvice } from '../../src/course/content/gap-state.ts';
 import { markerProblems } from '../../src/course/content/gaps.ts';
 import { partialOutcome } from '../../src/runner/tests/partial-outcome.ts';
 import { filesBelow, mount, ROOT } from '../platform/files.ts';
@@ -84,7 +85,7 @@ function withFiles<A extends unknown[], R>(
   };
 }
 
-async function test(files: Files, number: number, untilFailure = false): Promise<TestReport> {
+async function test(files: Files, number: number, untilFailure = false, only?: readonly string[]): Promise<TestReport> {
   begin(files);
   const step = ALL_STEPS[number - 1]!;
   trustIfReference(step);
@@ -93,14 +94,16 @@ async function test(files: Files, number: number, untilFailure = false): Promise
   let outcome: StepOutcome;
   let hasSyntaxError = false;
   try {
-    outcome = await runTests(ROOT, step, createTestLoader(), { untilFailure });
+    outcome = await runTests(ROOT, step, createTestLoader(), { untilFailure, titles: only });
   } catch (error) {
     hasSyntaxError = error instanceof CompileError;
     outcome = { step: number, tests: [], printed: '', trouble: troubleOf(error) };
   }
   if (partial) outcome = partialOutcome(outcome, partial);
   const source = files[`steps/${fileOf(step)}`]!;
-  outcome = { ...outcome, warnings: markerProblems(source) };
+  const gaps = gapStatesOf(ROOT, step, source);
+  const tests = outcome.tests.map((each) => withTodoAdvice(each, gaps));
+  outcome = { ...outcome, tests, warnings: markerProblems(source) };
   const gap = gapToHint(outcome, source);
   return {
     outcome: { ...outcome, printed: printer.text },

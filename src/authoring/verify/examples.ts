@@ -6,7 +6,7 @@ import { solutionOf } from '../../course/content/material.ts';
 import { testFileOf, type Step } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { idleOf } from '../../grade/scoring/judge.ts';
-import { IDLE_ANSWERS } from '../../grade/scoring/unwritten-gaps.ts';
+import { IDLE_ANSWERS } from '../../grade/scoring/rubric-score.ts';
 import { EXAMPLES_ONLY_VARIABLE, SKIPPED, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';
 import type { Runners } from './pooled-test-runner.ts';

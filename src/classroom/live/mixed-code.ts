@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
-import { gapsIn, todoIn } from '../../course/content/gaps.ts';
+import { readGaps } from '../../course/content/gap-state.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -71,7 +71,10 @@ function readLearnerStep(
   if (!isFile(file)) return undefined;
   const progress = readPartialStep(ROOT, from, step);
   const text = decode(readFileSync(file));
-  if (progress === undefined) return gapsIn(text).some(todoIn) ? undefined : { text, isComplete: true };
+  if (progress === undefined) {
+    const isOpen = readGaps(text, text).some(({ state }) => state === 'unwritten');
+    return isOpen ? undefined : { text, isComplete: true };
+  }
   return isBegun(progress) && !progress.open[0]?.isWithheld
     ? { text: progress.completed, isComplete: false }
     : undefined;

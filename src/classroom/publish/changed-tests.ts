@@ -1,4 +1,4 @@
-/** Tells an instructor or a student which steps are tested differently after an upgrade. */
+/** Tells an instructor or a student which steps are tested or scored differently after an upgrade. */
 import { join } from 'node:path';
 import { ALL_STEPS, checksFileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { readerOf, testSources } from '../../course/content/test-files.ts';
@@ -14,24 +14,40 @@ const SEEN_FILE = '.workshop/test-checksums.json';
 const VERSION = 1;
 /** Git resolves a date before its reflog begins to the oldest commit that this copy is known to have had. */
 const FIRST_CHECKOUT = 'HEAD@{1990-01-01}';
+/** Releases without this file scored unfinished steps by the rubric alone. */
+const GAP_CREDIT = 'src/grade/scoring/gap-credit.ts';
+const SCORING_NOTICE = [
+  'Unfinished steps now score higher, because each correct gap earns points.',
+  'If you teach this course, grade a whole assignment with one release.',
+];
 
 /** Of the specification with its checks, and of the other code that they import, by step folder. */
 type Checksums = Readonly<Record<string, { readonly own: string; readonly shared: string } | undefined>>;
 
 /** Returns no sentences if nothing changed. A step is compared only if both copies have its tests. */
 export function describeChangedTests(from: string, root: string): string[] {
-  return describeChanges(checksumsOf(readerOf(from)), checksumsOf(readerOf(root)));
+  const before = checksumsOf(readerOf(from));
+  // A zip of steps has neither tests nor a grader.
+  const isRescored = Object.keys(before).length > 0 && !creditsGaps(readerOf(from)) && creditsGaps(readerOf(root));
+  return [...describeChanges(before, checksumsOf(readerOf(root))), ...(isRescored ? SCORING_NOTICE : [])];
 }
 
 /** Describes the changes since the previous call, or at first since the clone, and remembers the current tests. */
 export function takeTestChanges(root: string): string[] {
   const file = join(root, SEEN_FILE);
   const seen = parseFields(readIfThere(file) ?? '');
-  const before = seen.version === VERSION ? (Object(seen.steps) as Checksums) : checksumsOf(firstCheckout(root));
+  const first = seen.version === VERSION ? undefined : firstCheckout(root);
+  const before = first === undefined ? (Object(seen.steps) as Checksums) : checksumsOf(first);
+  const hadGapCredit = first === undefined ? seen.hasGapCredit === true : creditsGaps(first);
+  const hasGapCredit = creditsGaps(readerOf(root));
   // A step that lacks a file keeps its checksums, so that restoring the file is no change either.
   const steps = { ...before, ...checksumsOf(readerOf(root)) };
-  replaceFile(file, `${JSON.stringify({ version: VERSION, steps })}\n`);
-  return describeChanges(before, steps);
+  replaceFile(file, `${JSON.stringify({ version: VERSION, steps, hasGapCredit })}\n`);
+  return [...describeChanges(before, steps), ...(hasGapCredit && !hadGapCredit ? SCORING_NOTICE : [])];
+}
+
+function creditsGaps(read: FileReader): boolean {
+  return read(GAP_CREDIT) !== undefined;
 }
 
 /** Without git, this reads the current files. */

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { openGap } from '../../course/content/gaps.ts';
+import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { readIncidents, type Incident, type Remedy } from '../../course/content/incidents.ts';
 import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts';
 import { runForArguments } from '../../course/scenario/wanted-run.ts';
@@ -91,7 +91,7 @@ async function play(chosen: Incident, remedy: Remedy | undefined, args: Argument
 function isStepWritten(): boolean {
   const step = ALL_STEPS.find(({ reward }) => reward === 'incidents')!;
   const sources = [...dependenciesOf(step), step].map((each) => readIfThere(join(ROOT, 'steps', fileOf(each))));
-  return sources.every((source) => source !== undefined && openGap(source) === undefined);
+  return sources.every((source) => source !== undefined && isFullyWritten(source));
 }
 
 function nextCommands({ number }: Incident, code: string | undefined): Line[] {

@@ -13,13 +13,15 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, featuredArguments, featuredScenario, labelOf, reportedViewOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, featuredArguments, featuredScenario, fileOf, labelOf, reportedViewOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { isBegun, readPartialStep } from '../../course/source/partial-step.ts';
+import { adviceOnTodo } from '../../course/content/gap-state.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { gapStatesOf, isBegun, readPartialStep } from '../../course/source/partial-step.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
 import { wantsAccessible } from '../../terminal/colour.ts';
 
@@ -67,7 +69,7 @@ export const play: Command = {
       const view = about === undefined ? undefined : reportedViewOf(ALL_STEPS[request.step - 1]!, scenario);
       const { fault } = await recordAndShow({ ...request, isUnfinished, view }, { plain, keys: true, ...spot, about, check, onClose });
       if (fault === undefined) offerFeatured(request, args.text('code'));
-      if (fault?.failure?.kind === 'todo') offerFinished(request);
+      if (fault?.failure?.kind === 'todo') adviseOnTodo(request, fault.failure);
       else if (process.stdout.isTTY && request.isPreview !== true) tellLink({ ...request, scenario });
       if (request.isPreview === true && (process.stdout.isTTY || plain || wantsAccessible(process.env))) tellPreview(request);
       return fault === undefined ? 0 : 1;
@@ -117,6 +119,13 @@ function offerFeatured({ step: number, scenario }: RunRequest, code: string | un
   if (step.featuredWrite === undefined || !isDeepStrictEqual(scenario, standardScenario(step))) return;
   const folder = code === undefined ? '' : ` --code ${/\s/.test(code) ? `"${code}"` : code}`;
   process.stdout.write(`To follow a rumor through this run: node rumor play ${featuredArguments(step)}${folder}\n`);
+}
+
+function adviseOnTodo(request: RunRequest, todo: { readonly step: number; readonly text: string }): void {
+  const step = ALL_STEPS[todo.step - 1];
+  const advice = step && adviceOnTodo(todo.text, gapStatesOf(ROOT, step, readIfThere(join(request.code, fileOf(step))) ?? ''));
+  if (advice === undefined) offerFinished(request);
+  else process.stderr.write(`${advice}\n`);
 }
 
 function offerFinished({ step }: RunRequest): void {

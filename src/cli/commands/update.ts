@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { hasTodo } from '../../course/content/gaps.ts';
+import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { knownStarters, readManifest, MANIFEST_FILE } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { isFile } from '../../course/source/imported-files.ts';
@@ -201,7 +201,7 @@ function likelyCause({ step, outcome }: Far, kept: number): string {
 }
 
 function isWritten(step: Step): boolean {
-  return !hasTodo(readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '');
+  return isFullyWritten(readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '');
 }
 
 async function testAll(): Promise<Far[]> {

@@ -1,6 +1,6 @@
 /** The functions that contain a step's gaps, and the order in which to write them. */
 import { classifyTodo } from '../../host/failure/failure.ts';
-import { gapsIn, todoLineOf, type Gap } from './gaps.ts';
+import { gapsIn, type Gap } from './gaps.ts';
 import { ALL_STEPS } from './steps.ts';
 import { withoutComments } from './without-comments.ts';
 
@@ -9,8 +9,11 @@ const BONUS = 'Bonus task';
 const CONTROL = /^(?:if|for|while|switch|return)$/;
 
 /** The name and doc comment of the function that contains a gap. */
-export function functionAround(lines: readonly string[], { from }: Gap): { name: string; about: string } {
+export function functionAround(lines: readonly string[], { from, indent }: Gap): { name: string; about: string } {
   for (let at = from - 2; at >= 0; at--) {
+    // A statement above the gap can look like a function.
+    if (at < from - 2 && lines[at]!.startsWith(indent) && !lines[at]!.trimEnd().endsWith('{') && indent !== '')
+      continue;
     const name = FUNCTION.exec(lines[at]!)?.[1];
     if (name !== undefined && !CONTROL.test(name)) return { name, about: commentAbove(lines, at) };
   }
@@ -57,15 +60,4 @@ export function inWritingOrder<T extends { readonly name: string; readonly todo:
   const order = ALL_STEPS.find((step) => step.number === number)?.gapOrder ?? [];
   const rank = ({ name }: T): number => (order.includes(name) ? order.indexOf(name) : order.length);
   return open.toSorted((a, b) => rank(a) - rank(b));
-}
-
-/** The line of the TODO to replace next. */
-export function nextTodoLine(code: string): number | undefined {
-  const names = gapNames(code);
-  const open = gapsIn(code).flatMap((gap, index) => {
-    const line = todoLineOf(gap);
-    const todo = /TODO step .*/.exec(gap.lines.join('\n'))?.[0] ?? '';
-    return line === undefined ? [] : { name: names[index]!, todo, line };
-  });
-  return inWritingOrder(open)[0]?.line;
 }

@@ -9,13 +9,16 @@
  * cannot drift apart, and a step can be reset without git.
  */
 import { RENAMED_TASKS } from './renamed-tasks.ts';
-import { blankComments, withoutComments } from './without-comments.ts';
+import { blankComments } from './without-comments.ts';
 
-/** Editing often joins a marker with a neighboring line, so code may precede either one. A commented-out line has none. */
-const START = /^(?!\s*(?:\*|\/\/(?! ---)))(\s*)(.*?)\/\/ --- your code starts here(?:: ?)?(.*?)(?: *-*\s*| ---+\s*(\S.*))$/;
-const END = /^(?!\s*(?:\*|\/\/(?! ---)))(.*?)\s*\/\/ --- your code ends here(?: *-*\s*$| ---+\s*(\S.*))?/;
+/**
+ * Editing often joins a marker with a neighboring line, so code may precede either one. A commented-out line has none.
+ * Neither has a very long line, which would stall the grader with backtracking.
+ */
+const START = /^(?=.*your code starts)(?!.{1000}|.*\s{100})(?!\s*(?:\*|\/\/(?! ---)))(\s*)(.*?)\/\/ --- your code starts here(?:: ?)?(.*?)(?: *-*\s*| ---+\s*(\S.*))$/;
+const END = /^(?=.*your code ends)(?!.{1000}|.*\s{100})(?!\s*(?:\*|\/\/(?! ---)))(.*?)\s*\/\/ --- your code ends here(?: *-*\s*$| ---+\s*(\S.*))?/;
 const START_MARKER = '// --- your code starts here';
-const END_MARKER = '// --- your code ends here ---';
+export const END_MARKER = '// --- your code ends here ---';
 
 /** The part of a file between two marks. */
 export interface Gap {
@@ -58,7 +61,7 @@ export function markerProblems(code: string): string[] {
   const problems = new Map<number, string>();
   for (const gap of gaps) {
     if (!gap.closed) problems.set(gap.from - 1, `has no end marker. Add this line after your code: ${END_MARKER}`);
-    const task = todoIn(gap)?.replace(/^TODO step \d+: /, '') ?? gap.task;
+    const task = findTodos(gap.lines.join('\n'))[0]?.message.replace(/^TODO step \d+: /, '') ?? gap.task;
     if ((RENAMED_TASKS.get(task) ?? task) === gap.task) continue;
     problems.set(gap.from - 1, `no longer matches its TODO. It was: ${START_MARKER}: ${task} ---`);
   }
@@ -131,18 +134,6 @@ function todo(step: number, task: string): string {
 /** A TODO, however a formatter has laid it out. */
 const THROWN = /throw new Error\(\s*(['"])(TODO step (?:(?!\1).)*)\1,?\s*\);?/;
 
-/** What is thrown by a gap in which nothing has been written. Comments do not count. */
-export function todoIn({ lines }: Gap): string | undefined {
-  const code = lines.map((text) => text.replace(/\/\/.*/, '').trim()).join(' ').trim();
-  const [thrown, , sentence] = THROWN.exec(code) ?? [];
-  return thrown === code ? sentence : undefined;
-}
-
-/** Does the code throw a TODO anywhere, with or without marks around it? */
-export function hasTodo(code: string): boolean {
-  return THROWN.test(withoutComments(code));
-}
-
 /** A statement that throws a TODO, from offset `start` up to `end`. */
 export interface Todo {
   readonly message: string;
@@ -150,25 +141,22 @@ export interface Todo {
   readonly task: string;
   readonly start: number;
   readonly end: number;
+  readonly line: number;
 }
+
+/** Each TODO takes a pass over the file, and a submission could have thousands. */
+const MAX_TODOS = 100;
 
 /** Finds every TODO outside comments, with or without markers around it. */
 export function findTodos(code: string): Todo[] {
-  return [...blankComments(code).matchAll(new RegExp(THROWN, 'g'))].map((match) => {
+  return [...blankComments(code).matchAll(new RegExp(THROWN, 'g'))].slice(0, MAX_TODOS).map((match) => {
     const message = match[2]!;
     const wording = message.replace(/^TODO step \d+: /, '');
     const task = RENAMED_TASKS.get(wording) ?? wording;
-    return { message, task, start: match.index, end: match.index + match[0].length };
+    return { message, task, start: match.index, end: match.index + match[0].length, line: lineAt(code, match.index) };
   });
 }
 
-/** The line of the first TODO that is still there. */
-export function openGap(code: string): number | undefined {
-  return gapsIn(code).map(todoLineOf).find((line) => line !== undefined);
-}
-
-export function todoLineOf({ lines, from }: Gap): number | undefined {
-  const text = lines.join('\n');
-  const at = text.search(THROWN);
-  return at === -1 ? undefined : from + text.slice(0, at).split('\n').length - 1;
+export function lineAt(code: string, offset: number): number {
+  return code.slice(0, offset).split('\n').length;
 }

@@ -1,4 +1,5 @@
 /** The part of a submission that says which steps were caught up. It is self-reported, like the code itself. */
+import { liveTodos } from './gap-state.ts';
 
 /** Relative to `steps/`. */
 export const RECORD_FILE = 'submission.json';
@@ -64,7 +65,7 @@ export function mergeRecords(mine: string, base: string, theirs: string): string
 }
 
 function unwrittenGaps({ attempt }: StepRecord): number {
-  return attempt === undefined ? Infinity : attempt.split('TODO step').length - 1;
+  return attempt === undefined ? Infinity : liveTodos(attempt).length;
 }
 
 function isValid({ caughtUp, attempt }: StepRecord): boolean {

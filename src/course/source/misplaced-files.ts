@@ -4,6 +4,7 @@ import { statSync, existsSync, readdirSync } from 'node:fs';
 import { isFile } from './imported-files.ts';
 import { filesIn, readText } from '../content/material.ts';
 import { nearMiss, plainName } from './misnamed-steps.ts';
+import { liveTodos } from '../content/gap-state.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 
 /** Finds a step file that was renamed (`push.ts.txt`, `Push.ts`) or moved to another folder. */
@@ -30,7 +31,7 @@ export function renamedIn(folder: string, step: Step): string | undefined {
  */
 export function findStrayCopy(folder: string, step: Step): string | undefined {
   const textOf = (name: string): string => readText(folder, `${step.folder}/${name}`);
-  const todosIn = (name: string): number => textOf(name).split('TODO step').length;
+  const todosIn = (name: string): number => liveTodos(textOf(name)).length;
   const similarName = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
   if (!isFile(join(folder, fileOf(step)))) return undefined;
   return filesIn(folder, step.folder)

@@ -36,6 +36,21 @@ export function originOf(source: string, versions: readonly string[]): string {
   return fits[0]!.version;
 }
 
+let lastMatch: { readonly key: string; readonly version: string } | undefined;
+
+/**
+ * The starter or solution that fits `source`; the current one may call helpers that an older file lacks. The search is
+ * slow and ignores the gaps' contents, so most saves reuse its last result.
+ */
+export function matchingVersion(source: string, versions: readonly string[]): string {
+  const key = [fillGaps(source, () => []), ...versions].join('\0');
+  if (lastMatch?.key !== key) {
+    const provided = versions.map((version) => fillGaps(version, () => []));
+    lastMatch = { key, version: versions[provided.indexOf(originOf(source, provided))]! };
+  }
+  return lastMatch.version;
+}
+
 /** Drops the characters that a formatter may change. */
 function compact(code: string): string {
   return code.replace(/[\s'";,()|]/g, '');

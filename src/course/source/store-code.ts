@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { hasTodo } from '../content/gaps.ts';
+import { isFullyWritten } from '../content/gap-state.ts';
 import { hasSolutions } from '../content/material.ts';
 import { dependenciesOf, fileOf, labelOf, STORE_STEP } from '../content/steps.ts';
 import { notReleased } from './edition.ts';
@@ -11,7 +11,7 @@ import { notReleased } from './edition.ts';
 export function storeCode(folder: string): { readonly folder: string; readonly note?: string } {
   const unwritten = [...dependenciesOf(STORE_STEP), STORE_STEP].find((step) => {
     const source = readIfThere(join(folder, fileOf(step)));
-    return source === undefined || hasTodo(source);
+    return source === undefined || !isFullyWritten(source);
   });
   if (unwritten === undefined) return { folder };
   const store = `step ${labelOf(STORE_STEP.number)}`;

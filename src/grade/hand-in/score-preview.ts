@@ -6,7 +6,7 @@ import { describeEditedTests, editedTests } from '../../course/source/edited-tes
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
-import { explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
+import { describePoints, explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
 import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
 import type { Store } from '../scoring/result-cache.ts';
@@ -48,7 +48,8 @@ export async function previewScore(
     const score = blocker === undefined ? pointsOf(result) : null;
     const status =
       blocker === undefined ? statusOf(result) : `cannot be scored here until step ${labelOf(blocker.number)} passes`;
-    const shown = result.state === 'graded' ? ` (${score ?? '?'} of ${POINTS} points)` : '';
+    const earned = score === null ? `? of ${POINTS} points` : describePoints(countedRun(result));
+    const shown = result.state === 'graded' ? ` (${earned})` : '';
     lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  ${status}${shown}`);
     if (showTests && result.state === 'graded')
       lines.push(...listTests(countedRun(result)).map((test) => `      ${test}`));
@@ -57,7 +58,7 @@ export async function previewScore(
   }
 
   const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
-  const isLowerBound = isBlocked || points.length < previewed.length;
+  const isLowerBound = isBlocked || points.length < previewed.length || steps.some((step) => countedRun(step).atLeast);
   const total = `${isLowerBound ? 'at least ' : ''}${sum(points)} of ${POINTS * previewed.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   lines.push(...previewed.flatMap((step) => describeEditedTests(step, editedTests(ROOT, step)) ?? []));
@@ -119,7 +120,8 @@ function statusOf(result: StepResult): string {
     case 'graded': {
       const run = countedRun(result);
       const reason = run.refusal ?? run.trouble?.message;
-      if (reason !== undefined) return `does not run: ${reason.split('\n')[0]}`;
+      const gaps = run.gaps === undefined ? '' : `${explainTests(run)}; the file `;
+      if (reason !== undefined) return `${gaps}does not run: ${reason.split('\n')[0]}`;
       return isDoneHere(run) ? 'done' : explainTests(run);
     }
   }

@@ -1,21 +1,53 @@
 /** How a step's tests become its points. */
-import { countedRun, POINTS, type Marked, type StepResult, type TestResult } from '../result.ts';
+import {
+  countedRun,
+  POINTS,
+  shareOfPoints,
+  type GapResult,
+  type Marked,
+  type StepResult,
+  type TestResult,
+} from '../result.ts';
 import type { Report } from './report.ts';
 
 export const BASELINE_RULE =
   'Baseline tests also pass for code that does nothing, so points start once you pass more tests than that.';
 
 /** For students, who need the reason but not the arithmetic. */
-export const POINTS_RULE = 'Some tests pass even for code that does nothing, so not every passing test earns points.';
+export const POINTS_RULE = 'Each correct gap earns points, and trying a gap never costs any.';
 
-/** For example, `11 of 15 tests pass with merge unwritten`. */
+/** What to say about one gap and about several, in the order of the sentence. */
+const GAP_PHRASES = {
+  correct: ['is correct', 'are correct'],
+  written: ['is written', 'are written'],
+  failing: ['fails', 'fail'],
+  blocked: ['has a leftover TODO', 'have leftover TODOs'],
+  unwritten: ['is unwritten', 'are unwritten'],
+} satisfies Record<GapResult['state'], [string, string]>;
+
+/** For example, `isNewer is correct; merge is unwritten`. */
 export function explainTests(run: Marked): string {
-  return `${run.required.passed} of ${run.required.of} tests pass${mentionUnwritten(run)}`;
+  const gaps = run.gaps ?? (run.unwritten ?? []).map((name): GapResult => ({ name, state: 'unwritten' }));
+  const list = new Intl.ListFormat('en');
+  const clauses = Object.entries(GAP_PHRASES).flatMap(([state, [one, several]]) => {
+    const some = gaps.filter((gap) => gap.state === state);
+    if (some.length === 0) return [];
+    const advice = state === 'blocked' ? ` to delete on ${list.format(some.map(({ line }) => `line ${line}`))}` : '';
+    return `${list.format(some.map(({ name }) => name))} ${some.length === 1 ? one : several}${advice}`;
+  });
+  if (hasTestCount(run)) clauses.push(`${run.required.passed} of ${run.required.of} tests pass`);
+  return clauses.join('; ');
 }
 
-/** Continues a count of tests. It is empty if every gap is written. */
-export function mentionUnwritten({ unwritten }: Marked): string {
-  return unwritten === undefined ? '' : ` with ${new Intl.ListFormat('en').format(unwritten)} unwritten`;
+/** With a TODO or a run that did not finish, the grader's count is not the one that the learner sees. */
+function hasTestCount({ gaps, unwritten, trouble }: Marked): boolean {
+  if (unwritten !== undefined) return false;
+  return gaps === undefined || (trouble === undefined && gaps.every(({ state }) => state !== 'blocked'));
+}
+
+/** For example, `at least 6 of 10 points`. */
+export function describePoints({ points, atLeast }: Marked): string {
+  return `${atLeast ? 'at least ' : ''}${points} of ${POINTS} points`;
 }
 
 /** For the instructor's reports: `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10: 4 of 10 points`. */
@@ -25,12 +57,16 @@ export function explainScore(step: StepResult): string {
     ...run.required,
     baseline: run.tests.filter((test) => test.baseline).length,
   };
+  const earned = Math.max(0, passed - baseline);
   let summary = explainTests(run);
-  if (of !== run.required.of) summary += `, which meets ${passed} of ${of} criteria`;
-  if (baseline > 0 && passed < of) {
-    summary += `; beyond the baseline of ${baseline}, that is ${Math.max(0, passed - baseline)} of ${of - baseline}`;
+  if (run.gaps !== undefined && run.points !== shareOfPoints(earned, of - baseline)) {
+    return `${summary}; scored by its gaps: ${describePoints(run)}`;
   }
-  return `${summary}: ${run.points} of ${POINTS} points`;
+  if (!hasTestCount(run)) summary += `; the file meets ${passed} of ${of} criteria`;
+  else if (of !== run.required.of) summary += `, which meets ${passed} of ${of} criteria`;
+  if (baseline > 0 && passed < of)
+    summary += `; beyond the baseline of ${baseline}, that is ${earned} of ${of - baseline}`;
+  return `${summary}: ${describePoints(run)}`;
 }
 
 function roleOf({ further, baseline, unscored }: TestResult): 'bonus' | 'unscored' | 'baseline' | 'counts' {

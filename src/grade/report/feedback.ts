@@ -4,8 +4,8 @@ import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
-import { countedRun, POINTS, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
-import { explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
+import { countedRun, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
+import { describePoints, explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
 import { failureOf, mostPoints, submittedAt, type Report } from './report.ts';
 
 /** Every feedback file begins with this, which tells it from the instructor's own files. */
@@ -34,8 +34,7 @@ export function renderFeedback(result: SubmissionResult, report: Pick<Report, 's
   }
   const paragraphs = [[describeTotal(result, mostPoints(report), grade), ...about].join('\n')];
   for (const [index, step] of steps.entries()) {
-    const points = pointsOf(step);
-    const score = points === null ? MANUAL : `${points} of ${POINTS} points`;
+    const score = pointsOf(step) === null ? MANUAL : describePoints(countedRun(step));
     const title = `Step ${labelOf(step.step)}, ${report.steps[index]!.title}: ${score}`;
     paragraphs.push([title, ...stepFeedback(result, step).map(indent)].join('\n'));
   }

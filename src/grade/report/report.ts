@@ -1,7 +1,7 @@
 import type { Step } from '../../course/content/steps.ts';
 import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
-import { reachedTodo } from '../scoring/unwritten-gaps.ts';
+import { reachedTodo } from '../scoring/rubric-score.ts';
 
 /** A part of a class: one person in so many, beginning with the `index`th. */
 export interface Shard {

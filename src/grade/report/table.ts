@@ -2,7 +2,7 @@ import { line, type Line } from '../../terminal/line.ts';
 import { columnsOf, padTo } from '../../terminal/width.ts';
 import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
-import { BASELINE_RULE, explainScore, isPartial, listTests, mentionUnwritten } from './explain-score.ts';
+import { BASELINE_RULE, describePoints, explainScore, explainTests, isPartial, listTests } from './explain-score.ts';
 import { furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 
@@ -27,7 +27,7 @@ export function renderTable(report: Report, showTests = false): Line[] {
     ...notes(report),
     ...failures(report),
     ...twins(report),
-    ...(showTests ? allTests(report) : testCounts(report)),
+    ...(showTests ? allTests(report) : unfinishedSteps(report)),
   ];
 }
 
@@ -40,15 +40,14 @@ function legend(report: Report): string {
   return `Points out of ${mostPoints(report)}.${used.length === 0 ? '' : ` ${used.join('; ')}.`}`;
 }
 
-function testCounts({ results }: Report): Line[] {
-  const rows = results.flatMap(({ name, steps }) => {
-    const counts = steps.filter(isPartial).map((step) => {
-      const { passed, of } = countedRun(step).required;
-      return `${passed} of ${of} in ${step.folder.slice(0, 2)}${mentionUnwritten(countedRun(step))}`;
-    });
-    return counts.length === 0 ? [] : [line(`  ${listed(name)}: ${counts.join(', ')}`)];
-  });
-  return rows.length === 0 ? [] : [[], line('Tests passed in unfinished steps (--tests shows which ones earn points):'), ...rows];
+function unfinishedSteps({ results }: Report): Line[] {
+  const rows = results.flatMap(({ name, steps }) =>
+    steps.filter(isPartial).map((step) => {
+      const run = countedRun(step);
+      return line(`  ${listed(name)}, ${step.folder.slice(0, 2)}: ${explainTests(run)}${run.atLeast ? ` (${describePoints(run)})` : ''}`);
+    }),
+  );
+  return rows.length === 0 ? [] : [[], line('Unfinished steps (--tests shows which tests earn points):'), ...rows];
 }
 
 function allTests({ results }: Report): Line[] {

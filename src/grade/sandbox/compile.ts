@@ -48,8 +48,9 @@ function throwing(kind: 'RangeError' | 'SyntaxError', message: string): Compiled
  * it is loaded. What it imports is not looked at here: the realm decides that, whatever way it asks.
  *
  * @param name `02-push/push.ts`
+ * @param globals values for names that the file uses without declaring them
  */
-export async function compileModule(name: string, source: string): Promise<Compiled> {
+export async function compileModule(name: string, source: string, globals: Record<string, string> = {}): Promise<Compiled> {
   try {
     const { code, map } = await transformAlone(source, {
       loader: 'ts',
@@ -62,7 +63,7 @@ export async function compileModule(name: string, source: string): Promise<Compi
       sourcesContent: false,
       logLevel: 'silent',
       tsconfigRaw: {},
-      define: { ...FOR_DEBUGGING, ...placeOf(name) },
+      define: { ...globals, ...FOR_DEBUGGING, ...placeOf(name) },
     });
     // Constants that are put together while compiling double with each line.
     if (code.length > MOST_COMPILED) return throwing('RangeError', `steps/${name} compiles to more than ${megabytes(MOST_COMPILED)}`);

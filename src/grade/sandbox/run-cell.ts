@@ -29,7 +29,7 @@ export interface CellResult {
   readonly cutShort?: true;
 }
 
-export type UnitRequest = Pick<Unit, 'step' | 'modules'>;
+export type UnitRequest = Pick<Unit, 'step' | 'modules' | 'only'>;
 
 /** After so many tests that did not come back, the rest is not run. */
 const MOST_ENDLESS = 3;
@@ -67,7 +67,7 @@ export class Cell {
       protocol.begin();
       ending = await hear(this.#child, this.#secret, unit, (report) => protocol.believe(report), this.#patience);
       if (ending !== undefined) this.close();
-    } while (hasSlept(ending) || (ending?.why === 'endless' && protocol.skipEndless()));
+    } while (hasSlept(ending) || (ending?.why === 'endless' && protocol.skipEndless() && request.only === undefined));
     return protocol.verdict(ending);
   }
 

@@ -4,18 +4,21 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import { describeSandboxFailure } from '../../host/failure/describe.ts';
 import { classifySandboxErrors } from '../sandbox/classify-errors.ts';
+import type { Submission } from '../submissions/take-in.ts';
 
 const HEADER = /\* Step (\d\d): (.*)/;
 
 /** Explains why a step's failures say nothing about the learner's work. Returns undefined for genuine failures. */
-export function whyInconclusive(result: StepResult, files: ReadonlyMap<string, string>): string | undefined {
+export function whyInconclusive(result: StepResult, { files, garbled }: Submission): string | undefined {
   const { step, state, folder, own, reference } = result;
   if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
   const otherStep = otherStepInHeader(ALL_STEPS[step - 1]!, files);
   if (otherStep !== undefined) return `${folder.slice(0, 2)} seems to be the file for step ${otherStep}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
   const failure = classifySandboxErrors(failures.map((each) => each?.message ?? ''));
-  return failure && `${folder.slice(0, 2)} ${describeSandboxFailure(failure)}`;
+  if (failure !== undefined) return `${folder.slice(0, 2)} ${describeSandboxFailure(failure)}`;
+  const isGarbled = garbled?.includes(fileOf(ALL_STEPS[step - 1]!));
+  return isGarbled ? `${folder.slice(0, 2)} has a syntax error outside its gaps, so it has no score` : undefined;
 }
 
 /** The file of a renumbered step has the old number in its header, but the same title. */

@@ -24,7 +24,8 @@ import { locateTest } from '../../course/content/declared-tests.ts';
 import { readerOf } from '../../course/content/test-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
 import { withoutProse } from './surrounding-prose.ts';
-import { IDLE_ANSWERS, scoreAttempt } from './unwritten-gaps.ts';
+import { scoreAttempt } from './gap-credit.ts';
+import { IDLE_ANSWERS } from './rubric-score.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -73,7 +74,8 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
   const edited = steps
     .filter((step) => published.length > 0 && editedTests(ROOT, step).length > 0)
     .map(({ folder }) => folder);
-  const starters = new Map(steps.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
+  // An earlier step that was caught up without an attempt is recognized by its starter.
+  const starters = new Map(ALL_STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
     kit,
@@ -212,7 +214,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   } finally {
     cell.close();
   }
-  const doubts = judged.map((step) => whyInconclusive(step, attempts.files));
+  const doubts = judged.map((step) => whyInconclusive(step, attempts));
   const hadSolution = bench.steps.map((step) => submission.solutions?.includes(fileOf(step)));
   const flagged = judged.map((step, i): StepResult => (hadSolution[i] ? { ...step, hadSolution: true } : step));
   const steps = flagged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, flagged, submission) ? { ...step, inDoubt: true } : step));
@@ -274,11 +276,12 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (text === undefined) return absent(bench, step, submission.unread?.has(file) === true ? 'unread' : 'missing', submission);
   if (importsSolution(file, own)) return absent(bench, step, 'caught-up', submission);
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
-  const starters = [currentStarter(ROOT, step), ...bench.starters.get(file)!];
+  const solutions = bench.copies.get(file)!;
+  const starters = solutions.length === 0 ? knownStarters(ROOT, step, text) : [];
   const scoreOn = (modules: Modules): Promise<Marked> =>
-    scoreAttempt({ source: text, starters, rubric: rubricOf(bench, step) }, async (source) => {
+    scoreAttempt({ step, source: text, starters, solutions, rubric: rubricOf(bench, step) }, async (source, only) => {
       const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
-      return explain(await runUnit(bench, cell, step, tested), tested);
+      return explain(await runUnit(bench, cell, step, tested, only), tested);
     });
   const complete = new Map([...bench.provided.modules, ...own]);
   // An earlier step that imports its solution is that solution, as after catching up.
@@ -289,7 +292,9 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
   const second = settled ? first : await scoreOn(mixed);
   const refused = first.refusal ?? second.refusal;
-  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: first, reference: second };
+  // Reports show the first run on a tie, but a failing earlier step keeps it from judging the gaps.
+  const shown = first.points === second.points && first.gaps && second.gaps ? { ...first, gaps: second.gaps } : first;
+  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: shown, reference: second };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));
   const lacksEarlier = first.trouble !== undefined && missing.length > 0 && missing.every((name) => bench.reference.has(name));
   return lacksEarlier && refused === undefined ? { ...result, lacksEarlier } : result;
@@ -321,12 +326,12 @@ function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: S
   return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
 }
 
-async function runUnit(bench: Bench, cell: Cell, step: Step, modules: Modules): Promise<CellResult> {
+async function runUnit(bench: Bench, cell: Cell, step: Step, modules: Modules, only?: readonly string[]): Promise<CellResult> {
   const code = Object.fromEntries([...withinReach(bench.kit.tests[step.folder]!, modules)].map(([name, compiled]) => [name, compiled.code]));
-  const key = keyOf(bench.kit.fingerprints[step.folder]!, step.folder, code);
+  const key = keyOf(bench.kit.fingerprints[step.folder]!, step.folder, code, only);
   const known = bench.store.get(key) ?? bench.running.get(key);
   if (known !== undefined) return known;
-  const run = cell.run({ step: step.folder, modules: code });
+  const run = cell.run({ step: step.folder, modules: code, only });
   bench.running.set(key, run);
   try {
     const result = await run;

@@ -93,7 +93,7 @@ function parsed(line: Buffer, key: string): CellResult | undefined {
 const SCORING_VERSION = 2;
 
 /** Names a unit of work by everything that its result depends on. */
-export function keyOf(fingerprint: string, step: string, modules: Readonly<Record<string, string>>): string {
+export function keyOf(fingerprint: string, step: string, modules: Readonly<Record<string, string>>, only?: readonly string[]): string {
   const sorted = Object.entries(modules).sort(([a], [b]) => (a < b ? -1 : 1));
-  return createHash('sha256').update(JSON.stringify([SCORING_VERSION, fingerprint, step, sorted])).digest('hex');
+  return createHash('sha256').update(JSON.stringify([SCORING_VERSION, fingerprint, step, sorted, ...(only ? [only] : [])])).digest('hex');
 }

@@ -1,10 +1,13 @@
 /**
  * Separates a pasted step file from the message around it, such as a greeting or the rest of a fence. Patterns only
- * propose where the file begins and ends, and the compiler decides. A syntax error in the code remains an error.
+ * propose where the file begins and ends, and the compiler decides. A syntax error in the code remains an error,
+ * and a single file that has one outside its gaps gets no score, because mail or chat may have altered it.
  */
 import { gapNames } from '../../course/content/gap-functions.ts';
+import { readGaps, replaceGaps } from '../../course/content/gap-state.ts';
+import { gapsIn } from '../../course/content/gaps.ts';
 import { ALL_STEPS, exportsOf, fileOf, type Step } from '../../course/content/steps.ts';
-import { blankComments } from '../../course/content/without-comments.ts';
+import { blankComments, blankText } from '../../course/content/without-comments.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { compileModule, type Compiled } from '../sandbox/compile.ts';
@@ -38,15 +41,18 @@ const SIGNATURE = /^\p{Lu}\p{L}*\(\w+\)\s*$/mu;
 const END_OF_SENTENCE = /^[^'"`]*(?: (?!(?:as|in|instanceof|new|typeof) )[\p{L}'’]+){3}[.!]?$|\?$/u;
 const MAX_LINE_LENGTH = 300;
 const MAX_ENDS_TRIED = 8;
+const MAX_NAMES_TRIED = 50;
+const UNDECLARED = '__undeclaredName';
 
 const UNCLEAR =
   'has other text around its code, and it is unclear which part is the file. Remove everything except the code to test';
 
-/** Returns the same object if no file has prose around it. `modules` are the submission's compiled files. */
+/** Returns the same object if no file has prose around it or is garbled. `modules` are the compiled files. */
 export async function withoutProse(
   submission: Submission,
   modules: ReadonlyMap<string, Compiled>,
 ): Promise<Submission> {
+  const isPasted = submission.files.size === 1 && submission.record === undefined;
   let result = submission;
   for (const step of ALL_STEPS) {
     const name = fileOf(step);
@@ -55,8 +61,14 @@ export async function withoutProse(
     const compiled = modules.get(name)!;
     const exceedsLimits = compiled.map === undefined && compiled.brokenLine === undefined;
     if (exceedsLimits || /^<{7} /m.test(text)) continue;
+    const isBroken = compiled.brokenLine !== undefined;
+    if (isBroken && (await compilesOutsideGaps(text, step))) continue;
     const code = await codeIn(text, step, compiled);
-    if (code === text) continue;
+    const losesCode = isBroken && code !== undefined && code !== text && (await needsDroppedText(code, text, name));
+    if (losesCode || (isPasted && isBroken && code !== undefined && !(await compilesOutsideGaps(code, step)))) {
+      result = { ...result, garbled: [...(result.garbled ?? []), name] };
+    }
+    if (losesCode || code === text) continue;
     const files = new Map(result.files);
     if (code === undefined) {
       files.delete(name);
@@ -67,6 +79,30 @@ export async function withoutProse(
     }
   }
   return result;
+}
+
+async function compilesOutsideGaps(code: string, step: Step): Promise<boolean> {
+  const compiles = async (text: string): Promise<boolean> =>
+    (await compileModule(fileOf(step), text)).map !== undefined;
+  if (await compiles(code)) return true;
+  // The rest of a wrapped marker lands in its gap, but is not the learner's code.
+  const lines = code.split('\n');
+  if (gapsIn(code).some(({ from }) => !lines[from - 2]!.trimEnd().endsWith('---'))) return false;
+  return compiles(replaceGaps(code, readGaps(code, knownStarters(ROOT, step)[0] ?? code)));
+}
+
+/** Whether `code` uses an undeclared name from the rest of `text`, such as a helper in another language's syntax. */
+async function needsDroppedText(code: string, text: string, name: string): Promise<boolean> {
+  const dropped = new Set(text.replace(code.trim(), ' ').split(/\W+/));
+  const shared = [...new Set(blankText(code).split(/\W+/))].filter(
+    (word) => word !== '' && dropped.has(word) && !(word in globalThis),
+  );
+  // The compiler replaces only undeclared names, and rejects a list that has a keyword in it.
+  for (const word of shared.slice(0, MAX_NAMES_TRIED)) {
+    const { code: compiled, tooMuch } = await compileModule(name, code, { [word]: UNDECLARED });
+    if (tooMuch || compiled.includes(UNDECLARED)) return true;
+  }
+  return false;
 }
 
 /** The step's file, with its line numbers kept. Undefined if prose and code are mixed. */

@@ -22,6 +22,8 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
   readonly note?: string;
   /** A doubt about whose work this is, for the instructor only. */
   readonly identityNote?: string;
+  /** Step files that get no score, because their syntax error may come from pasting. */
+  readonly garbled?: readonly string[];
   /** Why nothing could be taken in. */
   readonly problem?: string;
 }

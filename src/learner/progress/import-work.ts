@@ -11,7 +11,7 @@ import { isOwnTest } from '../../course/source/test-names.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { testFileBeside } from '../../platform/fs/write-with-backup.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { gapsIn, todoIn } from '../../course/content/gaps.ts';
+import { isUnwritten } from '../../course/content/gap-state.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
@@ -100,8 +100,8 @@ export function importWork(
 /** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */
 function seemsUntouched(root: string, from: string, step: Step): boolean {
   if (knownStarters(from, step).length > 0 || knownStarters(root, step).length > 0) return false;
-  const gaps = gapsIn(readIfThere(join(from, 'steps', fileOf(step))) ?? '');
-  return gaps.length > 0 && gaps.every((gap) => todoIn(gap) !== undefined);
+  const source = readIfThere(join(from, 'steps', fileOf(step))) ?? '';
+  return isUnwritten(source, source);
 }
 
 function isInOwnFolder(name: string): boolean {

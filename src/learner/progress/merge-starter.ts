@@ -1,5 +1,5 @@
 import { diff3Merge, diffIndices } from 'node-diff3';
-import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, hasTodo, type Gap } from '../../course/content/gaps.ts';
+import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, findTodos, type Gap } from '../../course/content/gaps.ts';
 import { withoutImports, withPlainImports, missingIn } from '../../course/source/starter-origin.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { findImports, type Binding } from '../../course/source/imports.ts';
@@ -113,7 +113,7 @@ export function mergeStepFile(
   restore: (given: string, text: string) => string = (_, text) => text,
 ): Merged | undefined {
   if (gapsIn(mine).length > 0) return mergeStarter(restore(before, mine), before, now);
-  if (missingIn(mine, before) > 0 || hasTodo(mine)) return undefined;
+  if (missingIn(mine, before) > 0 || findTodos(mine).length > 0) return undefined;
   const bare = withoutMarks(before);
   return mergeStarter(restore(bare, mine), bare, withoutMarks(now));
 }

@@ -1,7 +1,7 @@
 /** Tries an update on two copies of `steps/`: one stays as it is, and one gets the new code, step by step. */
 import { spawnSync } from 'node:child_process';
 import { basename, join } from 'node:path';
-import { hasTodo } from '../../course/content/gaps.ts';
+import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { readText, solutionIfGiven } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
@@ -139,7 +139,7 @@ class DryRun {
 
 /** A step that cannot run, for example because of a missing package, may still be finished. */
 function cannotBeTrusted(mine: string, merged: string, result: number): boolean {
-  return result === DOES_NOT_RUN || (result !== PERFECT && hasTodo(merged) && !hasTodo(mine));
+  return result === DOES_NOT_RUN || (result !== PERFECT && !isFullyWritten(merged) && isFullyWritten(mine));
 }
 
 function isAmong(spared: readonly SkippedStep[], step: Step): boolean {

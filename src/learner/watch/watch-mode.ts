@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import type { Reading } from '../../course/claims/claims.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
-import { nextTodoLine } from '../../course/content/gap-functions.ts';
+import { nextTodoLine } from '../../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { questionsOf } from '../../course/content/questions.ts';
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';

@@ -11,6 +11,8 @@ export interface Trial {
   readonly source?: string;
   /** Stop at the first failure. */
   readonly untilFailure?: boolean;
+  /** Skip the tests with other titles. */
+  readonly titles?: readonly string[] | undefined;
 }
 
 /** How a platform loads a step's tests: from their files in Node, or from a bundle in the browser edition. */
@@ -32,7 +34,8 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
   const skippedExtras: string[] = [];
   for (const task of tests.tasks) {
     if (trial.untilFailure === true && outcomes.some(({ passed, skipped }) => !passed && !skipped)) break;
-    if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
+    if (trial.titles?.includes(task.name) === false) outcomes.push(testOutcome(task.name, 'skip'));
+    else if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
     else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
     else outcomes.push(testOutcome(task.name, 'skip', task.meta));
   }

@@ -5,10 +5,11 @@ import { pathToFileURL } from 'node:url';
 import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
+import { withTodoAdvice } from '../../course/content/gap-state.ts';
 import { markerProblems } from '../../course/content/gaps.ts';
 import { currentTests, supportImportsSteps, type TestSuite } from '../../course/content/test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
+import { gapStatesOf, readPartialStep, isBegun } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import {
   CHAI_CONFIG,
@@ -187,16 +188,20 @@ export class TestRunner {
 
   /** Runs the tests of one step. */
   async run(step: Step, options: RunOptions = {}): Promise<StepOutcome> {
-    const [{ onPass }, other] = [options, this.#secondOpinion];
-    const warnings = markerProblems(options.source ?? readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '');
+    const [{ onPass, onFailure }, other] = [options, this.#secondOpinion];
+    const source = options.source ?? readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '';
+    const warnings = markerProblems(source);
+    const gaps = gapStatesOf(this.#root, step, source);
     const tested = await this.#runWritten(step, {
       ...options,
       onPass: onPass && ((passed) => other?.isNeeded(step) === true || onPass(passed)),
+      onFailure: onFailure && ((test) => onFailure(withTodoAdvice(test, gaps))),
     });
     warnings.push(...tested.tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)));
     const editNotice = describeEditedTests(step, this.#editsOf(step));
     const outcome = {
       ...tested,
+      tests: tested.tests.map((test) => withTodoAdvice(test, gaps)),
       ...(warnings.length > 0 && { warnings }),
       ...(editNotice !== undefined && { editNotice }),
     };

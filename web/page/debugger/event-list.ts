@@ -1,6 +1,7 @@
 /** A node's events, with the selected one expanded. Everything that comes from learner code is inserted as text. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { gapsIn, todoIn } from '../../../src/course/content/gaps.ts';
+import { readGaps } from '../../../src/course/content/gap-state.ts';
+import { gapsIn } from '../../../src/course/content/gaps.ts';
 import { sentenceOf } from '../../../src/platform/text/brief.ts';
 import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../../src/recording/events/history.ts';
 import { filtersOf, type Filter } from '../../../src/view/events/filter.ts';
@@ -24,6 +25,7 @@ import type { Files } from '../../protocol.ts';
 import { asSentence, byId, withInlineCode } from '../dom.ts';
 import { markExecuted, revealLine } from '../editor/editor.ts';
 import { on } from '../events.ts';
+import { lessonAt } from '../store.ts';
 
 /** How many events are listed on each side of the selected one. */
 const NEIGHBORS = 40;
@@ -252,7 +254,9 @@ export class EventList {
 /** The reference solution runs in place of an unwritten gap, whose TODO must not look as if it ran. */
 function writtenLines(event: NodeEvent, files: Files): NodeEvent['lines'] {
   const entries = Object.entries(event.lines).map(([path, numbers]): [string, number[]] => {
-    const open = gapsIn(files[path] ?? '').filter((gap) => todoIn(gap) !== undefined);
+    const source = files[path] ?? '';
+    const unwritten = readGaps(source, lessonAt(path)?.starter ?? source).filter(({ state }) => state === 'unwritten');
+    const open = gapsIn(source).filter(({ task }) => unwritten.some((gap) => gap.task === task));
     return [
       path,
       numbers.filter((line) => !open.some(({ from, lines }) => line >= from && line < from + lines.length)),

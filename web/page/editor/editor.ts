@@ -14,7 +14,7 @@ import { saveWork, workOn } from '../store.ts';
 import { languageSupport } from './language.ts';
 import { proseComments } from './comments.ts';
 import { executedLines, setExecutedLines } from './executed-lines.ts';
-import { nextTodoLine } from '../../../src/course/content/gap-functions.ts';
+import { nextTodoLine } from '../../../src/course/content/gap-state.ts';
 
 const TODO = /^\s*throw new Error\(.TODO.*\);?\s*$/;
 const IS_APPLE = /Mac|iPhone|iPad/.test(navigator.userAgent);

@@ -1,8 +1,10 @@
 import { setText } from '../../../src/canvas/draw/controls.ts';
+import { adviceOnTodo, readGaps } from '../../../src/course/content/gap-state.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import type { RunFault } from '../../../src/runner/jobs/job.ts';
 import type { Author } from '../../protocol.ts';
 import { asSentence } from '../dom.ts';
+import { lessonOf, workOn } from '../store.ts';
 
 const LABELS: Readonly<Record<Author, string>> = {
   learner: 'Your code',
@@ -22,7 +24,11 @@ export function showAuthor(label: HTMLElement, author: Author | undefined): HTML
 
 export function describeFault({ sentence, place, failure }: RunFault): string {
   if (failure?.kind === 'todo') {
-    const advice = ALL_STEPS[failure.step - 1]?.optional ? 'Write it first.' : 'Finish it, or use Catch up.';
+    const step = ALL_STEPS[failure.step - 1];
+    const lesson = step && lessonOf(step);
+    const fix = lesson && adviceOnTodo(failure.text, readGaps(workOn(lesson).source, lesson.starter));
+    if (fix !== undefined) return `This run stopped in step ${failure.step}. ${fix}`;
+    const advice = step?.optional ? 'Write it first.' : 'Finish it, or use Catch up.';
     return `This run needs step ${failure.step}, which still has an open gap. ${advice}`;
   }
   return asSentence(place === undefined ? sentence : `${sentence} (${place})`);

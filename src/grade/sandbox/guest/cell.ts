@@ -62,10 +62,16 @@ function play(unit: Unit): void {
     ...refused(realm.refusal()),
   });
   if (thrown === undefined) {
+    let { only } = unit;
     // A refusal is told at once: a later test may not come back.
     for (let index = unit.from; index < titles.length; index++) {
-      if (realm.isSkipped(index)) say({ type: 'test', index, skipped: true });
-      else say({ type: 'test', index, ...attempt(() => realm.run(index)), ...refused(realm.refusal()) });
+      if (realm.isSkipped(index) || only?.includes(titles[index]!) === false) {
+        say({ type: 'test', index, skipped: true });
+        continue;
+      }
+      const failure = attempt(() => realm.run(index));
+      say({ type: 'test', index, ...failure, ...refused(realm.refusal()) });
+      if (failure !== undefined && only !== undefined) only = [];
     }
   }
   say({ type: 'done', printed: realm.printed(), ...refused(realm.refusal() || realm.inspect()) });

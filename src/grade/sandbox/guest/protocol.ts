@@ -18,6 +18,8 @@ export interface Unit {
   readonly modules: Readonly<Record<string, string>>;
   /** The first test to run. Those before it were run, and one of them did not come back. */
   readonly from: number;
+  /** Runs the tests with these titles up to the first failure, and skips the others. */
+  readonly only?: readonly string[] | undefined;
 }
 
 /** An error, in texts. `frames` are places in compiled files: `steps/02-push/push.ts:12:3`. */

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { gapsIn, todoIn } from '../../../course/content/gaps.ts';
+import { readGaps } from '../../../course/content/gap-state.ts';
 import { exportsOf, featuredScenario, kindOf } from '../../../course/content/steps.ts';
 import { argumentsOf } from '../../../course/scenario/replay.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
@@ -60,7 +60,8 @@ export function standardRun(state: WatchState): RunRequest {
 /** The application whose test fails, or else the one edited last, or else the last one written. Each has one gap. */
 function currentApplication(state: WatchState): ApplicationName {
   const names = Object.keys(WORKLOADS) as ApplicationName[];
-  const isWritten = gapsIn(state.saved.source).map((gap) => todoIn(gap) === undefined);
+  const { source } = state.saved;
+  const isWritten = readGaps(source, source).map((gap) => gap.state !== 'unwritten');
   const failing = exportsOf(stepOf(state)).indexOf(shownFailure(state)?.exercises?.[0] ?? '');
   const candidates = [failing, state.editedGap ?? -1, isWritten.lastIndexOf(true)];
   return names[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? names[0]!;

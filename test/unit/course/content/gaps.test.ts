@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fillGaps, gapsIn, openGap, starterOf } from '../../../../src/course/content/gaps.ts';
+import { nextTodoLine } from '../../../../src/course/content/gap-state.ts';
+import { fillGaps, gapsIn, starterOf } from '../../../../src/course/content/gaps.ts';
 
 const CODE = [
   'export function a() {',
@@ -13,19 +14,19 @@ const CODE = [
 ];
 
 test('the first gap that holds its TODO is the one to go on with', () => {
-  expect(openGap(CODE.join('\n'))).toBe(6);
-  expect(openGap(CODE.join('\r\n'))).toBe(6);
-  expect(openGap(CODE.join('\n').replace('return 1;', "throw new Error('TODO step 02: one');"))).toBe(3);
+  expect(nextTodoLine(CODE.join('\n'))).toBe(6);
+  expect(nextTodoLine(CODE.join('\r\n'))).toBe(6);
+  expect(nextTodoLine(CODE.join('\n').replace('return 1;', "throw new Error('TODO step 02: one');"))).toBe(3);
 });
 
 test('a TODO that a formatter has wrapped begins where it is thrown', () => {
   const wrapped = CODE.join('\n').replace("('TODO step 02: two')", '(\n    "TODO step 02: two",\n  )');
-  expect(openGap(wrapped)).toBe(6);
+  expect(nextTodoLine(wrapped)).toBe(6);
 });
 
 test('when every TODO is gone, or the marks are, there is none', () => {
-  expect(openGap(CODE.join('\n').replace(/throw.*/, 'return 2;'))).toBeUndefined();
-  expect(openGap("throw new Error('something else');")).toBeUndefined();
+  expect(nextTodoLine(CODE.join('\n').replace(/throw.*/, 'return 2;'))).toBeUndefined();
+  expect(nextTodoLine("throw new Error('something else');")).toBeUndefined();
 });
 
 test('a gap has its task, its lines and its place', () => {

@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { nextTodoLine } from '../../../../src/course/content/gap-functions.ts';
+import { nextTodoLine } from '../../../../src/course/content/gap-state.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, STEPS, testFileOf } from '../../../../src/course/content/steps.ts';

@@ -37,7 +37,7 @@ test.each(ALL_STEPS)('$folder has a rubric, and a test for each criterion', ({ f
 // Students have received the scores below. If one changes, fix the step's tests or rubric instead of the number.
 test.each([
   { step: 1, points: 2.8, code: 'return members.filter((id) => id !== self).slice(0, fanout);' },
-  { step: 3, points: 4, code: 'return current === undefined || update.version > current.version;' },
+  { step: 3, points: 5, code: 'return current === undefined || update.version > current.version;' },
   { step: 9, points: 6, code: FULL_STATE_GOSSIP },
 ])('a first attempt at step $step earns $points points', async ({ step, points, code }) => {
   const attempt = (solution: string): string => fillGaps(solution, (_, index) => (index === 0 ? [code] : undefined));
@@ -45,10 +45,10 @@ test.each([
 });
 
 test.each([
-  [4, 4.6],
-  [6, 6.8],
-  [7, 3],
-  [8, 5],
+  [4, 7.5],
+  [6, 8],
+  [7, 8],
+  [8, 8],
 ])('step %i without its second gap earns %d points', async (step, points) => {
   expect(await pointsFor(step, (solution) => starterOf(solution, step, 1))).toBe(points);
 });

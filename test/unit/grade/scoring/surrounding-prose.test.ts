@@ -95,8 +95,15 @@ test.each([
   ['a misspelled keyword', CODE.replace('export const merge', 'exprot const merge')],
   ['prose between its functions', CODE.replace('export const merge', 'now the hard part\n$&')],
   ['a damaged header', CODE.slice(3)],
-])('a file with %s still earns nothing', async (_, code) => {
-  expect((await grade(code)).total).toBe(0);
+  ['wrapped lines', CODE.replace(/^(?=.{73})(.{1,72}) /gm, '$1\n')],
+  ['zero-width spaces', CODE.replace(/[{}]/g, '$&\u200b')],
+  ['a helper in Java', `${CODE.replace('return ', 'return wins() && ')}\nstatic boolean wins()\n{\n  return true;\n}`],
+  ['a helper in Python', `${CODE.replace('return ', 'return wins() && ')}\ndef wins():\n  return True`],
+])('a single file with %s gets its syntax error and no score', async (_, code) => {
+  const { total, steps, note } = await grade(code);
+  expect(total).toBeNull();
+  expect(steps[0]!.reference.trouble?.message).toContain('this is not valid TypeScript');
+  expect(note).not.toContain('without the text');
 });
 
 test('an error below a greeting is reported on its line of the message', async () => {

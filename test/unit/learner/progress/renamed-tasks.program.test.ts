@@ -2,7 +2,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { fillGaps, gapsIn, hasTodo, starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
+import { fillGaps, gapsIn, findTodos, starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { RENAMED_TASKS } from '../../../../src/course/content/renamed-tasks.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
@@ -63,7 +63,7 @@ describe.each(STEPS)('$folder with the old markers', (step) => {
     expect(open.map(({ name }) => name)).toEqual(Object.keys(shuffledGaps(current)).slice(count));
     expect(open[0]!.todo).toBe(`TODO step 0${step.number}: ${gaps[count]!.wording}`);
     expect(open[0]!.about).not.toBe('');
-    expect(hasTodo(completed)).toBe(false);
+    expect(findTodos(completed)).toEqual([]);
     // In step 05, the stand-in for askOthers is adapted to the learner's timer ID.
     if (!completed.includes('probeEffects')) expect(compile(completed)).toBe(compile(old));
     // Only a change of the provided code is worth an update, such as that of step 04's `learn`.

@@ -1,9 +1,10 @@
 /**
- * Scores an unwritten gap like one that does nothing. Its TODO would otherwise fail the baseline tests, and cancel the
- * points of the finished gaps. The grader and the browser's preview both use this, and it needs no solution.
+ * Scores a file by its rubric, with unwritten gaps that do nothing. A TODO would otherwise fail the baseline tests, and
+ * cancel the points of the finished gaps.
  */
-import { gapNames } from '../../course/content/gap-functions.ts';
-import { findTodos, gapsIn, type Todo } from '../../course/content/gaps.ts';
+import { startOfBlock } from '../../course/content/code-outline.ts';
+import { isFullyWritten } from '../../course/content/gap-state.ts';
+import { findTodos, type Todo } from '../../course/content/gaps.ts';
 import { blankComments } from '../../course/content/without-comments.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
 import { isDoneHere, mark, POINTS, type Marked, type RunResult, type TestResult } from '../result.ts';
@@ -13,70 +14,35 @@ import type { Rubric } from './rubrics.ts';
 /** Answers of code that does nothing. */
 export const IDLE_ANSWERS: readonly string[] = ['[]', 'undefined', 'false'];
 
-export interface Attempt {
-  /** The learner's step file. */
+/**
+ * Runs the step's tests on a version of the learner's file. With `only`, it runs the tests with those titles up to the
+ * first failure, and skips the others.
+ */
+export type RunTests = (source: string, only?: readonly string[]) => Promise<RunResult>;
+
+interface Version {
   readonly source: string;
-  /** Every known version of the starter, the current one first. */
-  readonly starters: readonly string[];
+  readonly starter: string;
   readonly rubric: Rubric;
+  readonly asWritten: Marked;
 }
 
-/** @param run runs the step's tests on a version of the learner's file */
-export async function scoreAttempt(
-  { source, starters, rubric }: Attempt,
-  run: (source: string) => Promise<RunResult>,
-): Promise<Marked> {
-  const asWritten = await run(source);
-  let best = mark(asWritten, rubric);
+export async function rubricScore({ source, starter, rubric, asWritten }: Version, run: RunTests): Promise<Marked> {
   const isBroken = asWritten.trouble !== undefined && !reachedTodo(asWritten.trouble);
-  if (isDoneHere(asWritten) || asWritten.refusal !== undefined || isBroken) return best;
-  const [starter = ''] = starters;
-  const unwritten = unwrittenGaps(source, starter, asWritten);
-  if (unwritten.length === 0) return best;
-
-  for (const version of isBegun(source, starters) ? idleVersions(source, starter) : []) {
+  if (isDoneHere(asWritten) || asWritten.refusal !== undefined || isBroken || isFullyWritten(source)) return asWritten;
+  let best = asWritten;
+  for (const version of idleVersions(source, starter)) {
     const idle = await run(version);
     if (idle.refusal !== undefined) continue;
     const marked = markIdleRun(idle, asWritten, rubric);
     const gain = marked.points - best.points || marked.required.passed - best.required.passed;
     if (gain > 0) best = marked;
   }
-  return { ...best, unwritten };
+  return best;
 }
 
 export function reachedTodo({ message = '' }: Pick<TestResult, 'message'>): boolean {
   return classifyTodo(message) !== undefined;
-}
-
-/** The functions that are untouched, or that threw their TODO. A TODO below a final `return` is neither. */
-function unwrittenGaps(source: string, starter: string, { tests, trouble }: RunResult): string[] {
-  const messages = [trouble, ...tests].map((each) => each?.message).join('\n');
-  const untouched = untouchedTasks(source, starter);
-  const [gaps, names] = [gapsIn(starter), gapNames(starter)];
-  const open = findTodos(source).filter(({ task, message }) => untouched.includes(task) || messages.includes(message));
-  return [...new Set(open.map(({ task }) => names[gaps.findIndex((gap) => gap.task === task)] || 'a TODO'))];
-}
-
-/** A gap is untouched if its TODO still follows the same line of code as in the starter. Its markers may be gone. */
-function untouchedTasks(source: string, starter: string): string[] {
-  const remaining = findTodos(source);
-  return findTodos(starter).flatMap(({ task, start }) => {
-    const todo = remaining.find((each) => each.task === task);
-    if (todo === undefined) return [];
-    const above = blankComments(starter.slice(0, start)).match(/\w.*/g)?.at(-1) ?? '';
-    return wordsOf(source.slice(0, todo.start)).endsWith(wordsOf(above)) ? [task] : [];
-  });
-}
-
-/** Formatting a starter, or editing it outside its gaps, does not begin the step. */
-function isBegun(source: string, starters: readonly string[]): boolean {
-  const [current = ''] = starters;
-  if (untouchedTasks(source, current).length === findTodos(current).length) return false;
-  return !starters.map(wordsOf).includes(wordsOf(source));
-}
-
-function wordsOf(code: string): string {
-  return blankComments(code).match(/\w+/g)?.join(' ') ?? '';
 }
 
 /** The file with gaps that do nothing. If a return type is unknown, there is a version for each idle answer. */
@@ -97,23 +63,12 @@ function idleVersions(source: string, starter: string): Set<string> {
 
 function idleStatement(starter: string, { start, end }: Todo, fallback: string): string {
   const code = blankComments(starter);
-  const header = headerOfBlock(code, start);
+  const header = code.slice(0, startOfBlock(code, start)).slice(0, -1).trimEnd();
   const type = /\)\s*:([^()]*?)(?:=>)?$/.exec(header)?.[1]?.trim();
   const endsFunction = (type !== undefined || header.endsWith('=>')) && /^\s*\}/.test(code.slice(end));
   // A gap in the middle of a function may do nothing by letting the provided code continue.
   if (!endsFunction && fallback === 'undefined') return ';';
   return `return ${emptyValueOf(type ?? '', code) ?? fallback};`;
-}
-
-/** The code before the opening brace of the block that contains `position`. */
-function headerOfBlock(code: string, position: number): string {
-  let depth = 0;
-  for (let at = position; at >= 0; at--) {
-    if (code[at] === '}') depth++;
-    if (code[at] === '{') depth--;
-    if (depth < 0) return code.slice(0, at).trimEnd();
-  }
-  return '';
 }
 
 /** The idle run decides what passes. Its messages describe code that the learner did not write, so none is kept. */

@@ -1,0 +1,97 @@
+/**
+ * Reads the outline of code that may be half typed, which a parser would reject. Every function here takes code whose
+ * comments and strings are blanked.
+ */
+
+/** From offset `start` up to `end`. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+interface Body extends Span {
+  /** The offset of the line that declares the function. */
+  readonly header: number;
+}
+
+const MAX_HEADER_LENGTH = 600;
+const MAX_HEADERS_TRIED = 20;
+
+/** The bodies of the functions and methods with this name. A body whose braces do not match ends by indentation. */
+export function bodiesOf(code: string, name: string): Body[] {
+  const modifiers = '(?:(?:export|private|public|async|const|function) )*';
+  const headers = [...code.matchAll(new RegExp(String.raw`^([ \t]*)${modifiers}${name}\b(?= ?[(<:=])`, 'gm'))];
+  return headers.slice(0, MAX_HEADERS_TRIED).flatMap(({ index, 0: header, 1: indent = '' }) => {
+    const start = startOfBody(code, index + header.length);
+    if (start === undefined) return [];
+    const end = endOfBlock(code, start);
+    if (end < code.length && code.startsWith(indent, code.lastIndexOf('\n', end) + 1))
+      return { header: index, start, end };
+    return { header: index, start, end: Math.max(start, code.indexOf(`\n${indent}}`, start)) };
+  });
+}
+
+/** Undefined if the name before `from` begins a call or a signature. */
+function startOfBody(code: string, from: number): number | undefined {
+  const header = code.slice(from, from + MAX_HEADER_LENGTH);
+  let depth = 0;
+  for (const { 0: token, index } of header.matchAll(/[:|&<,=]\s*\{|[(){};]|\n(?!\s*\{)/g)) {
+    if (depth === 0 && token === '{') return from + index + 1;
+    if (/[({]/.test(token)) depth++;
+    else if (depth === 0) break;
+    else if (/[)}]/.test(token)) depth--;
+  }
+  return undefined;
+}
+
+/** The offset after the opening brace of the block that contains `position`. */
+export function startOfBlock(code: string, position: number): number {
+  let depth = 0;
+  for (let at = position - 1; at >= 0; at--) {
+    if (code[at] === '}') depth++;
+    if (code[at] === '{') depth--;
+    if (depth < 0) return at + 1;
+  }
+  return 0;
+}
+
+function endOfBlock(code: string, position: number): number {
+  let depth = 0;
+  for (let at = position; at < code.length; at++) {
+    if (code[at] === '{') depth++;
+    if (code[at] === '}') depth--;
+    if (depth < 0) return at;
+  }
+  return code.length;
+}
+
+/** Whether these statements have a `return` that depends on no condition. */
+export function alwaysReturns(statements: string): boolean {
+  const lastCase = flatten(statements, () => ';')
+    .split(/\b(?:case|default)\b/)
+    .at(-1)!;
+  return /\breturn\b/.test(lastCase.replace(/\b(?:if|else|for|while)\s*return\b/g, ''));
+}
+
+/** Whether these statements do more than log values and declare variables. */
+export function hasEffect(statements: string): boolean {
+  const inert = /\b(?:const|let|var|console|process\.std\w+)\b(?:[=?:&|,]\s+|[^;\n]|\n[ \t]*[.?:&|+])*/g;
+  const acts = (flat: string): boolean =>
+    /\w/.test(flat.replace(inert, '').replace(/\b(?:if|else|for|debugger)\b/g, ''));
+  return acts(flatten(statements, (block) => (acts(block) ? ' block ' : ' ')));
+}
+
+/** Drops everything in parentheses and square brackets, and replaces each block, innermost first. */
+function flatten(code: string, replaceBlock: (flat: string) => string): string {
+  const outer: string[] = [];
+  let text = '';
+  for (const character of code) {
+    if ('([{'.includes(character)) {
+      outer.push(text);
+      text = '';
+    } else if (')]}'.includes(character) && outer.length > 0) {
+      text = outer.pop()! + (character === '}' ? replaceBlock(text) : ' ');
+    } else text += character;
+  }
+  return outer[0] ?? text;
+}

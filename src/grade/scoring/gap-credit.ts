@@ -1,0 +1,135 @@
+/**
+ * Scores one step file, for the grader and the browser's preview. An unfinished step earns an equal share per correct
+ * gap, or its rubric score if that is higher. A failing gap counts as unwritten wherever that scores more.
+ */
+import { readGaps, replaceGaps, withTodoAdvice, type GapState } from '../../course/content/gap-state.ts';
+import { findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
+import { fileOf, kindOf, type Step } from '../../course/content/steps.ts';
+import { matchingVersion } from '../../course/source/starter-origin.ts';
+import { isDoneHere, mark, POINTS, shareOfPoints, type GapResult, type Marked, type RunResult } from '../result.ts';
+import { filterInTurn, findCorrectGaps, subsetsOf } from './correct-gaps.ts';
+import { reachedTodo, rubricScore, type RunTests } from './rubric-score.ts';
+import type { Rubric } from './rubrics.ts';
+
+/** Only a file that meets its whole rubric earns more. */
+const MAX_PARTIAL_POINTS = 9.9;
+
+export interface Attempt {
+  readonly step: Step;
+  /** The learner's step file. */
+  readonly source: string;
+  /** Every known version of the solution, the current one first. Empty while it is withheld. */
+  readonly solutions: readonly string[];
+  /** The same for the starter, which is needed only without the solution. */
+  readonly starters: readonly string[];
+  readonly rubric: Rubric;
+}
+
+/** An attempt, with the version of the step that it began as. */
+interface Unfinished extends Attempt {
+  readonly starter: string;
+  readonly solution: string | undefined;
+  readonly gaps: readonly GapState[];
+  readonly asWritten: Marked;
+}
+
+export async function scoreAttempt(attempt: Attempt, run: RunTests): Promise<Marked> {
+  const { step, source, starters, solutions, rubric } = attempt;
+  const asWritten = mark(await run(source), rubric);
+  if (isDoneHere(asWritten) || asWritten.refusal !== undefined) return asWritten;
+  const solution = solutions.length === 0 ? undefined : matchingVersion(source, solutions);
+  const starter = solution === undefined ? matchingVersion(source, starters) : starterOf(solution, step.number);
+  const gaps = readGaps(source, starter);
+  const areAllFound = gaps.length === gapsIn(starter).length;
+  const isRewritten = !areAllFound && findTodos(source).length < findTodos(starter).length;
+  const isBegun = isRewritten || gaps.some(({ hasWork }) => hasWork);
+  const scored = isBegun ? await rubricScore({ source, starter, rubric, asWritten }, run) : asWritten;
+
+  const unwritten = gaps.filter(({ state }) => state === 'unwritten').map(({ name }) => name);
+  const tests = scored.tests.map((test) => withTodoAdvice(test, gaps));
+  const result = { ...scored, tests, ...(unwritten.length > 0 && { unwritten }) };
+  const { hasLevels, hasApplications } = kindOf(step);
+  const hasGaps = gaps.length > 0 && (areAllFound || gapsIn(source).length > 0);
+  if (hasLevels || hasApplications || !hasGaps || result.points === POINTS || rubric.scored.length === 0) return result;
+  const unfinished = { ...attempt, starter, solution, gaps, asWritten };
+  return { ...result, ...(await creditGaps(unfinished, isBegun ? scored.points : 0, run)) };
+}
+
+/** Returns nothing if the file does not load even without the code in its gaps. */
+async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTests): Promise<Partial<Marked>> {
+  const { source, starter, solution, gaps, asWritten, rubric } = attempt;
+  const tried = gaps.filter(({ state }) => state !== 'unwritten');
+  const loadWith = (kept: readonly GapState[]): Promise<RunResult> =>
+    run(replaceGaps(source, without(tried, kept), starter), []);
+  // An earlier step is at fault. Emptying a gap could hide that, because the compiler drops unused imports.
+  if (asWritten.trouble !== undefined && solution !== undefined && (await run(solution, [])).trouble) return {};
+  const loaded = asWritten.trouble === undefined ? asWritten : mark(await loadWith([]), rubric);
+  if (loaded.trouble !== undefined) return {};
+  const candidates = await filterInTurn(
+    tried,
+    async (gap) => gap.hasWork && (loaded === asWritten || (await loadWith([gap])).trouble === undefined),
+  );
+
+  const titles = loaded.tests.filter(({ further, unscored }) => !further && !unscored).map(({ title }) => title);
+  const count = gapsIn(starter).length;
+  let correct: readonly GapState[] | undefined;
+  if (count === 1) correct = [];
+  else if (solution !== undefined) correct = await findCorrectGaps({ ...attempt, solution, titles }, candidates, run);
+  const throwing = candidates.filter((gap) => throwsIn(gap, attempt));
+  const untested = correct === undefined ? without(candidates, throwing) : [];
+
+  // A preview without the solution leaves out the gaps that throw, so the grader must try that too.
+  const kept = without(correct ?? untested, throwing);
+  const withoutTries = await bestWithoutTries(attempt, kept, without(candidates, kept), run);
+  const shares = shareOfPoints(correct?.length ?? 0, count);
+  return {
+    points: Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares)),
+    gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
+    ...(solution === undefined && count > 1 && candidates.length > 0 && { atLeast: true }),
+  };
+}
+
+/** The best rubric score with the code of `kept` and of any of the `failing` gaps, and a TODO in the others. */
+async function bestWithoutTries(
+  { source: original, starter, gaps, rubric, asWritten: originalRun }: Unfinished,
+  kept: readonly GapState[],
+  failing: readonly GapState[],
+  run: RunTests,
+): Promise<number> {
+  let best = 0;
+  const stopped: GapState[][] = [];
+  for (const subset of subsetsOf(failing)) {
+    const dropped = without(gaps, [...kept, ...subset]).filter(({ state }) => state !== 'unwritten');
+    const hasWork = kept.length + subset.length > 0;
+    if (hasWork && dropped.length === 0) continue;
+    // Infinite loops take seconds to stop, and more failing code will not end them.
+    if (stopped.some((earlier) => without(earlier, subset).length === 0)) continue;
+    const source = replaceGaps(original, dropped, starter);
+    const asWritten = source === original ? originalRun : mark(await run(source), rubric);
+    if (asWritten.trouble !== undefined) stopped.push(subset);
+    // Without work in a gap, only what the learner wrote elsewhere can earn points.
+    const { points } = hasWork ? await rubricScore({ source, starter, rubric, asWritten }, run) : asWritten;
+    best = Math.max(best, points);
+  }
+  return best;
+}
+
+function throwsIn({ start, end }: GapState, { step, source, asWritten }: Unfinished): boolean {
+  return asWritten.tests.some((test) => {
+    const [file, line] = test.place?.split(':') ?? [];
+    if (test.further || test.unscored || file !== fileOf(step) || reachedTodo(test)) return false;
+    return Number(line) >= lineAt(source, start) && Number(line) <= lineAt(source, end);
+  });
+}
+
+function resultOf(gap: GapState, correct: readonly GapState[], untested: readonly GapState[]): GapResult {
+  const { name, state, todo } = gap;
+  if (correct.includes(gap)) return { name, state: 'correct' };
+  if (state === 'blocked') return { name, state, line: todo!.line };
+  if (state === 'unwritten') return { name, state };
+  return { name, state: untested.includes(gap) ? 'written' : 'failing' };
+}
+
+function without(gaps: readonly GapState[], others: readonly GapState[]): GapState[] {
+  return gaps.filter((gap) => !others.includes(gap));
+}
