@@ -45,6 +45,13 @@ test("plain Vitest shows a TODO once, without the harness, from inside a step's 
   expect(output).not.toMatch(/test\/support|src\//);
 });
 
+test('plain Vitest ends on the first failure, with the advice on a wrong name', () => {
+  const workshop = Workshop.fresh();
+  solve(workshop, 2, 0, 'if (setup.peers === undefined) return [];');
+  const output = vitest(workshop, '', testFileOf(ALL_STEPS[1]!));
+  expect(output).toMatch(/Duration[^]*Start with the first failure.*\n.*has no `peers`; it has `members`[^]*\n {2}x /);
+});
+
 test('a test about changed inputs also fails alone, and only a begun bonus task is diagnosed', () => {
   const workshop = Workshop.fresh();
   const file = testFileOf(ALL_STEPS[3]!);

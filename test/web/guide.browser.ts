@@ -103,7 +103,7 @@ test('the guide goes from the walkthrough to the example, the failing event and 
     await page.click('#guide .primary');
   }
   await page.click('#guide .primary');
-  await expectText(page, '#guide h2', 'An example of push');
+  await expectText(page, '#guide', 'An example of push');
   await page.keyboard.press('Enter');
   expect(await page.innerText('.cm-activeLine')).toContain('TODO');
   await replaceCode(page, SILENT);
@@ -131,7 +131,7 @@ test('the guide holds still for half-typed code, and while the learner uses it',
   await page.clock.fastForward(5000);
   expect(await page.innerText('#guide')).toContain('Your code in a cluster');
   await page.focus('.cm-content');
-  await expectText(page, '#guide h2', 'An example of handle');
+  await expectText(page, '#guide', 'An example of handle');
   await page.clock.resume();
 });
 

@@ -271,9 +271,9 @@ test('imported steps that pass are marked as done without being opened', async (
 
 test('a type error is shown with the result, and never mistaken for the syntax error', async () => {
   const page = await open();
-  await replaceCode(page, 'export const selectPeers = () => Math.abs();');
-  await expectText(page, '#tests', 'Type error on line 1: Expected 1 arguments');
-  await replaceCode(page, 'export const selectPeers = () => Math.abs();\nconst a = 1;\nconst a = 2;');
+  await replaceCode(page, 'export const selectPeers = () => Math.abs([]);');
+  await expectText(page, '#tests', 'Type error on line 1: Argument of type');
+  await replaceCode(page, 'export const selectPeers = () => Math.abs([]);\nconst a = 1;\nconst a = 2;');
   await expectText(page, '#tests', 'Syntax error: Cannot redeclare');
 });
 

@@ -112,7 +112,7 @@ function unknownField(compiler: Compiler, field: Syntax): RootCause | undefined 
   return { node: name, message: `this object takes no \`${name.text}\`; it takes ${offered(name.text, members)}` };
 }
 
-/** The compiler infers the elements of `map` or of an untyped array from the literal itself, so this asks their user. */
+/** The compiler infers the elements of `map` or of an untyped array from the literal, so this looks at their use. */
 function expectedTypesOf(compiler: Compiler, literal: Syntax): unknown[] {
   const { parent } = literal;
   if (parent.is('PropertyAssignment')) {

@@ -7,7 +7,7 @@ import { textOf } from '../../terminal/line.ts';
 import { checkLanguage } from '../language/check-language.ts';
 import { problemLines } from '../language/problem-lines.ts';
 
-/** Vitest ends on its last failure, and only counts bonus tasks as skipped. This adds what the learner should do next. */
+/** Vitest ends on its last failure, and only counts bonus tasks as skipped. This adds what to do next. */
 export const nextActionReporter: Reporter = {
   async onTestRunEnd(modules, _errors, reason) {
     if (reason === 'interrupted') return;
