@@ -11,6 +11,7 @@ import { holds, type StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { buildRunner } from '../../web/build/build.ts';
 import type { PageRecording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
 import { launch } from './support.ts';
+import { describeHolders } from '../../src/recording/views/values.ts';
 import { plainLines } from '../../src/view/plain.ts';
 import { record } from '../../src/runner/playback/record.ts';
 import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
@@ -109,7 +110,10 @@ test('the page reports the runs that the lessons quote', async () => {
   for (const { lines } of quotes.filter(({ mistake }) => mistake === undefined)) {
     const args = /rumor play (.*) --plain/.exec(lines[0]!)?.[1];
     if (args === undefined) continue;
-    const transcript = figuresOf(await lessonRun(args));
+    const run = await lessonRun(args);
+    // For a write in a run about membership, the page records only the write, and not the terminal's `end:` line.
+    const holders = (): string => `end: For "${run.key}", ${describeHolders(run, run.frames.at(-1)!)}.`;
+    const transcript = lines[1]!.startsWith('… For "') ? [holders()] : figuresOf(run);
     expect.soft(compareQuote(lines.slice(1), transcript), args).toBeUndefined();
   }
 });
