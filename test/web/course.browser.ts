@@ -101,7 +101,7 @@ test("Download previews the grader's points, and says which step is waiting", as
       source: fillGaps(solution(2), (_, gap) => (gap === 1 ? ['if (event) {'] : undefined)),
       caughtUp: false,
     },
-    [path(3)]: { source: starterOf(solution(3), 3, 1), caughtUp: false },
+    [path(3)]: { source: `${starterOf(solution(3), 3, 1)}function helper(`, caughtUp: false },
     [path(4)]: { source: solution(4), caughtUp: false },
   });
   await page.click('#download');

@@ -16,6 +16,7 @@ interface Body extends Span {
 
 const MAX_HEADER_LENGTH = 600;
 const MAX_HEADERS_TRIED = 20;
+const FOR_EACH = /^[ \t]{0,40}[\w.()[\]]{1,80}\.forEach\((?:[\w(), ]{1,80}=>)?/gm;
 
 /** The bodies of the functions and methods with this name. A body whose braces do not match ends by indentation. */
 export function bodiesOf(code: string, name: string): Body[] {
@@ -73,12 +74,15 @@ export function alwaysReturns(statements: string): boolean {
   return /\breturn\b/.test(lastCase.replace(/\b(?:if|else|for|while)\s*return\b/g, ''));
 }
 
-/** Whether these statements do more than log values and declare variables. */
+/** Whether these statements do more than name or log values and declare variables. */
 export function hasEffect(statements: string): boolean {
+  if (/^(?!return\b)[\w.]+;?$/.test(statements.trim())) return false;
+  // Like a loop, `forEach` does only what its body does.
+  const unwrapped = statements.replace(FOR_EACH, '');
   const inert = /\b(?:const|let|var|console|process\.std\w+)\b(?:[=?:&|,]\s+|[^;\n]|\n[ \t]*[.?:&|+])*/g;
   const acts = (flat: string): boolean =>
     /\w/.test(flat.replace(inert, '').replace(/\b(?:if|else|for|debugger)\b/g, ''));
-  return acts(flatten(statements, (block) => (acts(block) ? ' block ' : ' ')));
+  return acts(flatten(unwrapped, (block) => (acts(block) ? ' block ' : ' ')));
 }
 
 /** Drops everything in parentheses and square brackets, and replaces each block, innermost first. */

@@ -3,6 +3,7 @@
  * module, because anything that such a run prints or throws could reveal the solution.
  */
 import type { GapState } from '../../course/content/gap-state.ts';
+import { blankText } from '../../course/content/without-comments.ts';
 import { withFallbacks } from '../../course/source/fallbacks.ts';
 import type { RunResult } from '../result.ts';
 import type { RunTests } from './rubric-score.ts';
@@ -48,6 +49,11 @@ export async function findCorrectGaps(
     const version = keeping(kept);
     return (await passes(version, [...probes])) && passes(version, titles);
   }
+  /** A gap that the learner's other gaps never call passes with them whatever it contains, so it must pass alone. */
+  function withoutBypassed(passing: readonly GapState[]): Promise<GapState[]> {
+    const isCalled = ({ name }: GapState): boolean => mentions(keeping(passing), name) >= mentions(solution, name);
+    return filterInTurn(passing, async (gap) => isCalled(gap) || areCorrect([gap]));
+  }
 
   let correct = candidates;
   while (correct.length > 0 && !(await areCorrect(correct))) {
@@ -60,9 +66,15 @@ export async function findCorrectGaps(
   // Gaps may rely on each other, as with a timer ID of the learner's own. One that had to be stopped is not retried.
   const suspects = candidates.filter((gap) => !correct.includes(gap) && !failed.get(keeping([gap]))?.trouble);
   for (const others of subsetsOf(suspects).slice(1).reverse()) {
-    if (await areCorrect([...correct, ...others])) return [...correct, ...others];
+    if (await areCorrect([...correct, ...others])) return withoutBypassed([...correct, ...others]);
   }
-  return correct.length > 0 || (await passes(keeping([]), [...probes])) ? correct : undefined;
+  return correct.length > 0 || (await passes(keeping([]), [...probes])) ? withoutBypassed(correct) : undefined;
+}
+
+function mentions(source: string, name: string): number {
+  return blankText(source)
+    .split(/\W+/)
+    .filter((word) => word === name).length;
 }
 
 /** Each subset comes after its own subsets, so the empty one is first. */

@@ -3,7 +3,7 @@
  * gap, or its rubric score if that is higher. A failing gap counts as unwritten wherever that scores more.
  */
 import { readGaps, replaceGaps, withTodoAdvice, type GapState } from '../../course/content/gap-state.ts';
-import { findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
+import { fillGaps, findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
 import { fileOf, kindOf, type Step } from '../../course/content/steps.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
 import { isDoneHere, mark, POINTS, shareOfPoints, type GapResult, type Marked, type RunResult } from '../result.ts';
@@ -13,6 +13,8 @@ import type { Rubric } from './rubrics.ts';
 
 /** Only a file that meets its whole rubric earns more. */
 const MAX_PARTIAL_POINTS = 9.9;
+/** As the sandbox and the browser word it. */
+const SYNTAX_ERROR = /not valid TypeScript|does not compile/;
 
 export interface Attempt {
   readonly step: Step;
@@ -55,7 +57,7 @@ export async function scoreAttempt(attempt: Attempt, run: RunTests): Promise<Mar
   return { ...result, ...(await creditGaps(unfinished, isBegun ? scored.points : 0, run)) };
 }
 
-/** Returns nothing if the file does not load even without the code in its gaps. */
+/** Returns nothing if code outside the gaps throws or hangs while the file loads. */
 async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTests): Promise<Partial<Marked>> {
   const { source, starter, solution, gaps, asWritten, rubric } = attempt;
   const tried = gaps.filter(({ state }) => state !== 'unwritten');
@@ -64,7 +66,8 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   // An earlier step is at fault. Emptying a gap could hide that, because the compiler drops unused imports.
   if (asWritten.trouble !== undefined && solution !== undefined && (await run(solution, [])).trouble) return {};
   const loaded = asWritten.trouble === undefined ? asWritten : mark(await loadWith([]), rubric);
-  if (loaded.trouble !== undefined) return {};
+  if (loaded.trouble !== undefined)
+    return SYNTAX_ERROR.test(loaded.trouble.message) ? creditInStarter(attempt, run) : {};
   const candidates = await filterInTurn(
     tried,
     async (gap) => gap.hasWork && (loaded === asWritten || (await loadWith([gap])).trouble === undefined),
@@ -86,6 +89,26 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
     points: Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares)),
     gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
     ...(solution === undefined && count > 1 && candidates.length > 0 && { atLeast: true }),
+  };
+}
+
+/** A lost brace or a half-typed helper is outside the markers, so this scores the marked code in a fresh starter. */
+async function creditInStarter(attempt: Unfinished, run: RunTests): Promise<Partial<Marked>> {
+  const marked = gapsIn(attempt.source).filter(({ closed }) => closed);
+  const source = fillGaps(attempt.starter, ({ task }) => marked.find((gap) => gap.task === task)?.lines);
+  if (source === attempt.source || source === attempt.starter) return {};
+  const { points, gaps, atLeast } = await scoreAttempt({ ...attempt, source }, run);
+  const states =
+    gaps ??
+    readGaps(source, attempt.starter).map(({ name }): GapResult => ({
+      name,
+      state: points === POINTS ? 'correct' : 'written',
+    }));
+  const lineOf = (name: string): number | undefined => attempt.gaps.find((gap) => gap.name === name)?.todo?.line;
+  return {
+    points: Math.min(MAX_PARTIAL_POINTS, points),
+    gaps: states.map((gap) => (gap.line === undefined ? gap : { ...gap, line: lineOf(gap.name) ?? gap.line })),
+    ...(atLeast && { atLeast }),
   };
 }
 

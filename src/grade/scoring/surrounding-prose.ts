@@ -62,8 +62,7 @@ export async function withoutProse(
     const exceedsLimits = compiled.map === undefined && compiled.brokenLine === undefined;
     if (exceedsLimits || /^<{7} /m.test(text)) continue;
     const isBroken = compiled.brokenLine !== undefined;
-    if (isBroken && (await compilesOutsideGaps(text, step))) continue;
-    const code = await codeIn(text, step, compiled);
+    const code = await (isBroken ? codeAroundGaps(text, step) : codeIn(text, step, compiled));
     const losesCode = isBroken && code !== undefined && code !== text && (await needsDroppedText(code, text, name));
     if (losesCode || (isPasted && isBroken && code !== undefined && !(await compilesOutsideGaps(code, step)))) {
       result = { ...result, garbled: [...(result.garbled ?? []), name] };
@@ -103,6 +102,18 @@ async function needsDroppedText(code: string, text: string, name: string): Promi
     if (tooMuch || compiled.includes(UNDECLARED)) return true;
   }
   return false;
+}
+
+/** Like `codeIn`, but with the gaps blanked, so that a syntax error in one does not hide where the file ends. */
+async function codeAroundGaps(text: string, step: Step): Promise<string | undefined> {
+  const outline = readGaps(text, knownStarters(ROOT, step)[0] ?? text).reduce(
+    (rest, { start, end }) => rest.slice(0, start) + rest.slice(start, end).replace(/\S/g, ' ') + rest.slice(end),
+    text,
+  );
+  const found = await codeIn(outline, step, await compileModule(fileOf(step), outline));
+  if (found === undefined || found === outline) return found && text;
+  const start = outline.indexOf(found.trim());
+  return found.replace(found.trim(), ({ length }) => text.slice(start, start + length));
 }
 
 /** The step's file, with its line numbers kept. Undefined if prose and code are mixed. */

@@ -16,6 +16,11 @@ const STARTER = file(START, TODO, END);
 test.each([
   [[START, '/* soon */', TODO, END], 'unwritten', false],
   [[START, 'console.log(a);', TODO, END], 'blocked', false],
+  [[START, 'a.forEach((b) => console.log(b));', TODO, END], 'blocked', false],
+  [[START, 'a.forEach((b) => {', 'console.log(b);', '});', END], 'written', false],
+  [[START, 'a.forEach((b) => {', 'console.log(b);', 'b.pop();', '});', END], 'written', true],
+  [[START, 'a.forEach(store);', END], 'written', true],
+  [[START, 'a', TODO, END], 'blocked', false],
   [[START, TODO, 'return a;', END], 'blocked', false],
   [[START, TODO, END, 'return a;'], 'blocked', false],
   [['a.push(1);', START, TODO, END], 'blocked', true],

@@ -100,6 +100,29 @@ test.each([
   expect((await grade(3, source)).total).toBe(5);
 });
 
+test.each([
+  ['a lost brace', withTry(3, 'isNewer', 'return true;').replace(/(ends here ---\n)\}/, '$1'), 5],
+  ['an extra brace', withTry(3, 'isNewer', 'return true;').replace('ends here ---\n', '$&  }\n'), 5],
+  ['a half-typed helper', `${withTry(3, 'merge', 'return keep();')}function keep(`, 6],
+  ['a brace after finished code', `${styledSolution(ROOT, MERGE, 'plain')}}`, 9.9],
+])('%s outside the markers leaves the correct gaps their points', async (_, source, points) => {
+  const files = new Map([[fileOf(MERGE), source]]);
+  const { total } = await judge({ ...bench, steps: [MERGE] }, { name: 'ann', path: 'ann', files, record: new Map() });
+  expect(total).toBe(points);
+});
+
+test.each(['Thanks,\nAnn', 'Thanks for any help\nAnn'])('%j below a half-typed gap costs nothing', async (closing) => {
+  expect((await grade(3, `Hi,\n\n${withTry(3, 'merge', 'for (const u of')}\n${closing}`)).total).toBe(6);
+});
+
+test('a wrong gap earns nothing when another gap does its work', async () => {
+  const source = without(4, 'hear', 'losesInterest')
+    .replace(/throw new Error\('TODO step 04: decide.*/, 'return rumr.count;')
+    .replaceAll('this.losesInterest(rumor)', '++rumor.unnecessary >= this.setup.k');
+  const { gaps } = (await grade(4, source)).steps[0]!.reference;
+  expect(gaps!.map(({ state }) => state)).toEqual(['correct', 'unwritten', 'correct', 'failing']);
+});
+
 test('gaps that rely on each other are correct beside one that fails', async () => {
   const source = withTry(5, 'declareDead', 'Math.Floor(1);').replace(
     /timerId\((seq|this\.probe\.seq)\)/g,
