@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
@@ -9,7 +9,7 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, launch } from './support.ts';
+import { buildInto, contentsOf, launch } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
 const url = await buildInto(folder, { releasedThrough: 2 });
@@ -49,8 +49,8 @@ test('the page is at most 10 MB with recordings in place of solutions', () => {
 
 test('the tour plays the recordings of withheld steps, for every setting', async () => {
   const page = await openWith({});
-  await page.goto(`${url}#6?watch=slow-5&choice=7000`);
-  await expectText(page, '#tour-outcome', 'round 14, with 0 mistakes');
+  await page.goto(`${url}#6?watch=slow-7&choice=9000`);
+  await expectText(page, '#tour-verdict', 'You met the goal');
   await page.goto(`${url}#7?watch=finale-2`);
   await expectText(page, '#tour-result', '97 of 97');
   await page.click('#tour-next');
@@ -119,8 +119,8 @@ test.each([
   await page.goto(`${url}#${step}`);
   await page.click('[data-panel=lesson]');
   await page.getByText(`${name} (not released yet)`).waitFor();
-  expect(readFileSync(new URL(url), 'utf8').includes(code)).toBe(false);
-  expect(readFileSync(new URL(inject('page')), 'utf8').includes(code)).toBe(true);
+  expect(contentsOf(url).includes(code)).toBe(false);
+  expect(contentsOf(inject('page')).includes(code)).toBe(true);
   await page.goto(`${inject('page')}#${step}`);
   await page.click('[data-panel=lesson]');
   await page.getByRole('button', { name }).click();

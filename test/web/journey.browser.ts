@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -12,7 +12,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildRunner } from '../../web/build/build.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, launch, replaceCode } from './support.ts';
+import { buildInto, contentsOf, launch, replaceCode } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-journey-'));
 const incident = '# Split brain\n\nTwo halves.\n\n```sh\nnode rumor play 2 --scenario incidents/split/run.json\n```\n';
@@ -206,7 +206,7 @@ test('step 09 works without its solution, which the page does not contain', asyn
     .split('\n')
     .filter((line) => !/['"`\\*]/.test(line))
     .sort((a, b) => b.length - a.length);
-  expect(readFileSync(new URL(url), 'utf8')).not.toContain(longest[0]);
+  expect(contentsOf(url)).not.toContain(longest[0]);
   await page.click('nav [href="#9"]');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .notice', 'The solution to step 09 is not released');

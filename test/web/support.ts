@@ -1,10 +1,18 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { buildHtml, type BuildOptions } from '../../web/build/build.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
 import { withTimeLimits } from '../slides/time-limits.ts';
+
+/** The page's text, with its compressed parts unpacked. */
+export function contentsOf(page: string): string {
+  const html = readFileSync(new URL(page), 'utf8');
+  return html.replace(/H4sI[\w+/]{100,}=*/g, (packed) => gunzipSync(Buffer.from(packed, 'base64')).toString());
+}
 
 export function launch(): Promise<Browser> {
   return chromium.launch({ executablePath: testBrowser(), args: browserFlags() }).then(withTimeLimits);

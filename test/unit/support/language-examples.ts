@@ -34,6 +34,8 @@ const CODE_LINE = 9;
 
 /** Code whose wording is recorded: special cases of the rules, and then the compiler's errors. */
 const WORDING_CASES = [
+  // The browser's compiler suggests a spelling only for the first ten unknown names in a program.
+  'return peeers;',
   'ids.slice(n, 1);',
   'if (!(ids || items)) return;',
   'const statement = (): Update => ({ ...update }); return update === statement();',
@@ -91,7 +93,6 @@ const WORDING_CASES = [
   'const half = (x) => x;',
   'ids = shared;',
   'setTimeout(() => process.exit());',
-  'return peeers;',
   "const all: Update[] = ids.map((version) => ({ key, version, value: 'a rather long value' }));",
   'total := 0',
   'for id in ids {}',
