@@ -13,7 +13,7 @@ export interface Moment extends Counters, Pick<Frame, 'knowing' | 'holders' | 'f
 
 /** A check for each claim. Every caption with a number, or about all nodes or none, needs an entry. */
 const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boolean])[] = [
-  ['miss three live nodes', ({ knowing, hot }) => knowing === 94 && hot === 0],
+  ['miss 17 live nodes', ({ knowing, hot }) => knowing === 80 && hot === 0],
   ['All 97 get the update', ({ knowing }) => knowing === 97],
   ['1,560 messages in one round.', ({ sent }) => sent === 1560],
   ['5 nodes were missed', ({ calls }) => calls.filter((count) => count === 0).length === 5],
@@ -50,7 +50,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['probe: no false positives', ({ accused }) => accused === 0],
   ['36 live nodes have been declared dead', ({ accused }) => accused === 36],
   ['32 live nodes declared dead', ({ accused }) => accused === 32],
-  ['are rare, and get corrected', ({ falsePositives }) => falsePositives === 0],
+  ['false positives are rare', ({ falsePositives }) => falsePositives === 0],
   ['no false positives remain', ({ falsePositives }) => falsePositives === 0],
   ['Each half has declared the other dead', ({ falsePositives }) => falsePositives === 800],
   ['nothing has changed', ({ falsePositives }) => falsePositives === 800],
@@ -70,6 +70,8 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['writer 12 wins everywhere', ({ holders, nodes }) => holders[1] === nodes],
   ['One node was missed', ({ knowing, hot, nodes }) => knowing === nodes - 1 && hot === 0],
   ['cooled on one side', ({ knowing, hot }) => knowing === 20 && hot === 0],
+  ['20 nodes never hear it', ({ knowing, hot }) => knowing === 20 && hot === 0],
+  ['syncs carry it to all 40', ({ knowing }) => knowing === 40],
   ['20 nodes never get the update', ({ knowing, hot }) => knowing === 20 && hot === 0],
   ['The first sync (green) crosses', ({ knowing, hot }) => knowing === 21 && hot === 1],
   ['reaches all 40 nodes', ({ knowing }) => knowing === 40],
