@@ -13,8 +13,8 @@ import type { Rubric } from './rubrics.ts';
 
 /** Only a file that meets its whole rubric earns more. */
 const MAX_PARTIAL_POINTS = 9.9;
-/** As the sandbox and the browser word it. */
-const SYNTAX_ERROR = /not valid TypeScript|does not compile/;
+/** As the sandbox, the browser and V8 word it. */
+const SYNTAX_ERROR = /not valid TypeScript|does not compile|Invalid regular expression/;
 
 export interface Attempt {
   readonly step: Step;

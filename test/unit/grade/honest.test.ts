@@ -37,10 +37,10 @@ describe('what only V8 refuses', () => {
     ['a regular expression', 'const never = /(/;', /^SyntaxError: Invalid regular expression/],
     ['flags of one', 'const never = /a/gg;', /^SyntaxError: /],
   ] as const) {
-    test(`(${what}) costs the step of its file and no other, and its line is told`, async () => {
+    test(`(${what}) leaves only its own step unfinished, and its line is reported`, async () => {
       const source = `${ownOf(second)}\n${line}\nvoid never;\n`;
       const result = await gradeWith({ [fileOf(second)]: source });
-      expect(pointsOf(result)).toEqual([[10, 10], [0, 0]]);
+      expect(pointsOf(result)).toEqual([[10, 10], [9.9, 9.9]]);
       const { trouble } = result.steps[1]!.own;
       expect(trouble?.message).toMatch(message);
       expect(trouble?.place).toBe(`${fileOf(second)}:${source.split('\n').indexOf(line) + 1}`);

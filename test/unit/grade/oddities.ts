@@ -48,7 +48,7 @@ export const ODDITIES: readonly Oddity[] = [
     ]),
     points: [10, 10],
   },
-  { name: 'bad-regexp', files: withSecond(fileOf(second), `${two}\nexport const never = /(/;\n`), points: [10, 0], says: /Invalid regular expression/ },
+  { name: 'bad-regexp', files: withSecond(fileOf(second), `${two}\nexport const never = /(/;\n`), points: [10, 9.9], says: /Invalid regular expression/ },
   { name: 'wrong-case', files: withSecond(`${second.folder}/Push.ts`), points: [10, 10] },
   { name: 'copied-folder', files: withSecond(`${second.folder} (1)/${second.file}`), points: [10, 10] },
   { name: 'saved-as-text', files: withSecond(`${fileOf(second)}.txt`), points: [10, 10] },
