@@ -11,7 +11,7 @@ const ESCAPE_MS = 80;
 /** On a slow connection, the rest of an arrow key may come this much later. It must not be read as letters. */
 const SEQUENCE_MS = 500;
 /** What follows the escape byte in a key's sequence, and the prefixes of that. */
-const COMPLETE = /^(?:(?:\[\[?|O\d?)[A-Za-d]|\[\[?[0-?]+[$@-~])/;
+const COMPLETE = /^(?:\[\[?[A-Za-d]|O\d?[A-Za-z]|\[\[?[0-?]+[$@-~])/;
 const INCOMPLETE = /^(?:\[\[?[0-?]*|O\d?)?$/;
 
 /** Setting it again replaces the previous callback. */
