@@ -1,5 +1,5 @@
 /** What TypeScript 7 in the terminal and TypeScript 6 in the browser have in common. */
-import type { SyntaxKind } from 'typescript/unstable/ast';
+import type { SyntaxKind } from 'typescript/ast';
 
 export type Kind = keyof typeof SyntaxKind;
 

@@ -1,7 +1,7 @@
-/** The only use of TypeScript's unstable API. It blocks, so it runs in a child process. */
+/** The only use of TypeScript's compiler API. It blocks, so it runs in a child process. */
 import { relative } from 'node:path';
-import { SyntaxKind, type Node } from 'typescript/unstable/ast';
-import { API, SymbolFlags, type Checker, type Diagnostic, type Type } from 'typescript/unstable/sync';
+import { SyntaxKind, type Node } from 'typescript/ast';
+import { API, SymbolFlags, type Checker, type Diagnostic, type Type } from 'typescript/sync';
 import { findProblems, type CompilerError, type LocatedProblem } from '../../course/language/find-problems.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Compiler } from '../../course/language/compiler.ts';
@@ -10,7 +10,7 @@ import type { Compiler } from '../../course/language/compiler.ts';
 export function inspectProject(root: string, tsconfig: string, isWanted: (file: string) => boolean): LocatedProblem[] {
   const api = new API({ cwd: root });
   try {
-    const { program, checker } = api.updateSnapshot({ openProjects: [tsconfig] }).getProjects()[0]!;
+    const { program, checker } = api.createSnapshot({ openProjects: [tsconfig] }).getProjects()[0]!;
     return program.getSourceFileNames().flatMap((name) => {
       const file = slashed(relative(root, name));
       if (!isWanted(file)) return [];

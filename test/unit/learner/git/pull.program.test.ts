@@ -54,7 +54,7 @@ const details = fc.record({
 });
 const pairs = STATES.flatMap((state) => Object.keys(CHANGES).map((change) => ({ state, change })));
 const scenarios = fc
-  .sample(details, { seed: 77, numRuns: pairs.length, unbiased: true })
+  .sample(fc.noBias(details), { seed: 77, numRuns: pairs.length })
   .map((each, index) => ({ ...each, ...pairs[index % pairs.length]! }));
 
 test.each(scenarios)('no work is lost: $state, $change (%#)', ({ state, change, also, files, pullsByHand }) => {
@@ -115,12 +115,14 @@ const copies = (['fork', 'template'] as const).flatMap((kind) =>
 );
 const twoComputers = fc
   .sample(
-    fc.record({
-      atHome: fc.subarray(OWN_FILES, { minLength: 1, maxLength: 5 }),
-      how: fc.constantFrom('write', 'stage', 'commit'),
-      change: fc.constantFrom('ordinary', 'conflicting', 'renamed'),
-    }),
-    { seed: 113, numRuns: copies.length, unbiased: true },
+    fc.noBias(
+      fc.record({
+        atHome: fc.subarray(OWN_FILES, { minLength: 1, maxLength: 5 }),
+        how: fc.constantFrom('write', 'stage', 'commit'),
+        change: fc.constantFrom('ordinary', 'conflicting', 'renamed'),
+      }),
+    ),
+    { seed: 113, numRuns: copies.length },
   )
   .map((each, index) => ({ ...each, ...copies[index]! }));
 
