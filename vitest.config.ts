@@ -39,6 +39,14 @@ const PROGRAMS = [
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
+/** They have their own configurations, which a student edition lacks. `npm test -- PATH` asks for them by name. */
+const browserProjects = ['slides', 'web']
+  .filter((name) => process.argv.includes(`--project=${name}`))
+  .map((name) => `test/${name}/vitest.config.ts`);
+
+/** Vitest adds this reporter by itself only if the configuration names no other. */
+const annotations = process.env.GITHUB_ACTIONS === 'true' ? ['github-actions'] : [];
+
 const learnerFiles = learnerTestFiles(root, process.argv);
 
 const steps = {
@@ -52,7 +60,7 @@ export default defineConfig({
   plugins: [uiPage()],
   test: {
     maxWorkers: '100%',
-    ...(learnerFiles && { reporters: ['default', nextActionReporter] }),
+    ...(learnerFiles && { reporters: ['default', ...annotations, nextActionReporter] }),
     projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
@@ -63,6 +71,7 @@ export default defineConfig({
       // The tests that learners read import from `steps/`; what answers is up to the project.
       { test: { name: 'solutions', ...stepTests, ...SHARED }, plugins: [codeFrom(root, 'solutions')] },
       steps,
+      ...browserProjects,
     ],
   },
 });

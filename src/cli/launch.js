@@ -15,7 +15,7 @@ const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
 /** Commands that are Vitest's own, with whatever flags stand after them. */
 const VITEST = {
-  test: ['run', '--project', 'rooms', '--project', 'solutions'],
+  test: ['run'],
   'test:programs': ['run', '--project', 'programs'],
   'test:instructor': ['run', '--project', 'instructor'],
   'test:journeys': ['run', '--project', 'journeys'],
@@ -70,7 +70,7 @@ export async function launch(argv) {
     // Vitest would parse a step as a number, and crash on that filter.
     if (command === 'ui' && /^\d\d?$/.test(rest[0] ?? '')) rest[0] = `${rest[0].padStart(2, '0')}-`;
     if (command === 'ui' && !rest.some((flag) => flag.startsWith('--api'))) rest.push(...(await portForUi()));
-    if (Object.hasOwn(VITEST, command)) await runVitest([...VITEST[command], ...rest.map(forVitest)]);
+    if (Object.hasOwn(VITEST, command)) await runVitest(command, rest.map(forVitest));
     else await runOurs(command, argv);
   } catch (error) {
     const sentence = explain(error);
@@ -139,12 +139,21 @@ async function loadCli(command) {
 }
 
 /** In this process, so that keys, signals and the exit code are Vitest's own. It looks for our settings where it is started. */
-async function runVitest(args) {
+async function runVitest(command, args) {
+  // npm has already changed to the root.
+  const typedIn = (process.env.npm_lifecycle_event === command && process.env.INIT_CWD) || process.cwd();
   process.chdir(ROOT);
   const program = join(dirname(fileURLToPath(import.meta.resolve('vitest/package.json'))), 'vitest.mjs');
-  process.argv = [process.execPath, program, ...args];
+  process.argv = [process.execPath, program, ...VITEST[command], ...args];
   // If its files are damaged, we say so here. Vitest would print a stack trace. It keeps process.argv as it is now.
   await import('vitest/node');
+  if (command === 'test') {
+    const { selectTests } = await import('./bootstrap/test-selection.js');
+    const selection = await selectTests(ROOT, typedIn, args);
+    const installs = selection.missingPackages.map((folder) => `npm ci --prefix ${folder}`);
+    if (installs.length > 0) return tell(`These tests run in a browser. First run ${installs.join(' and ')}.`, 2);
+    process.argv.splice(process.argv.length - args.length, args.length, ...selection.args);
+  }
   await tryEsbuild();
   // Vitest shows the cursor again when the process exits, but it does not listen for Ctrl+Break.
   process.once(process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT', () => process.exit(1));

@@ -5,6 +5,9 @@ import { TIME_LIMITS } from './time-limits.ts';
 export default defineConfig({
   root: import.meta.dirname,
   test: {
+    name: 'slides',
+    // Projects with different numbers of workers cannot run in the same group.
+    sequence: { groupOrder: 2 },
     include: ['*.browser.ts'],
     globalSetup: ['build.ts'],
     fileParallelism: false,

@@ -5,6 +5,9 @@ import { TIME_LIMITS } from '../slides/time-limits.ts';
 export default defineConfig({
   root: import.meta.dirname,
   test: {
+    name: 'web',
+    // Projects with different numbers of workers cannot run in the same group.
+    sequence: { groupOrder: 3 },
     include: ['*.browser.ts'],
     globalSetup: ['build-page.ts'],
     fileParallelism: false,

@@ -1,7 +1,8 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
+import { selectTests } from '../../../src/cli/bootstrap/test-selection.js';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { fileOf, REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
@@ -9,18 +10,60 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { rumor } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
 
+function list(cwd: string, ...args: string[]): string[] {
+  const command = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'list', ...args, '--filesOnly'];
+  return execFileSync(process.execPath, command, { cwd, encoding: 'utf8' }).trim().split(/\r?\n/).sort();
+}
+
 test('plain Vitest selects the steps up to the current one, unless told otherwise', () => {
   const root = workshopCopy();
-  const list = (cwd: string, ...args: string[]): string[] => {
-    const command = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'list', ...args, '--filesOnly'];
-    return execFileSync(process.execPath, command, { cwd, encoding: 'utf8' }).trim().split(/\r?\n/).sort();
-  };
   moveTo(join(root, STATE_FILE), 2);
   expect(list(root)).toEqual(['[steps] test/01-peer-selection.test.ts', '[steps] test/02-push.test.ts']);
   expect(list(root, '04')).toEqual(['[steps] test/04-rumor-decay.test.ts']);
   expect(list(root, '-t', 'cools')).toHaveLength(REQUIRED_STEPS.length);
   expect(list(root, '--project', 'solutions', '02')).toEqual(['[solutions] test/02-push.test.ts']);
   expect(list(ROOT, 'test/unit/view/panels.test.ts')).toEqual(['[rooms] test/unit/view/panels.test.ts']);
+});
+
+test.each(['./examples.test.ts', 'examples.test.ts', '../02-push/examples.test.ts', 'mine (2).test.ts'])(
+  "in a step's folder, %s selects only that file",
+  async (path) => {
+    const root = workshopCopy();
+    for (const name of ['02-push/examples', '03-merge/examples', '03-merge/mine (2)']) {
+      writeFileSync(join(root, 'steps', `${name}.test.ts`), '');
+    }
+    const cwd = join(root, 'steps/03-merge');
+    const expected = [`[steps] ${posix.join('steps/03-merge', path)}`];
+    expect(list(cwd, path)).toEqual([`[steps] ${posix.normalize(path)}`]);
+    expect(list(root, ...(await selectTests(root, cwd, [path])).args)).toEqual(expected);
+  },
+);
+
+test('npm test finds every test file by its path, and only the quick ones without a path', async () => {
+  const selected = async (...args: string[]) => list(ROOT, ...(await selectTests(ROOT, ROOT, args)).args);
+  const patterns = ['test/*.test.ts', 'test/*.browser.ts'];
+  const files = execFileSync('git', ['ls-files', ...patterns], { cwd: ROOT, encoding: 'utf8' })
+    .trim()
+    .split('\n');
+  const names = (lines: string[]) => lines.map((line) => posix.basename(line.replace(/^\[\w+\] /, ''))).sort();
+  expect(names(await selected(...files))).toEqual(names(files));
+  const projects = (await selected('-t', 'test/web')).map((line) => line.split(' ')[0]);
+  expect(new Set(projects)).toEqual(new Set(['[rooms]', '[solutions]']));
+});
+
+test("npm test runs another suite's file, or names the packages that it needs", async () => {
+  expect((await rumor(['test', 'test/unit/grade/report/explain-score.test.ts'])).code).toBe(0);
+  expect(await rumor(['test', 'test/web/page.browser.ts'], {}, workshopCopy())).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('npm ci --prefix web'),
+  });
+});
+
+test('plain Vitest annotates a failure on GitHub', () => {
+  const command = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'];
+  const env = { ...process.env, GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: '' };
+  const { stdout } = spawnSync(process.execPath, command, { cwd: workshopCopy(), env, encoding: 'utf8' });
+  expect(stdout).toMatch(/^::error file=.*select-peers\.ts[^]*Start with the first failure/m);
 });
 
 test('start goes to the given step, and rejects one that does not exist', async () => {

@@ -1,0 +1,56 @@
+// @ts-check
+// Chooses the Vitest projects for `npm test`. Plain JavaScript, because it runs before the module hooks are registered.
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve } from 'node:path';
+
+const QUICK_PROJECTS = ['rooms', 'solutions'];
+const SLOW_PROJECTS = ['programs', 'instructor', 'journeys', 'windows'];
+
+/** These run a learner's code or need a browser, so a filter has to name their folder. */
+const PROJECTS_BY_FOLDER = [
+  { name: 'steps', filter: /^steps\//, packages: [] },
+  { name: 'slides', filter: /^test\/slides(\/|$)/, packages: ['test/slides'] },
+  { name: 'web', filter: /^test\/web(\/|$)/, packages: ['test/slides', 'web'] },
+];
+
+/** The library's tests run only in an exported library, which this test creates. */
+const RUN_THROUGH = new Map([['take-home/index.test.ts', 'test/unit/learner/take-home/repository.program.test.ts']]);
+
+/**
+ * Without a filter, only the quick projects run. A filter can match a file in any project.
+ * @param {string} root
+ * @param {string} cwd the folder in which the command was typed
+ * @param {readonly string[]} args
+ * @returns {Promise<{ args: string[], missingPackages: string[] }>} Vitest's arguments, and folders that need `npm ci`
+ */
+export async function selectTests(root, cwd, args) {
+  const { parseCLI } = await import('vitest/node');
+  // The parser would print the help, and Vitest would then print it again.
+  const toParse = args.filter((arg) => !['--help', '-h'].includes(arg));
+  const { filter, options } = parseCLI(['vitest', 'run', ...toParse], { allowUnknownOptions: true });
+  const paths = new Map(filter.map(String).map((text) => [text, fromRoot(root, cwd, text)]));
+  const searched = options.project === undefined ? [...paths.values()] : [];
+  const named = PROJECTS_BY_FOLDER.filter((project) => searched.some((path) => project.filter.test(path)));
+  const projects = [...QUICK_PROJECTS, ...(searched.length > 0 ? SLOW_PROJECTS : []), ...named.map(({ name }) => name)];
+  const packages = new Set(named.flatMap((project) => project.packages));
+  return {
+    args: [...projects.map((name) => `--project=${name}`), ...args.map((arg) => paths.get(arg) ?? arg)],
+    missingPackages: [...packages].filter((folder) => !existsSync(join(root, folder, 'node_modules'))),
+  };
+}
+
+/**
+ * Makes a path relative to the root, where Vitest runs. Any other filter stays as it is.
+ * @param {string} root
+ * @param {string} cwd
+ * @param {string} filter may end with a line number, as in `merge.test.ts:12`
+ * @returns {string}
+ */
+function fromRoot(root, cwd, filter) {
+  const text = filter.replaceAll('\\', '/');
+  const name = text.replace(/:\d+$|\/$/, '');
+  const path = relative(root, resolve(cwd, name)).replaceAll('\\', '/');
+  const isInRoot = path !== '' && !path.startsWith('..') && !isAbsolute(path);
+  if (!isInRoot || !existsSync(join(root, path))) return text;
+  return RUN_THROUGH.get(path) ?? path + text.slice(name.length);
+}
