@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { checkCommandReference } from '../../src/authoring/verify/command-reference.ts';
-import { tellFinding, type Finding } from '../../src/authoring/verify/finding.ts';
+import { tellFinding, type Finding, type GeneratedPart } from '../../src/authoring/verify/finding.ts';
 import { checkPicture, updateSnapshots } from '../../src/authoring/verify/golden-files.ts';
 import { checkDiagram } from '../../src/authoring/verify/lesson-diagrams.ts';
 import { Runners } from '../../src/authoring/verify/pooled-test-runner.ts';
@@ -22,8 +22,12 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 
 const MAX_PRINTERS = 4;
 
+const args = process.argv.slice(2);
+const namedSteps = ALL_STEPS.filter(({ number }) => args.map(Number).includes(number));
+const requested = args.filter((arg) => !namedSteps.some(({ number }) => number === Number(arg)));
+
 /** In the order in which they run: later parts show the starters and the diagrams. */
-const PARTS: Record<string, () => Finding[] | Promise<Finding[]>> = {
+const PARTS: Record<GeneratedPart, () => Finding[] | Promise<Finding[]>> = {
   starters: writeStarters,
   diagrams: drawDiagrams,
   commands: () => checkCommandReference(ROOT, COMMANDS, true),
@@ -51,9 +55,10 @@ async function drawDiagrams(): Promise<Finding[]> {
 }
 
 async function recordAllMessages(): Promise<Finding[]> {
+  const steps = namedSteps.length > 0 ? namedSteps : ALL_STEPS;
   const runners = new Runners(ROOT);
   try {
-    return (await Promise.all(ALL_STEPS.map((step) => recordMessages(ROOT, step, runners)))).flat();
+    return (await Promise.all(steps.map((step) => recordMessages(ROOT, step, runners)))).flat();
   } finally {
     await runners.close();
   }
@@ -81,15 +86,18 @@ function takeScreenshot(): Finding[] {
   const where = 'docs/browser.png';
   const missing = ['web', 'test/slides'].filter((folder) => !existsSync(join(ROOT, folder, 'node_modules')));
   if (missing.length > 0) return missing.map((folder) => ({ where, problem: `first run npm ci --prefix ${folder}` }));
-  const args = ['--import', 'tsx', join(ROOT, 'test', 'web', 'screenshot.ts'), where];
-  const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' });
+  const command = ['--import', 'tsx', join(ROOT, 'test', 'web', 'screenshot.ts'), where];
+  const { status } = spawnSync(process.execPath, command, { cwd: ROOT, stdio: 'inherit' });
   return status === 0 ? [] : [{ where, problem: 'was not retaken; see the error above' }];
 }
 
-const requested = process.argv.slice(2);
 const unknown = requested.find((name) => !Object.hasOwn(PARTS, name));
 if (unknown !== undefined) {
   console.error(`unknown part ${unknown}; expected any of ${Object.keys(PARTS).join(', ')}, or none for all`);
+  process.exit(2);
+}
+if (namedSteps.length > 0 && !requested.includes('messages')) {
+  console.error('only messages takes a step, as in: npm run regenerate messages 3');
   process.exit(2);
 }
 

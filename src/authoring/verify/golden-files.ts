@@ -5,7 +5,7 @@ import { standardScenario, STEPS } from '../../course/content/steps.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { record } from '../../runner/playback/record.ts';
 import { movingSvg } from '../../view/export.ts';
-import type { Finding } from './finding.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
 import { modulesIn } from './modules.ts';
 import { runProgram } from './programs.ts';
 
@@ -23,9 +23,8 @@ export function snapshotTests(root: string): string[] {
 
 /** Rewrites the snapshots, and reports the tests in the same files that still fail. */
 export async function updateSnapshots(root: string): Promise<Finding[]> {
-  const otherSuites = ['programs', 'instructor', 'journeys'].map((name) => `--project=${name}`);
   // `--update` comes last, because Vitest would take a path after it for its value.
-  const args = ['test', ...snapshotTests(root), ...otherSuites, '--reporter=tap-flat', '--update'];
+  const args = ['test', ...snapshotTests(root), '--reporter=tap-flat', '--update'];
   const { code, stdout } = await runProgram(process.execPath, [join(root, 'rumor.js'), ...args], root);
   if (code === 0) return [];
   const failures = [...stdout.matchAll(/^not ok \d+ - (\S+) > (.*?)(?: # time=.*)?$/gm)];
@@ -50,7 +49,7 @@ async function drawPicture(root: string): Promise<string> {
 export async function checkPicture(root: string, update: boolean): Promise<Finding[]> {
   const now = await drawPicture(root);
   if (update) replaceFile(join(root, PICTURE), now);
-  if (!existsSync(join(root, PICTURE))) return [{ where: PICTURE, problem: 'does not exist; run with --update' }];
+  if (!existsSync(join(root, PICTURE))) return [{ where: PICTURE, problem: `does not exist; run ${regenerateCommand('images')}` }];
   if (readText(root, PICTURE) === now) return [];
-  return [{ where: PICTURE, problem: 'is out of date; run with --update and review the new image' }];
+  return [{ where: PICTURE, problem: `is out of date; run ${regenerateCommand('images')} and review the new image` }];
 }

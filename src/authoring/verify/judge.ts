@@ -1,6 +1,7 @@
 import type { Mistake } from '../../course/content/variants.ts';
 import { explanationIn, explanationText, givenIn } from '../../runner/tests/explanation.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
+import { regenerateCommand } from './finding.ts';
 
 const MOST_LINES = 10;
 const LONGEST_LINE = 240;
@@ -82,16 +83,17 @@ export function judgeMistake(mistake: Mistake, outcome: StepOutcome, reads: read
   if (outcome.trouble !== undefined) return [`does not run: ${oneLine(outcome.trouble.message)}`];
   const seen = seenFailure(outcome);
   if (seen === undefined) return [`is not caught: all ${outcome.tests.length} tests pass`];
-  return [...compareReads(mistake, reads), ...messageProblems(seen).map((problem) => `is caught by “${seen.title}”, but the message ${problem}`)];
+  return [...compareReads(mistake, reads, outcome.step), ...messageProblems(seen).map((problem) => `is caught by “${seen.title}”, but the message ${problem}`)];
 }
 
-function compareReads({ reads }: Mistake, now: readonly string[]): string[] {
-  if (reads === undefined) return [`has no recorded message; run with --update and review the result`];
+function compareReads({ reads }: Mistake, now: readonly string[], step: number): string[] {
+  const command = `${regenerateCommand('messages')} ${step}`;
+  if (reads === undefined) return [`has no recorded message; run ${command} and review the result`];
   const line = now.findIndex((text, i) => text !== reads.lines[i]);
   if (line === -1 && reads.lines.length === now.length) return [];
   const at = line === -1 ? now.length : line;
   const quoted = (text = ''): string => JSON.stringify(text.trim());
-  return [`has a different message: it was ${quoted(reads.lines[at])} and is now ${quoted(now[at])}; if that is intended, run with --update`];
+  return [`has a different message: it was ${quoted(reads.lines[at])} and is now ${quoted(now[at])}; if that is intended, run ${command}`];
 }
 
 function oneLine(text = ''): string {

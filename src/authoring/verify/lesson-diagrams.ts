@@ -7,7 +7,7 @@ import { readText, solutionOf } from '../../course/content/material.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import type { Finding } from './finding.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
 import { sequenceSvg } from './sequence-svg.ts';
 import { walkthroughProblems } from './walkthrough-checks.ts';
 import { walkthroughFile } from '../../course/content/walkthroughs.ts';
@@ -49,7 +49,10 @@ export async function checkDiagram(root: string, step: Step, update: boolean): P
   for (const [name, text] of generated) {
     if (update) replaceFile(join(root, name), text);
     if (existsSync(join(root, name)) && readText(root, name) === text) continue;
-    findings.push({ where: name, problem: `does not match ${section}; run with --update and review the new image` });
+    findings.push({
+      where: name,
+      problem: `does not match ${section}; run ${regenerateCommand('diagrams')} and review the new image`,
+    });
     break;
   }
   const images = [...readText(root, lesson).matchAll(/^!\[[^\]]+\]\((.+)\)$/gm)];

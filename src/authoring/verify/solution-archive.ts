@@ -9,14 +9,14 @@ import { solutionOf } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
-import type { Finding } from './finding.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
 
 const LIST = 'test/earlier/today.txt';
 
 /** Has a solution changed since the list was written? */
 export function checkArchive(root: string, step: Step): Finding[] {
   if (idsIn(root).get(step.folder) === idOf(root, step)) return [];
-  const problem = 'has changed: run node rumor verify --update to archive the previous version for update and grade';
+  const problem = `has changed; run ${regenerateCommand('starters')}, which also archives the previous version`;
   return [{ where: `solutions/${fileOf(step)}`, problem }];
 }
 

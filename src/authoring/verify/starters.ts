@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gapsIn, starterOf } from '../../course/content/gaps.ts';
 import { solutionProblems } from '../../course/content/step-problems.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import type { Finding } from './finding.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
 import { earlierSolutionsOf, readText, solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { testProblems } from '../../course/content/test-problems.ts';
@@ -21,14 +21,16 @@ export function checkDerivation(root: string, step: Step): Finding[] {
 /** Is what lies in `steps/` what the learner should start from? */
 export function compareStarter(root: string, step: Step): Finding[] {
   const where = `steps/${fileOf(step)}`;
-  if (!existsSync(join(root, where))) return [{ where, problem: 'does not exist' }];
+  const command = regenerateCommand('starters');
+  if (!existsSync(join(root, where))) return [{ where, problem: `does not exist; run ${command}` }];
   const starter = starterOf(solutionOf(root, step), step.number).split('\n');
   const found = readText(root, where).split('\n');
   const line = found.findIndex((text, i) => text !== starter[i]);
   if (line === -1 && found.length === starter.length) return [];
   const at = line === -1 ? found.length : line;
   const expected = starter[at] === undefined ? 'the end of the file' : JSON.stringify(starter[at]);
-  return [{ where: `${where}:${at + 1}`, problem: `differs from the starter derived from the solution: expected ${expected} here; run npm run regenerate starters` }];
+  const problem = `is generated from solutions/${fileOf(step)}, which gives ${expected} here. Make any change in that file, and then run ${command}`;
+  return [{ where: `${where}:${at + 1}`, problem }];
 }
 
 /** Gives a newly added step its starter. */
@@ -46,8 +48,8 @@ export function updateStarter(root: string, step: Step): void {
   );
   // It may be the starter of a solution that was never committed, or have somebody's work beside its gaps.
   if (![starter, ...earlier].includes(readText(root, where))) {
-    backUp(root, [step], new Date(), { why: 'verify --update' });
-    process.stderr.write(`${where} was reset to the starter; node rumor undo restores the old file.\n`);
+    backUp(root, [step], new Date(), { why: 'regenerate starters' });
+    process.stderr.write(`${where} was regenerated from solutions/${fileOf(step)}, which is the file to edit; node rumor undo restores the old file.\n`);
   }
   replaceFile(join(root, where), starter!);
 }

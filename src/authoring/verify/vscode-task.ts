@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import type { Finding } from './finding.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
 
 const TASKS_FILE = '.vscode/tasks.json';
 
@@ -15,7 +15,8 @@ export function checkVsCodeTask(root: string, step: Step, update: boolean): Find
   const text = readIfThere(file) ?? '';
   const offered = STEP_OPTIONS.exec(text)?.[0];
   if (offered === undefined || offered.includes(`"${step.number}"`)) return [];
-  if (!update) return [{ where: TASKS_FILE, problem: `does not offer step ${step.number}; run with --update` }];
+  const problem = `does not offer step ${step.number}; run ${regenerateCommand('starters')}`;
+  if (!update) return [{ where: TASKS_FILE, problem }];
   const numbers = ALL_STEPS.map(({ number }) => `"${number}"`);
   replaceFile(file, text.replace(offered, `"options": [${numbers.join(', ')}]`));
   return [];

@@ -6,7 +6,7 @@ import { readText } from '../../../course/content/material.ts';
 import { readDocument, type Document, type Fence } from '../../../course/content/markdown.ts';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { readCommandLine, type CommandLine } from '../command-line.ts';
-import type { Finding } from '../finding.ts';
+import { regenerateCommand, type Finding } from '../finding.ts';
 import type { Printer } from './command-output.ts';
 
 /** Commands that take `--code`. Documents quote their output for the reference solution. */
@@ -72,7 +72,9 @@ async function checkQuote(file: string, quote: Quote, printer: Printer): Promise
   const { line, printed } = mismatch;
   const quoted = line < lines.length ? `quotes ${JSON.stringify(lines[line])}` : 'ends the quote here';
   const now = printed === undefined ? 'ends before that' : `prints ${JSON.stringify(printed)}`;
-  return [{ where: `${file}:${quote.line + 2 + line}`, problem: `${quoted}, but \`${first.slice(2)}\` ${now}` }];
+  const advice = `if that is intended, run ${regenerateCommand('quotes')}`;
+  const problem = `${quoted}, but \`${first.slice(2)}\` ${now}; ${advice}`;
+  return [{ where: `${file}:${quote.line + 2 + line}`, problem }];
 }
 
 /** Runs the command on a quote's first line. Undefined if it is not a workshop command. */

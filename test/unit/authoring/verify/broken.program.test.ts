@@ -44,7 +44,7 @@ test('a broken starter, a quote that the program does not print and a link that 
     ['steps/01-peer-selection/README.md', '](select-peers.ts)', '](select-nobody.ts)'],
   );
   expect(await problemsIn(root, { quotes: true, runners: 0 })).toEqual([
-    'steps/01-peer-selection/select-peers.ts:2: differs from the starter derived from the solution: expected " * Step 01: peer selection." here; run npm run regenerate starters',
+    'steps/01-peer-selection/select-peers.ts:2: is generated from solutions/01-peer-selection/select-peers.ts, which gives " * Step 01: peer selection." here. Make any change in that file, and then run npm run regenerate starters',
     expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: links to select-nobody\.ts, but \S+ does not exist/),
     expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: quotes "round 1: 1561 messages .+ prints "round 1: 1560 messages /),
   ]);

@@ -46,9 +46,9 @@ test('a mistake must be caught, and told in the words that are kept', () => {
   const reads = ['test 1', '  your code  did this'];
   expect(judgeMistake(mistake(...reads), caught, reads)).toEqual([]);
   expect(judgeMistake(mistake('test 1', '  your code  did that'), caught, reads)).toEqual([
-    'has a different message: it was "your code  did that" and is now "your code  did this"; if that is intended, run with --update',
+    'has a different message: it was "your code  did that" and is now "your code  did this"; if that is intended, run npm run regenerate messages 1',
   ]);
-  expect(judgeMistake({ ...mistake(), reads: undefined }, caught, reads)).toEqual(['has no recorded message; run with --update and review the result']);
+  expect(judgeMistake({ ...mistake(), reads: undefined }, caught, reads)).toEqual(['has no recorded message; run npm run regenerate messages 1 and review the result']);
   expect(judgeMistake(mistake(...reads), outcome({}, {}), [])).toEqual(['is not caught: all 2 tests pass']);
 });
 

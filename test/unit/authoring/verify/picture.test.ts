@@ -10,7 +10,7 @@ import { treeWith } from './copied-tree.ts';
 test('a picture that the program does not draw any more is found, and --update mends it', async () => {
   const root = treeWith([PICTURE, '38 of 40', '39 of 40']);
   expect((await checkPicture(root, false)).map(tellFinding)).toEqual([
-    `${PICTURE}: is out of date; run with --update and review the new image`,
+    `${PICTURE}: is out of date; run npm run regenerate images and review the new image`,
   ]);
   expect(await checkPicture(root, true)).toEqual([]);
   expect(readFileSync(join(root, PICTURE), 'utf8')).toBe(readFileSync(join(ROOT, PICTURE), 'utf8'));
