@@ -59,18 +59,19 @@ test('an instructor is told of a broken pair and of an async test, and can paste
   workshop.write(file, original.replace('never returns self', 'leaves itself out'));
   const { stdout } = await workshop.run('verify', '--step', '1');
   expect(stdout).toContain('The check "never returns self" has no test with that title');
-  expect(stdout).not.toContain('--update');
+  expect(stdout).not.toContain('regenerate');
 
   workshop.write(file, `test('waits', async () => {});\n${original}`);
   for (const command of [['check'], ['check', '1'], ['grade', 'solutions', '--steps', '1']]) {
     expect(await workshop.run(...command)).toMatchObject({ code: 2, stderr: expect.stringContaining(`${file}:1: `) });
   }
 
+  const total = (await workshop.countTests(STEPS[2]!)) + 1;
   const checks = 'test/checks/03-merge.ts';
   const body = "() => ensure(after([update(1)])[0].key === 'rumor', { did: '', expected: '', because: '' })";
   workshop.write(checks, `${workshop.read(checks)}test('older', ${body});\nfurther('older bonus', ${body});\n`);
   const older = await workshop.run('step', '3', '--code', 'solutions', '--plain');
-  expect(older.stdout).toMatch(/16 of 16 tests pass[^]*done +older bonus/);
+  expect(older.stdout).toMatch(new RegExp(`${total} of ${total} tests pass[^]*done +older bonus`));
 });
 
 test("a failure and its printed output follow an edit of the example's values", async () => {

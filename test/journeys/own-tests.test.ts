@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { solutionOf } from '../../src/course/content/material.ts';
+import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { packSteps } from '../../src/grade/hand-in/pack.ts';
 import { stepFiles } from '../../src/learner/take-home/step-files.ts';
@@ -22,6 +22,8 @@ test('crosses a partition', () => forEachSeed(5, (seed) => {
   expect(cluster.read(4, 'color')).toBe('red');
 }));`;
 
+const EXAMPLES = readText(ROOT, 'steps/03-merge/examples.test.ts').match(/^test\(/gm)!.length;
+
 function afterStep3(): Workshop {
   const workshop = Workshop.fresh();
   for (const step of ALL_STEPS.slice(0, 3)) workshop.save(step, solutionOf(ROOT, step));
@@ -33,7 +35,7 @@ test.runIf(HAS_TERMINAL)('watch mode runs a new test file, and opens its failure
   const terminal = workshop.terminal('start', '3');
   await terminal.shows(/all \d+ pass/);
   terminal.press('m');
-  await terminal.shows('Example tests: 3 passing');
+  await terminal.shows(`Example tests: ${EXAMPLES} passing`);
   terminal.press('m');
   workshop.write(MINE, WRONG_TEST);
   expect(await terminal.shows('seed 3: press v')).toContain(`${MINE}:10`);
@@ -42,7 +44,7 @@ test.runIf(HAS_TERMINAL)('watch mode runs a new test file, and opens its failure
   terminal.press('q');
   await terminal.shows('1 failing');
   workshop.write(MINE, WRONG_TEST.replace('seed === 3', 'false'));
-  await terminal.shows('Your tests: 4 passing');
+  await terminal.shows(`Your tests: ${EXAMPLES + 1} passing`);
   terminal.press('q');
   expect(await terminal.ended).toBe(0);
 });
@@ -68,7 +70,7 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
   workshop.write('steps/03-merge/syntax.test.ts', 'test((');
 
   const { code, stdout } = await workshop.run('step', '3');
-  expect(stdout).toContain('Your tests: 3 passing, 1 failing, 2 files with an error');
+  expect(stdout).toContain(`Your tests: ${EXAMPLES} passing, 1 failing, 2 files with an error`);
   expect(stdout).toContain('the test "loops" did not finish');
   expect(code).toBe(0);
 

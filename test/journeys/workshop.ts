@@ -1,10 +1,10 @@
 /** A fresh copy of the workshop, used only the way a person uses it: through its commands and its files. */
 import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileOf, type Step } from '../../src/course/content/steps.ts';
 import { ROOT, rumor, type Finished } from '../unit/support/cli.ts';
-import { putStarters, temporaryFolder } from '../unit/support/code-folder.ts';
+import { copyAsDownload, temporaryFolder } from '../unit/support/code-folder.ts';
 import { drive, type Drive } from '../unit/support/terminal.ts';
 import { reusedFolder } from '../unit/support/reused-folder.ts';
 
@@ -20,15 +20,10 @@ export class Workshop {
     if (!existsSync(packages)) symlinkSync(join(ROOT, 'node_modules'), packages, 'junction');
   }
 
-  /** What a learner gets from a download: every file that Git does not ignore, with untouched steps. */
+  /** A download of this checkout. */
   static fresh(): Workshop {
     const root = reusedFolder();
-    const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
-    const files = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).split('\0');
-    for (const file of files.filter((name) => name !== '' && existsSync(join(ROOT, name)))) {
-      cpSync(join(ROOT, file), join(root, file));
-    }
-    putStarters(root);
+    copyAsDownload(root);
     return new Workshop(root);
   }
 
@@ -44,6 +39,12 @@ export class Workshop {
   /** Runs `node rumor …` with its output piped. */
   run(...args: string[]): Promise<Finished> {
     return rumor(args, {}, this.root);
+  }
+
+  /** How many required tests a step has in this copy. */
+  async countTests(step: Step): Promise<number> {
+    const { stdout } = await this.run('step', String(step.number), '--code', 'solutions');
+    return Number(/ of (\d+) tests pass/.exec(stdout)![1]);
   }
 
   /** Runs `node rumor …` in a terminal of 80 by 24. */

@@ -5,13 +5,14 @@ import { join } from 'node:path';
 import { archiveSolution } from '../../src/authoring/verify/solution-archive.ts';
 import { repositoryFiles } from '../../src/classroom/kit/repository-files.ts';
 import { COURSE_FILE } from '../../src/classroom/publish/course.ts';
-import { addedFiles, checksumOf, RELEASE_LIST } from '../../src/classroom/publish/release-files.ts';
+import { addedFiles } from '../../src/classroom/publish/release-files.ts';
 import { validateCourse } from '../../src/classroom/publish/validate-course.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { Refusal } from '../../src/platform/refusal.ts';
 import { UsageError } from '../../src/terminal/usage.ts';
+import { writeReleaseList } from './release-list.ts';
 
 const COPIES = 'src/cli/left-out';
 const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|(.+\/)?\.npmrc)$/;
@@ -41,8 +42,8 @@ function recordRelease(): void {
   execFileSync('git', ['add', '--', 'test/earlier', COPIES], { cwd: ROOT });
 
   const added = addedFiles(ROOT);
-  const names = repositoryFiles(ROOT).files.filter((name) => name !== RELEASE_LIST);
-  replaceFile(join(ROOT, RELEASE_LIST), names.map((name) => `${checksumOf(ROOT, name)} ${name}\n`).join(''));
+  const names = repositoryFiles(ROOT).files;
+  writeReleaseList(ROOT, names);
   for (const name of added) console.log(`added ${name}`);
   console.log(`Recorded ${names.length} files as the workshop's own, ${added.length} of them new. Review and commit.`);
 }

@@ -1,10 +1,10 @@
-import { execFileSync, spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { existsSync, openSync, readdirSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import { putStarters } from '../unit/support/code-folder.ts';
+import { copyAsDownload } from '../unit/support/code-folder.ts';
 
 /** The folder that setup.sh fills. */
 const HOME = process.env['RUMOR_WINE'] ?? join(homedir(), '.cache', 'rumor-has-it', 'wine');
@@ -31,12 +31,7 @@ export function putCheckout(): void {
     throw new Error('package-lock.json has changed since: run test/windows/setup.sh again');
   }
   for (const name of readdirSync(CHECKOUT)) if (name !== 'node_modules') removeFolder(join(CHECKOUT, name));
-  const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT, encoding: 'utf8' }).split('\0');
-  for (const file of files.filter((name) => name !== '' && existsSync(join(ROOT, name)))) {
-    mkdirSync(dirname(join(CHECKOUT, file)), { recursive: true });
-    cpSync(join(ROOT, file), join(CHECKOUT, file));
-  }
-  putStarters(CHECKOUT);
+  copyAsDownload(CHECKOUT);
 }
 
 /** Runs the Node in there in `C:\ws`. Answers with what it printed and its exit code. */

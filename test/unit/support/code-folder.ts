@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -7,6 +7,7 @@ import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { truePath } from '../../../src/platform/fs/true-path.js';
+import { writeReleaseList } from '../../release/release-list.ts';
 import { ROOT } from './cli.ts';
 
 /** A folder that is gone after the test. */
@@ -46,3 +47,13 @@ export function solutionsWith(file: string, change: (code: string) => string): s
 
 /** People who got the workshop as a zip file may have no git. */
 export const HAS_GIT = spawnSync('git', ['--version']).status === 0;
+
+/** What a learner would download if this checkout were released: every file that Git does not ignore, with starters. */
+export function copyAsDownload(root: string): void {
+  const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
+  const listed = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).split('\0');
+  const files = listed.filter((name) => name !== '' && statSync(join(ROOT, name), { throwIfNoEntry: false })?.isFile());
+  for (const file of files) cpSync(join(ROOT, file), join(root, file));
+  putStarters(root);
+  writeReleaseList(root, files);
+}

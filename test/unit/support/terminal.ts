@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { onTestFailed, onTestFinished } from 'vitest';
 import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
+import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
+import { writeReleaseList } from '../../release/release-list.ts';
 import { ROOT } from './cli.ts';
 import { putStarters } from './code-folder.ts';
 import { reusedFolder } from './reused-folder.ts';
@@ -31,6 +33,7 @@ export function workshopCopy(): string {
     cpSync(join(ROOT, test), join(root, test));
   }
   putStarters(root);
+  writeReleaseList(root, filesBelow(root));
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   return root;
 }
