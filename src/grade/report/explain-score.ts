@@ -11,7 +11,7 @@ import {
 import type { Report } from './report.ts';
 
 export const BASELINE_RULE =
-  'Baseline tests also pass for code that does nothing, so points start once you pass more tests than that.';
+  'Baseline tests also pass for code that does nothing, so passing them alone earns no points.';
 
 /** For students, who need the reason but not the arithmetic. */
 export const POINTS_RULE = 'Each correct gap earns points, and trying a gap never costs any.';

@@ -37,7 +37,7 @@ export function renderHtml(report: Report): string {
     ...rows,
     '</tbody></table>',
     '<p class="off">c: caught up (reference solution). -: missing. =: unchanged starter. ' +
-      '!: refused. ?: cannot be read.</p>',
+      '!: refused. ?: cannot be scored.</p>',
     ...renderCommonFailures(report),
     ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
     ...renderScoring(report),

@@ -79,6 +79,6 @@ export function notesOf({ note, notes, problem, steps }: SubmissionResult): stri
   return [
     ...(notes?.map(({ text }) => text) ?? (note === undefined ? [] : [note])),
     ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),
-    ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be read, so assign the points manually`]),
+    ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be scored, so assign the points manually`]),
   ];
 }

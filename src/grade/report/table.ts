@@ -31,7 +31,7 @@ export function renderTable(report: Report, showTests = false): Line[] {
   ];
 }
 
-const MEANINGS = { c: 'caught up (reference solution)', '-': 'missing', '=': 'unchanged starter', '!': 'refused', '?': 'cannot be read' };
+const MEANINGS = { c: 'caught up (reference solution)', '-': 'missing', '=': 'unchanged starter', '!': 'refused', '?': 'cannot be scored' };
 
 /** Explains only the symbols that the table uses. */
 function legend(report: Report): string {
