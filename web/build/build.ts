@@ -185,5 +185,5 @@ function dataModule(data: object): string {
 function packedDataModule(data: object): string {
   const packed = gzipSync(JSON.stringify(data)).toString('base64');
   const names = Object.keys(data).join(', ');
-  return `import { unpackJson } from './web/unpack-json.ts'; export const { ${names} } = unpackJson('${packed}');`;
+  return `import { gunzipJson } from './web/gunzip-json.ts'; export const { ${names} } = gunzipJson('${packed}');`;
 }

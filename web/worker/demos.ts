@@ -4,7 +4,7 @@ import { demoFile, replayNodes, type NodeRecording } from '../../src/course/sour
 import type { CreateNode } from '../../src/gossip/types.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { existsSync, readText } from '../platform/files.ts';
-import { unpackJson } from '../unpack-json.ts';
+import { gunzipJson } from '../gunzip-json.ts';
 
 export function hasDemo(step: Step, scenario: Scenario): boolean {
   return existsSync(`/${demoFile(step, scenario)}`);
@@ -15,5 +15,5 @@ export function loadDemo(step: Step, scenario: Scenario): CreateNode {
 }
 
 export function readDemo(file: string): unknown {
-  return unpackJson(readText(file));
+  return gunzipJson(readText(file));
 }
