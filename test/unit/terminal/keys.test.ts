@@ -83,7 +83,7 @@ test.each([
   expect(await keysFor(chunks)).toEqual(keys);
 });
 
-test.each([...'MXjklmnopqrstuvwxy'])('the keypad sequence ESC O %s is one key', async (letter) => {
+test.each('MXjklmnopqrstuvwxy'.split(''))('the keypad sequence ESC O %s is one key', async (letter) => {
   expect(await keysFor([`\x1bO${letter}`])).toEqual([`\x1bO${letter}`]);
   expect(await keysFor(['\x1b', 'O', letter, PAUSE, 'h'])).toEqual([`\x1bO${letter}`, 'h']);
   expect(await keysFor([`\x1bO2${letter}`])).toEqual([`\x1bO2${letter}`]);
