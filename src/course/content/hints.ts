@@ -56,17 +56,25 @@ export function limitedHintsFile(root: string, step: Step, limit: Exclude<HintLi
 /** A sentence that tells the learner to get a hint. */
 const HINT_OFFER = /(?:^|(?<=[.?!]) )(?=[A-Z])[^.?!\n]*(?:[Aa]sk for a hint|`h` for (?:a )?hint|rumor hint)[^.\n]*\./gm;
 
-/** The step's lesson, which offers no hints if `limit` leaves none. */
+/** A fold in a lesson that gives away part of the solution. */
+const HINT_FOLD = /^<details data-hint>\s*(<summary>.*<\/summary>)?[^]*?<\/details>\s*/gm;
+
+/** The step's lesson. Any limit removes its hint folds, and it offers no hints if `limit` leaves none. */
 export function limitedLesson(root: string, step: Step, limit: HintLimit): string {
   const lesson = readText(root, `steps/${step.folder}/README.md`);
-  if (limit === 'all' || hintsOf(root, step).some((hint) => isAllowed(hint, limit))) return lesson;
-  return lesson.replace(HINT_OFFER, '');
+  if (limit === 'all') return lesson;
+  const limited = lesson.replace(HINT_FOLD, '');
+  const hasHints = hintsOf(root, step).some((hint) => isAllowed(hint, limit));
+  return hasHints ? limited : limited.replace(HINT_OFFER, '');
 }
 
-/** The heading lines of the hints that `limit` withholds. */
+/** The heading lines of the hints that `limit` withholds, and the summaries of the lesson's hint folds. */
 export function withheldHeadings(root: string, step: Step, limit: HintLimit): string[] {
   const withheld = partsOf(root, step).filter((part) => NUMBERED.test(part.title) && !isAllowed(part, limit));
-  return withheld.map(({ title }) => `## ${title}`);
+  const headings = withheld.map(({ title }) => `## ${title}`);
+  if (limit === 'all' || !filesIn(root, `steps/${step.folder}`).includes('README.md')) return headings;
+  const folds = [...readText(root, `steps/${step.folder}/README.md`).matchAll(HINT_FOLD)];
+  return [...headings, ...folds.flatMap(([, summary]) => summary ?? [])];
 }
 
 function isAllowed({ title, text }: Hint, limit: HintLimit): boolean {

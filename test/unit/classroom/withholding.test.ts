@@ -218,6 +218,27 @@ test('a lesson offers hints only if it has some', () => {
   expect(limitedLesson(ROOT, ALL_STEPS[4]!, 'questions')).toContain('ask for a hint');
 });
 
+test.each([
+  [5, 'Any live peer but the target'],
+  [6, 'Only the version tells the two apart'],
+  [7, 'All of them, including those'],
+  [8, 'keep going around the list'],
+  [10, 'A count per process'],
+])('limiting the hints withholds the fold that gives away step %i', (number, answer) => {
+  const step = ALL_STEPS[number - 1]!;
+  const complete = limitedLesson(ROOT, step, 'all');
+  expect(complete).toContain(answer);
+  for (const hints of ['none', 'questions'] as const) {
+    const limited = limitedLesson(ROOT, step, hints);
+    expect(limited).not.toContain(answer);
+    expect(limited).toContain('Was your guess right?');
+    expect(limited).toContain('\n\n## Now break it');
+    const findHint = hintFinder(ROOT, { released: 0, folder: ROOT, hints });
+    expect(findHint(complete)).toBeDefined();
+    expect(findHint(limited)).toBeUndefined();
+  }
+});
+
 test('a built deck gets a warning until every solution is released', () => {
   const root = folderWith({ 'dist/slides/index.html': '' });
   expect(courseWarnings(root, { folder: root, released: 3 })).toEqual([expect.stringContaining('do not share')]);
