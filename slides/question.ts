@@ -33,6 +33,7 @@ export function withQuestion(markdown: string, questions: Questions): string {
     ...(before === '' ? [] : [`<p class="before">${escapeHtml(before)}</p>`]),
     `<h2>${escapeHtml(asked)}</h2>`,
     `<ol class="answers">${items.join('')}</ol>`,
+    '<p class="eyebrow">Vote by raising your hand.</p>',
   ];
   return markdown
     .replace(PLACEHOLDER, () => parts.join('\n\n'))

@@ -34,6 +34,7 @@ describe('the text of the deck', () => {
       expect(guess.answers).toHaveLength(3);
       const text = textOf(slides[places[0]!]!, 'all', { questions: { [step.number]: guess }, repository: { address: '', folder: '' } });
       for (const answer of guess.answers) expect(text).toContain(`>${answer}</li>`);
+      expect(text).toContain('Vote by raising your hand.');
       expect(slides[places[1]!]!.markdown.replace('`<br>`', '')).toContain(`\`steps/${fileOf(step)}\``);
     }
   });

@@ -102,10 +102,15 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await learner.getByRole('button', { name: 'I need help', pressed: false }).waitFor();
   await expect.poll(() => terminal().wantsHelp).toBe(false);
 
+  const whereToVote = projector.getByText('Vote on your phone');
+  expect(await whereToVote.isVisible()).toBe(false);
   await projector.keyboard.press('r');
+  await whereToVote.waitFor();
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
   const save = (await learner.getByRole('button', { name: 'Save for home' }).boundingBox())!;
   expect(poll.y).toBeGreaterThanOrEqual(save.y + save.height);
+  await projector.keyboard.press('r');
+  await whereToVote.waitFor({ state: 'hidden' });
 
   first.child.kill('SIGKILL');
   await learner.locator('#room button', { hasText: 'Download' }).waitFor();

@@ -140,6 +140,8 @@ function showPanel({
   setText(byId('asked'), asked ?? '');
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
   stopButton.hidden = act === undefined;
+  const isPollOpen = guesses !== undefined && asked === undefined;
+  byId('vote').hidden = !isPollOpen || join === undefined;
   byId('guesses').hidden = guesses === undefined;
   byId('guesses').replaceChildren(
     ...(guesses ?? []).map(([answer, count], i) =>
