@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, checksFileOf, testFileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, checksFileOf, fileOf, testFileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { Workshop } from './workshop.ts';
 
@@ -46,4 +46,15 @@ test("an instructor's tests, plain or with ensure, get the same verdicts in watc
     `x plain\n    given      ${call}\n    your code  returned false\n    expected   true\n` +
       `    test       ${specification}:${line + 1}\n`,
   );
+});
+
+test('catching up keeps a passing step that has a required test below an open bonus task', async () => {
+  const workshop = Workshop.fresh();
+  const first = ALL_STEPS[0]!;
+  const added = "test('bonus: open', () => expect(1).toBe(2));\ntest('added', () => expect(1).toBe(1));\n";
+  workshop.write(testFileOf(first), workshop.read(testFileOf(first)) + added);
+  const own = `${solutionOf(ROOT, first)}export const own = 1;\n`;
+  workshop.save(first, own);
+  expect((await workshop.run('catch-up', '2', '--keep')).code).toBe(0);
+  expect(workshop.read(`steps/${fileOf(first)}`)).toBe(own);
 });

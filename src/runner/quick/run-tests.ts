@@ -3,13 +3,13 @@ import { placeIn, type Place } from '../../course/source/stack-location.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
-import { maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
+import { FURTHER, maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
 import { expect, runTask, type registered, type Task } from './vitest-shim.ts';
 
 export interface Trial {
   /** Code to load instead of the step's solution. */
   readonly source?: string;
-  /** Stop at the first failure. */
+  /** Stop at the first failure. After that of a bonus task, the required tests still run. */
   readonly untilFailure?: boolean;
   /** Skip the tests with other titles. */
   readonly titles?: readonly string[] | undefined;
@@ -33,7 +33,9 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
   const outcomes: TestOutcome[] = [];
   const skippedExtras: string[] = [];
   for (const task of tests.tasks) {
-    if (trial.untilFailure === true && outcomes.some(({ passed, skipped }) => !passed && !skipped)) break;
+    const failures = trial.untilFailure === true ? outcomes.filter(({ passed, skipped }) => !passed && !skipped) : [];
+    if (failures.some(({ further }) => !further)) break;
+    if (failures.length > 0 && task.name.startsWith(FURTHER)) continue;
     if (trial.titles?.includes(task.name) === false) outcomes.push(testOutcome(task.name, 'skip'));
     else if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
     else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
