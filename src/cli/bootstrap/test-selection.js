@@ -5,6 +5,7 @@ import { isAbsolute, join, relative, resolve } from 'node:path';
 
 const QUICK_PROJECTS = ['rooms', 'solutions'];
 const SLOW_PROJECTS = ['programs', 'instructor', 'journeys', 'windows'];
+const UPDATE_MODES = ['all', 'new', 'none', 'true', 'false'];
 
 /** These run a learner's code or need a browser, so a filter has to name their folder. */
 const PROJECTS_BY_FOLDER = [
@@ -20,10 +21,14 @@ const RUN_THROUGH = new Map([['take-home/index.test.ts', 'test/unit/learner/take
  * Without a filter, only the quick projects run. A filter can match a file in any project.
  * @param {string} root
  * @param {string} cwd the folder in which the command was typed
- * @param {readonly string[]} args
+ * @param {readonly string[]} typed
  * @returns {Promise<{ args: string[], missingPackages: string[] }>} Vitest's arguments, and folders that need `npm ci`
  */
-export async function selectTests(root, cwd, args) {
+export async function selectTests(root, cwd, typed) {
+  // Vitest would take a path after -u for its value, and update every snapshot.
+  const args = typed.map((arg, index) =>
+    ['-u', '--update'].includes(arg) && !UPDATE_MODES.includes(typed[index + 1] ?? '') ? '--update=all' : arg,
+  );
   const { parseCLI } = await import('vitest/node');
   // The parser would print the help, and Vitest would then print it again.
   const toParse = args.filter((arg) => !['--help', '-h'].includes(arg));

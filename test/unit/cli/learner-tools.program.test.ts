@@ -47,6 +47,7 @@ test('npm test finds every test file by its path, and only the quick ones withou
     .split('\n');
   const names = (lines: string[]) => lines.map((line) => posix.basename(line.replace(/^\[\w+\] /, ''))).sort();
   expect(names(await selected(...files))).toEqual(names(files));
+  expect(await selected('-u', files[0]!)).toHaveLength(1);
   const projects = (await selected('-t', 'test/web')).map((line) => line.split(' ')[0]);
   expect(new Set(projects)).toEqual(new Set(['[rooms]', '[solutions]']));
 });
