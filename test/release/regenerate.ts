@@ -93,7 +93,9 @@ function takeScreenshot(): Finding[] {
 
 const unknown = requested.find((name) => !Object.hasOwn(PARTS, name));
 if (unknown !== undefined) {
-  console.error(`unknown part ${unknown}; expected any of ${Object.keys(PARTS).join(', ')}, or none for all`);
+  console.error(
+    `unknown part ${unknown}; expected any of ${Object.keys(PARTS).join(', ')}, a step's number, or nothing`,
+  );
   process.exit(2);
 }
 if (namedSteps.length > 0 && !requested.includes('messages')) {

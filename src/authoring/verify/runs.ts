@@ -69,7 +69,7 @@ export async function runStep(root: string, step: Step, runners: Runners, option
 
   const runVariant = async (variant: Variant, trial: Trial, judge: (outcome: StepOutcome, source: string) => string[]): Promise<Finding[]> => {
     const { source } = variant;
-    if (source === undefined) return [{ where: variant.where, problem: `changes a line that is not in the solution: ${variant.lost}` }];
+    if (source === undefined) return [{ where: variant.where, problem: `cannot be applied to the solution: ${variant.lost}` }];
     return run(variant.where, { ...trial, source }, (outcome) => judge(outcome, source));
   };
 
@@ -119,7 +119,7 @@ export async function recordMessages(root: string, step: Step, runners: Runners)
   const messages = new Map<string, MessageLines>();
   const runs = mistakesOf(root, step).map(async (mistake): Promise<Finding[]> => {
     const { source, where } = mistake;
-    if (source === undefined) return [{ where, problem: `changes a line that is not in the solution: ${mistake.lost}` }];
+    if (source === undefined) return [{ where, problem: `cannot be applied to the solution: ${mistake.lost}` }];
     const trial = { source, untilFailure: true, env: { [OUTER_SEED]: SEEN_BY_LEARNERS } };
     // A changed message counts as a problem here, so that Vitest confirms it before it is recorded.
     const problems = await runners.judge(step, trial, (outcome) => {

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { solutionOf } from '../../course/content/material.ts';
+import { gapsIn } from '../../course/content/gaps.ts';
+import { earlierSolutionsOf, solutionOf } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, type Step } from '../../course/content/steps.ts';
@@ -15,9 +16,26 @@ const LIST = 'test/earlier/today.txt';
 
 /** Has a solution changed since the list was written? */
 export function checkArchive(root: string, step: Step): Finding[] {
-  if (idsIn(root).get(step.folder) === idOf(root, step)) return [];
+  if (idsIn(root).get(step.folder) === idOf(root, step)) return checkRewordedTasks(root, step);
   const problem = `has changed; run ${regenerateCommand('starters')}, which also archives the previous version`;
   return [{ where: `solutions/${fileOf(step)}`, problem }];
+}
+
+/** Learners' files keep their old markers, so `update` needs to be told which gap each of those belongs to. */
+function checkRewordedTasks(root: string, step: Step): Finding[] {
+  const current = gapsIn(solutionOf(root, step));
+  const earlier = earlierSolutionsOf(root, step)
+    .map((solution) => gapsIn(solution))
+    .filter((gaps) => gaps.length === current.length);
+  return current.flatMap(({ wording, from }, index) => {
+    const unmatched = earlier
+      .map((gaps) => gaps[index]!)
+      .filter((old) => !current.some(({ task }) => task === old.task));
+    if (unmatched.length === 0) return [];
+    const before = [...new Set(unmatched.map((old) => `'${old.wording}'`))].join(' and ');
+    const fix = `in src/course/content/renamed-tasks.ts, map ${before} to '${wording}'`;
+    return [{ where: `solutions/${fileOf(step)}:${from - 1}`, problem: `rewords a marker that learners have; ${fix}` }];
+  });
 }
 
 /** Saves the previous version of a changed solution in `test/earlier`, if Git has it. */

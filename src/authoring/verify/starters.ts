@@ -49,7 +49,7 @@ export function updateStarter(root: string, step: Step): void {
   // It may be the starter of a solution that was never committed, or have somebody's work beside its gaps.
   if (![starter, ...earlier].includes(readText(root, where))) {
     backUp(root, [step], new Date(), { why: 'regenerate starters' });
-    process.stderr.write(`${where} was regenerated from solutions/${fileOf(step)}, which is the file to edit; node rumor undo restores the old file.\n`);
+    process.stderr.write(`${where} was regenerated from solutions/${fileOf(step)}; node rumor undo restores the old file.\n`);
   }
   replaceFile(join(root, where), starter!);
 }

@@ -187,8 +187,8 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
     checkTypes(root, [step], snippets),
     ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),
   ]);
-  const quoted = quotes ? documents.flatMap(quotesIn).length : 0;
-  return { findings: findings.flat(), checked: [`${quoted} quotes`, `${snippets.length} code blocks`] };
+  const quoted = quotes ? `${documents.flatMap(quotesIn).length} quotes` : 'quotes not checked';
+  return { findings: findings.flat(), checked: [quoted, `${snippets.length} code blocks`] };
 }
 
 async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {

@@ -162,7 +162,8 @@ function sectionsOf(root: string, where: string): Section[] {
 function variantOf(root: string, step: Step, { where, title, line, fences }: Section): Variant {
   const origin = { where: `${where}:${line}`, title };
   const solution = withGapBlocks(solutionOf(root, step), fences);
-  if (solution === undefined) return { ...origin, source: undefined, lost: 'expected one ts block for each gap' };
+  if (solution === undefined)
+    return { ...origin, source: undefined, lost: 'expected a diff, or one ts block for each gap' };
   const edit = fences.find(({ language }) => language === 'diff')?.lines ?? [];
   try {
     return { ...origin, source: applyEdit(withoutMarks(solution), edit) };

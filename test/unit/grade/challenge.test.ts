@@ -33,7 +33,7 @@ function storingIn(location: string, effects = '[]'): string {
 test('the reference passes all five levels in the sandbox', async () => {
   const { tests } = await runInSandbox(solutionOf(ROOT, CHALLENGE));
   expect(tests.filter(({ passed }) => !passed)).toEqual([]);
-  expect(new Set(tests.map(({ title }) => title.split(':')[0])).size).toBe(5);
+  expect(new Set(tests.flatMap(({ title }) => /^level \d/.exec(title) ?? [])).size).toBe(5);
 });
 
 test.each(['shared', 'globalThis.shared', 'setup.members.shared'])(

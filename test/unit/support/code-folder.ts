@@ -57,3 +57,8 @@ export function copyAsDownload(root: string): void {
   putStarters(root);
   writeReleaseList(root, files);
 }
+
+/** The number of the first line that contains `text`, in a file below `solutions/`. */
+export function solutionLine(file: string, text: string): number {
+  return readFileSync(join(ROOT, 'solutions', file), 'utf8').split('\n').findIndex((line) => line.includes(text)) + 1;
+}

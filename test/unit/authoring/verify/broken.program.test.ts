@@ -39,12 +39,12 @@ test('a broken solution is found', async () => {
 
 test('a broken starter, a quote that the program does not print and a link that leads nowhere are found', async () => {
   const root = treeWith(
-    ['steps/01-peer-selection/select-peers.ts', 'Step 01: peer selection.', 'Step 01: whom to ring.'],
+    ['steps/01-peer-selection/select-peers.ts', '/**', '/** Edited.'],
     ['steps/01-peer-selection/README.md', '1560 messages from 40 nodes', '1561 messages from 40 nodes'],
     ['steps/01-peer-selection/README.md', '](select-peers.ts)', '](select-nobody.ts)'],
   );
   expect(await problemsIn(root, { quotes: true, runners: 0 })).toEqual([
-    'steps/01-peer-selection/select-peers.ts:2: is generated from solutions/01-peer-selection/select-peers.ts, which gives " * Step 01: peer selection." here. Make any change in that file, and then run npm run regenerate starters',
+    'steps/01-peer-selection/select-peers.ts:1: is generated from solutions/01-peer-selection/select-peers.ts, which gives "/**" here. Make any change in that file, and then run npm run regenerate starters',
     expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: links to select-nobody\.ts, but \S+ does not exist/),
     expect.stringMatching(/^steps\/01-peer-selection\/README\.md:\d+: quotes "round 1: 1561 messages .+ prints "round 1: 1560 messages /),
   ]);
@@ -75,7 +75,7 @@ test('a mistake whose lines are not there is found; --update mends one that is t
   const root = treeWith();
   writeFileSync(join(root, MISTAKES), TWO);
   expect(await problemsIn(root, { mistakes: true, update: true })).toEqual([
-    expect.stringMatching(/:\d+: changes a line that is not in the solution: cannot find the block that starts with " {2}nowhere to be found"$/),
+    expect.stringMatching(/:\d+: cannot be applied to the solution: cannot find the block that starts with " {2}nowhere to be found"$/),
   ]);
   expect(readFileSync(join(root, MISTAKES), 'utf8')).toContain('```text\nnever returns self\n  given  ');
 });

@@ -1,7 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { snapshotTests } from '../../../../src/authoring/verify/golden-files.ts';
-import { readText } from '../../../../src/course/content/material.ts';
+import { checkArchive } from '../../../../src/authoring/verify/solution-archive.ts';
+import { gapsIn } from '../../../../src/course/content/gaps.ts';
+import { readText, solutionOf } from '../../../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { ROOT } from '../../support/cli.ts';
 import { treeWith } from './copied-tree.ts';
 
@@ -36,4 +39,14 @@ test('an unknown part is rejected with the list of parts', () => {
   expect(regenerate(ROOT, 'pictures')).toMatchObject({ status: 2, stderr: expect.stringContaining('images') });
   expect(regenerate(ROOT, 'messages', '99').status).toBe(2);
   expect(regenerate(ROOT, 'quotes', '3').status).toBe(2);
+});
+
+test('a reworded marker reaches the starter, and must be mapped for the files that learners have', () => {
+  const step = ALL_STEPS[1]!;
+  const { wording } = gapsIn(solutionOf(ROOT, step))[0]!;
+  const root = treeWith([`solutions/${fileOf(step)}`, `here: ${wording}`, 'here: spread it']);
+  expect(checkArchive(root, step)[0]?.problem).toContain('npm run regenerate starters');
+  expect(regenerate(root, 'starters').status).toBe(0);
+  expect(readText(root, `steps/${fileOf(step)}`)).toContain('here: spread it');
+  expect(checkArchive(root, step)[0]?.problem).toMatch(/renamed-tasks\.ts, map '.+' to 'spread it'/);
 });

@@ -100,8 +100,8 @@ test.each([
   ['goal: sent', 'goal: snet', 'expected MEASURE = VALUE'],
   ['messages in 17 of 20 runs', 'messages', 'a list of goals'],
   ['--rounds 30 --k 4', '--rounds 30 --k 9', 'the winning value'],
-  ['**Four.**', '', 'an explanation'],
-])('with %j changed in a decision, verify reports it', (before, after, problem) => {
+  [/(?<=-->\n\n)\*\*[^*]+\.\*\*/g, '', 'an explanation'],
+])('with %s changed in a decision, verify reports it', (before, after, problem) => {
   const lesson = readText(ROOT, 'steps/04-rumor-decay/README.md');
   expect(read(lesson.replace(before, after)).problems).toEqual([expect.stringContaining(problem)]);
 });

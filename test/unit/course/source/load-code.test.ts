@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { NPM } from '../../../../src/platform/process/npm-command.js';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
+import { solutionLine, solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
 import { findUnreadableStep } from '../../../../src/runner/tests/source-problems.ts';
 
 const SENTENCE = 'is encoded as UTF-16 and cannot be run: save it as UTF-8 (node rumor update converts files in steps/)';
@@ -23,7 +23,7 @@ test('a character that nobody sees is told with its line, and may stand in a com
   const withHidden = (before: string) => (code: string) => code.replace(before, `\u200b${before}`);
   const [FILE, STEP] = ['01-peer-selection/select-peers.ts', STEPS[0]!];
   const folder = solutionsWith(FILE, withHidden('const others'));
-  const sentence = /select-peers\.ts has an invisible character on line 19/;
+  const sentence = `select-peers.ts has an invisible character on line ${solutionLine(FILE, 'const others')},`;
   expect(findUnreadableStep(folder, '.', STEP)?.message).toMatch(sentence);
   await expect(loadCode(folder, STEP)).rejects.toThrow(sentence);
   expect(findUnreadableStep(solutionsWith(FILE, withHidden('Step 01')), '.', STEP)).toBeUndefined();
