@@ -12,6 +12,9 @@ import { stepTests } from '../tests/step-tests.ts';
 import type { TestLoader } from './run-tests.ts';
 import * as vitest from './vitest-shim.ts';
 
+/** Only a run in Vitest reports an early pass. */
+const SETUP_FILES = stepTests.setupFiles.filter((name) => name !== 'test/setup/early-pass.ts');
+
 export function createTestLoader(root: string): TestLoader {
   const [steps, solutions, tests] = [join(root, 'steps', sep), join(root, 'solutions', sep), join(root, 'test', sep)];
   const compiled = new Map<string, CompiledModule>();
@@ -49,7 +52,7 @@ export function createTestLoader(root: string): TestLoader {
     mapStack: (stack) => mapStack(stack, compiled),
     async load(step, source) {
       const file = join(solutions, fileOf(step));
-      const entries = [...stepTests.setupFiles, testFileOf(step)].map((name) => join(root, name));
+      const entries = [...SETUP_FILES, testFileOf(step)].map((name) => join(root, name));
       for (const each of [...replaced, ...entries]) {
         if (each !== file) await compile(each, readFileSync(each, 'utf8'));
       }
