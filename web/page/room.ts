@@ -5,7 +5,7 @@ import { encodeSolved, validateName, type Badge } from '../../src/classroom/live
 import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
 import { pollSeat, randomSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
 import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
-import type { Question } from '../../src/classroom/live/notice.ts';
+import { NewsPanel } from '../../src/classroom/live/page/news-panel.ts';
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
 import type { Lesson } from '../protocol.ts';
@@ -28,6 +28,7 @@ let failures = 0;
 let shown = '';
 const helpButton = button('I need help', () => setHelp(!badge.help));
 const helpStatus = el('span', { role: 'status' });
+const panel = new NewsPanel((guess) => (badge = { ...badge, guess }), { canHide: true });
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
@@ -73,16 +74,16 @@ function show(answer: SeatAnswer): void {
     render('refused', () => ['To join the class, open the address that the projector shows now.']);
   } else {
     if (answer.isHelpCleared === true) setHelp(false);
-    render(`joined ${answer.question?.number}`, controls, answer.question);
+    render('joined', controls, panel.element);
+    panel.show(answer);
   }
 }
 
 /** Redraws only on a change, so that typing and focus survive each poll. */
-function render(key: string, content: () => (Node | string)[], question?: Question): void {
+function render(key: string, content: () => (Node | string)[], ...below: Node[]): void {
   if (key === shown) return;
   shown = key;
-  byId('room').replaceChildren(...content(), ' ', takeHomeNotice());
-  if (question !== undefined) byId('room').append(poll(question));
+  byId('room').replaceChildren(...content(), ' ', takeHomeNotice(), ...below);
 }
 
 function takeHomeNotice(): HTMLElement {
@@ -135,14 +136,4 @@ function controls(): (Node | string)[] {
   setHelp(badge.help === true);
   const leave = button('Leave', () => setName(''));
   return [`You are in the class as ${badge.name}. `, helpButton, ' ', helpStatus, ' ', leave];
-}
-
-function poll(question: Question): HTMLElement {
-  const answers: HTMLElement[] = question.answers.map((answer, i) =>
-    button(answer, () => {
-      badge = { ...badge, guess: `${question.number}${'abc'[i]}` };
-      for (const [j, each] of answers.entries()) each.setAttribute('aria-pressed', String(i === j));
-    }),
-  );
-  return el('div', { class: 'row poll', role: 'group', 'aria-label': 'Poll' }, el('b', {}, question.text), ...answers);
 }

@@ -5,7 +5,7 @@ export const INK = '#e8edf2';
 export const MUTED = '#9fb0c0';
 export const FAINT = '#526172';
 export const GROUND = '#10171f';
-export const ORANGE = '#e69f00';
+const ORANGE = '#e69f00';
 const BLUE = '#3a9ad9';
 /** Dark, so that the few nodes that a rumor missed stand out among the many that have cooled. */
 export const NAVY = '#0072b2';

@@ -138,7 +138,7 @@ function attributesOf(event: RowEvent, progress: number, row: Row): { class: str
   return { class: `request${aside}`, style: `--color: ${lookOf({ label: '', role: event.role }).color}` };
 }
 
-function drawArrow({ start, end }: Line, progress: number, isLost = false): SVGElement[] {
+export function drawArrow({ start, end }: Line, progress: number, isLost = false): SVGElement[] {
   const { x, y } = pointOn({ start, end }, progress);
   const degrees = (180 * Math.atan2(end.y - start.y, end.x - start.x)) / Math.PI;
   const transform = `translate(${x} ${y}) rotate(${degrees})`;
@@ -156,9 +156,21 @@ function roleOf({ isDown, entries }: Card): Role {
   return candidates.find((entry) => entry?.role !== undefined)?.role ?? 'empty';
 }
 
+/** A node's shape, centered on the origin. */
+export function drawShape(role: Role, radius: number): SVGElement {
+  const { shape } = markerOf(role);
+  const { color } = lookOf({ label: '', role });
+  const transform = `scale(${radius / 10})`;
+  return svg('path', { class: `node ${fillOf(role)}`, style: `--color: ${color}`, d: SHAPES[shape], transform });
+}
+
+function fillOf(role: Role): string {
+  const { shape, hue } = markerOf(role);
+  return shape === 'ring' || shape === 'cross' ? 'hollow' : hue;
+}
+
 function drawNode(card: Card, timer: number | undefined): [shape: SVGElement[], number: HTMLElement] {
   const role = roleOf(card);
-  const { shape, hue } = markerOf(role);
   const { color } = lookOf({ label: '', role });
   const ring = {
     class: 'timer',
@@ -167,11 +179,9 @@ function drawNode(card: Card, timer: number | undefined): [shape: SVGElement[], 
     'stroke-dasharray': `${timer} 1`,
     transform: 'rotate(-90)',
   };
-  const kind = shape === 'ring' || shape === 'cross' ? 'hollow' : hue;
   const style = `--color: ${color}`;
   const timers = timer === undefined ? [] : [svg('circle', { class: 'timer track', r: ring.r }), svg('circle', ring)];
-  const node = svg('path', { class: `node ${kind}`, style, d: SHAPES[shape], transform: `scale(${RADIUS / 10})` });
-  return [[...timers, node], el('b', { class: `number ${kind}`, style }, String(card.node))];
+  return [[...timers, drawShape(role, RADIUS)], el('b', { class: `number ${fillOf(role)}`, style }, String(card.node))];
 }
 
 function drawCrowd(crowd: Crowd, { width, height }: Size): Layers {
@@ -204,7 +214,11 @@ function placed(element: HTMLElement, place: Point | Box): HTMLElement {
   return element;
 }
 
-function svg(tag: string, attributes: Record<string, string | number>, ...children: (Node | string)[]): SVGElement {
+export function svg(
+  tag: string,
+  attributes: Record<string, string | number>,
+  ...children: (Node | string)[]
+): SVGElement {
   const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
   element.append(...children);

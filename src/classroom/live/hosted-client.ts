@@ -4,7 +4,7 @@
  */
 import type { StepStatus } from '../../course/content/step-status.ts';
 import type { Badge } from './badge.ts';
-import type { Question } from './notice.ts';
+import type { News } from './notice.ts';
 import type { PeerCounts } from './member-messages.ts';
 
 export const SEAT_PATH = '/phone/talk';
@@ -19,11 +19,10 @@ export interface SeatRequest {
   readonly progress?: { readonly status?: StepStatus };
 }
 
-export interface SeatView extends PeerCounts {
-  readonly question?: Question;
+export interface SeatView extends PeerCounts, News {
   /** The instructor has cleared the help request, so the learner's page should withdraw it. */
   readonly isHelpCleared?: boolean;
-  /** The latest rumor, and the name of the peer that sent it. */
+  /** The latest rumor, and the name of the peer that sent it, for pages that do not show `headline`. */
   readonly rumor?: { readonly version: number; readonly from?: string };
 }
 

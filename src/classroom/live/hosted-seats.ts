@@ -6,7 +6,8 @@ import { createHash } from 'node:crypto';
 import { parseStatus } from '../../course/content/step-status.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { machineClock } from '../../wire/transport.ts';
-import { badgeOf, parseFields, parseBadge, type Badge } from './badge.ts';
+import type { NameOf } from './acts/act.ts';
+import { parseFields, parseBadge, type Badge } from './badge.ts';
 import type { ProgressBoard } from './board/board.ts';
 import { MAX_REPORT_BYTES, reportLimiter } from './board/reporting.ts';
 import type { SeatView } from './hosted-client.ts';
@@ -28,6 +29,7 @@ const FIRST_ID = 2 ** 31;
 
 export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds' | 'clock'> {
   readonly ticket: string;
+  readonly nameOf: NameOf;
   readonly board: ProgressBoard;
   readonly openTransports: (id: NodeId) => Promise<Transports>;
 }
@@ -35,7 +37,6 @@ export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'se
 interface Seat {
   lastSeen: number;
   badge: Badge;
-  news: Pick<SeatView, 'question' | 'rumor'>;
   /** Absent while its sockets are opening. */
   member?: { readonly participant: RunningParticipant; readonly laptop: SimulatedLaptop };
 }
@@ -45,7 +46,7 @@ export function seatId(key: string): NodeId {
   return FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
 }
 
-export function openSeats({ ticket, board, openTransports, clock = machineClock, ...setup }: SeatsOptions): {
+export function openSeats({ ticket, board, nameOf, openTransports, clock = machineClock, ...setup }: SeatsOptions): {
   route: Route;
   close(): Promise<void>;
 } {
@@ -63,13 +64,6 @@ export function openSeats({ ticket, board, openTransports, clock = machineClock,
       badge: seat.badge,
       clock: laptop.clock,
       transports: { transport: laptop.transport, addresses },
-      onNotice({ question }) {
-        seat.news = { question, rumor: question === undefined ? seat.news.rumor : undefined };
-      },
-      onRumor(via) {
-        const from = badgeOf(via, (name) => participant.node.read(name))?.name;
-        seat.news = { ...seat.news, rumor: { version: participant.node.read(RUMOR_KEY)!.version, from } };
-      },
     });
     seat.member = { participant, laptop };
   }
@@ -77,7 +71,7 @@ export function openSeats({ ticket, board, openTransports, clock = machineClock,
   function visit(key: string, badge: Badge): SeatView {
     let seat = seats.get(key);
     if (seat === undefined && seats.size < MAX_SEATS) {
-      seat = { lastSeen: 0, badge, news: {} };
+      seat = { lastSeen: 0, badge };
       seats.set(key, seat);
       // If this machine has no socket left, the next request tries again.
       startNode(key, seat).catch(() => seats.delete(key));
@@ -90,7 +84,12 @@ export function openSeats({ ticket, board, openTransports, clock = machineClock,
       seat.badge = badge;
     }
     if (seat?.member === undefined) return { others: 0, suspect: 0, dead: 0, isWallGone: false };
-    return { ...countPeers(seat.member.participant.node), ...seat.news };
+    const { participant } = seat.member;
+    const news = participant.news();
+    const { version = 0 } = participant.node.read(RUMOR_KEY) ?? {};
+    const via = news.question === undefined ? participant.log.rumor(version)?.via : undefined;
+    const rumor = via === undefined ? undefined : { version, from: nameOf(via) };
+    return { ...countPeers(participant.node), ...news, rumor };
   }
 
   function sweep(): void {

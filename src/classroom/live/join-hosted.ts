@@ -7,7 +7,7 @@ import { HTTP_PORT_OFFSET } from './invitation.ts';
 import { ticketFor } from './session.ts';
 
 /** Joins from a copy that lacks the solutions for a whole node. The instructor's machine runs the node instead. */
-export function joinHosted({ name, code, secret, projector, onNotice, onPeerCounts }: JoinOptions): RoomConnection {
+export function joinHosted({ name, code, secret, projector, onNews, onPeerCounts }: JoinOptions): RoomConnection {
   const seat = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex').slice(0, 24);
   const url = `http://${projector.host}:${projector.port + HTTP_PORT_OFFSET}${SEAT_PATH}?${ticketFor(secret)}`;
   let badge: Badge = { name };
@@ -17,7 +17,8 @@ export function joinHosted({ name, code, secret, projector, onNotice, onPeerCoun
     (answer) => {
       if (typeof answer === 'string') return onPeerCounts({ others: 0, suspect: 0, dead: 0, isWallGone: true });
       onPeerCounts(answer);
-      onNotice({ question: answer.question });
+      const { question, headline, lines } = answer;
+      onNews({ question, headline, lines });
     },
   );
   return {

@@ -9,7 +9,7 @@ import { fileOf, STEPS } from '../../course/content/steps.ts';
 import type { Badge } from './badge.ts';
 import { blameStep, type CodeFault } from './blame-step.ts';
 import { mixCode, modificationTimes, whyNotLoaded, type MixedCode } from './mixed-code.ts';
-import type { Notice } from './notice.ts';
+import type { News } from './notice.ts';
 import type { PeerCounts, MemberConfig, MemberCommand, MemberReport } from './member-messages.ts';
 import { describeMemberFailure } from '../../host/failure/describe.ts';
 import { type MemberProcess, spawnMember } from '../../cluster/member-process.ts';
@@ -19,7 +19,9 @@ export interface JoinOptions extends Pick<MemberConfig, 'host' | 'projector' | '
   readonly name: string;
   /** The folder with the learner's code. */
   readonly code: string;
-  readonly onNotice: (notice: Notice) => void;
+  readonly onNews: (news: News) => void;
+  /** Whether the learner wrote a step's file, instead of taking the reference solution. */
+  readonly isOwnWork?: (step: number) => boolean;
   readonly onPeerCounts: (beliefs: PeerCounts) => void;
   /** Receives a message when the node restarts after an edit, falls back to a reference solution, or stops. */
   readonly onChanged: (sentence: string) => void;
@@ -38,6 +40,7 @@ export interface RoomConnection {
 const WORKSPACES = join(ROOT, '.workshop', 'room');
 /** How often the step files are checked for edits. */
 const POLL_INTERVAL_MS = 2_000;
+const PUSH_STEP = 2;
 const LEAVE_TIMEOUT_MS = 1_500;
 
 /**
@@ -47,7 +50,8 @@ const LEAVE_TIMEOUT_MS = 1_500;
 export function joinWithOwnCode({
   name,
   code,
-  onNotice,
+  onNews,
+  isOwnWork,
   onPeerCounts,
   onChanged,
   ...place
@@ -68,7 +72,8 @@ export function joinWithOwnCode({
     const workspace = join(folder, String(generation++));
     mkdirSync(workspace, { recursive: true });
     mixed = mixCode(code, workspace, failed);
-    child = start({ ...place, id, badge, code: join(workspace, fileOf(STEPS.at(-1)!)) });
+    const hasOwnPush = mixed.own.includes(PUSH_STEP) && isOwnWork?.(PUSH_STEP);
+    child = start({ ...place, id, badge, hasOwnPush, code: join(workspace, fileOf(STEPS.at(-1)!)) });
     return mixed;
   };
   const start = (config: MemberConfig): MemberProcess<MemberCommand> => {
@@ -76,7 +81,7 @@ export function joinWithOwnCode({
     const started = spawnMember<MemberCommand, MemberReport>(join(import.meta.dirname, 'member-child.ts'), {
       execArgv: ['--import', import.meta.resolve('tsx')],
       onReport(report) {
-        if (report.type === 'notice') onNotice(report.notice);
+        if (report.type === 'news') onNews(report.news);
         if (report.type === 'beliefs') onPeerCounts(report);
         if (report.type === 'fault') fault = report;
       },

@@ -13,6 +13,8 @@ import { serveMember, reportToParent } from '../../cluster/member-process.ts';
 
 const [HANDLER_CPU_LIMIT_MS, LOAD_CPU_LIMIT_MS] = [2_000, 15_000];
 const REPORT_INTERVAL_MS = 1_000;
+const NEWS_INTERVAL_MS = 200;
+const REJOIN_MS = 8_000;
 /** In a room of 60, a member sends three messages per second, and a few dozen while others are joining. */
 const MAX_MESSAGES_PER_SECOND = 200;
 /** Feedback counts for less: a new member forwards all it has heard, which causes hundreds of legitimate replies. */
@@ -26,7 +28,7 @@ let hasFailed = false;
 
 const report = reportToParent<MemberReport>;
 
-async function start({ id, code: file, host, projector, secret, badge }: MemberConfig): Promise<void> {
+async function start({ id, code: file, host, projector, secret, badge, hasOwnPush }: MemberConfig): Promise<void> {
   const code = await loadClusterCode(file);
   setCpuLimit(HANDLER_CPU_LIMIT_MS);
   const transports = await openTransports({ host, port: 0 }, projector, `${id}-${Date.now()}`);
@@ -42,8 +44,16 @@ async function start({ id, code: file, host, projector, secret, badge }: MemberC
     transports,
     seeds,
     badge,
-    onNotice: (notice) => report({ type: 'notice', notice }),
+    hasOwnPush,
   });
+  // A node that has just restarted has no news yet, which must not clear the learner's screen.
+  let reported = '{}';
+  setTimeout(() => (reported = ''), REJOIN_MS);
+  setInterval(() => {
+    const news = participant!.news();
+    if (JSON.stringify(news) !== reported) report({ type: 'news', news });
+    reported = JSON.stringify(news);
+  }, NEWS_INTERVAL_MS);
   setInterval(() => report({ type: 'beliefs', ...countPeers(participant!.node) }), REPORT_INTERVAL_MS);
 }
 

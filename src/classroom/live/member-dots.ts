@@ -1,6 +1,6 @@
 import { hasLeft } from '../../cluster/assemble.ts';
 import type { NodeId, StoringNode } from '../../gossip/types.ts';
-import { badgeOf, decodeSolved } from './badge.ts';
+import { badgeOf, decodeSolved, type Badge } from './badge.ts';
 import type { Dot } from './view-types.ts';
 import { memberOfKey } from '../../host/node/membership.ts';
 
@@ -10,12 +10,14 @@ const REMOVE_DEAD_AFTER_MS = 30_000;
 
 /** The dots in the projector view: each member as the projector node sees it, and which one is selected. */
 export class Dots {
+  /** Both IDs and names, because a learner who joins again may get a new ID. */
+  readonly hidden: Set<NodeId | string>;
   readonly #node: StoringNode;
   readonly #died = new Map<NodeId, number>();
-  readonly #hidden = new Set<NodeId>();
   #selected: NodeId | undefined;
 
-  constructor(node: StoringNode) {
+  constructor(node: StoringNode, hidden: readonly (NodeId | string)[]) {
+    this.hidden = new Set(hidden);
     this.#node = node;
   }
 
@@ -29,10 +31,19 @@ export class Dots {
       .filter((id) => id !== this.#node.id && !isGone(id))
       .sort((a, b) => a - b)
       .map((id) => {
-        const { name = ANONYMOUS, help, ...rest } = badgeOf(id, read) ?? {};
+        const { help, ...rest } = this.badgeOf(id) ?? {};
         const belief = this.#node.beliefs?.get(id) ?? 'alive';
-        return { id, name: this.#hidden.has(id) ? ANONYMOUS : name, belief, solved: decodeSolved(rest), help };
+        return { id, name: this.nameOf(id), belief, solved: decodeSolved(rest), help };
       });
+  }
+
+  nameOf(id: NodeId): string {
+    if (id === this.#node.id) return 'the projector';
+    return this.#isHidden(id) ? ANONYMOUS : (this.badgeOf(id)?.name ?? ANONYMOUS);
+  }
+
+  badgeOf(id: NodeId): Badge | undefined {
+    return badgeOf(id, (key) => this.#node.read(key));
   }
 
   get selected(): NodeId | undefined {
@@ -53,8 +64,17 @@ export class Dots {
   /** Toggles whether the selected dot's name is hidden. Returns false if no dot is selected. */
   toggleName(): boolean {
     const id = this.#selected;
-    if (id !== undefined && !this.#hidden.delete(id)) this.#hidden.add(id);
-    return id !== undefined;
+    if (id === undefined) return false;
+    const wasHidden = this.#isHidden(id);
+    for (const key of [id, this.badgeOf(id)?.name ?? id]) {
+      if (wasHidden) this.hidden.delete(key);
+      else this.hidden.add(key);
+    }
+    return true;
+  }
+
+  #isHidden(id: NodeId): boolean {
+    return this.hidden.has(id) || this.hidden.has(this.badgeOf(id)?.name ?? id);
   }
 
   #deadSince(id: NodeId, now: number): number {

@@ -2,7 +2,7 @@
 import type { NodeId, StoringNode } from '../../gossip/types.ts';
 import { isProjectorDead, type Badge } from './badge.ts';
 import type { CodeFault } from './blame-step.ts';
-import type { Notice } from './notice.ts';
+import type { News } from './notice.ts';
 import type { RelayAddress } from './transports.ts';
 import { MEMBER_KEY } from '../../host/node/membership.ts';
 
@@ -14,6 +14,7 @@ export interface MemberConfig {
   readonly projector: RelayAddress;
   readonly secret: string;
   readonly badge: Badge;
+  readonly hasOwnPush?: boolean | undefined;
 }
 
 export type MemberCommand =
@@ -37,6 +38,6 @@ export function countPeers(node: StoringNode): PeerCounts {
 }
 
 export type MemberReport =
-  | { readonly type: 'notice'; readonly notice: Notice }
+  | { readonly type: 'news'; readonly news: News }
   | ({ readonly type: 'beliefs' } & PeerCounts)
   | ({ readonly type: 'fault' } & CodeFault);

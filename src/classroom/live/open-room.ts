@@ -67,6 +67,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     };
     const simulated: SimulatedMember[] = [];
     const board = new ProgressBoard(() => performance.now());
+    let saved = session;
     const projector = openProjector({
       id: projectorId,
       code,
@@ -76,6 +77,8 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       simulated,
       invitations,
       totals: () => board.totals(),
+      hidden: session.hidden,
+      onHidden: (hidden) => saveSession({ ...saved, hidden }),
     });
     closers.push(() => projector.participant.leave());
     const addressTimer = setInterval(() => {
@@ -89,7 +92,15 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       openTransports({ host, port: 0 }, relayAddress, String(id));
     // Supersedes any question or fault that learners still hold from before a restart.
     projector.act(undefined);
-    const phones = openSeats({ code, secret, ticket, seeds, board, openTransports: transportsFor });
+    const phones = openSeats({
+      code,
+      secret,
+      ticket,
+      seeds,
+      board,
+      nameOf: projector.nameOf,
+      openTransports: transportsFor,
+    });
     closers.push(() => phones.close());
     const { node } = projector.participant;
     const gateway = openGateway({ secret, ticket, seeds, node, openTransports: transportsFor });
@@ -102,7 +113,9 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, pages, routes);
     closers.push(() => web.close());
     const boardServer = await serveBoard(board, session.boardKey, session.boardPort);
-    saveSession({ ...session, boardPort: boardServer.port });
+    const page = `http://${relayAddress.host}:${web.port}/wall?${key}`;
+    saved = { ...session, boardPort: boardServer.port, pid: process.pid, page };
+    saveSession(saved);
     closers.push(() => boardServer.close());
     simulated.push(
       ...(await simulateClass({
@@ -125,7 +138,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       projector,
       advice,
       boardPage: boardServer.url,
-      page: `http://${relayAddress.host}:${web.port}/wall?${key}`,
+      page,
       close,
     };
   } catch (error) {

@@ -28,6 +28,7 @@ export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
   return new Map([
     ['/wall', html('projector.html')],
     ['/wall.js', script(projectorScript)],
+    ['/scene.css', { type: 'text/css', text: readFileSync(join(ROOT, 'src/canvas/draw/scene.css'), 'utf8') }],
     ['/', html('phone.html')],
     ['/workshop', BROWSER_EDITION],
     ['/phone.js', script(phoneScript)],

@@ -1,42 +1,39 @@
+/** Adds classroom behavior to a gossip node: its badge, injected faults, reports, and the news for its owner. */
 import type { NodeId, StoringNode, World } from '../../gossip/types.ts';
-import { parseFields, badgeUpdate, type Badge } from './badge.ts';
+import { RateLimit } from '../../wire/rate-limit.ts';
+import type { Clock } from '../../wire/transport.ts';
+import type { ActivityLog } from './activity-log.ts';
+import { badgeUpdate, sanitizeName, type Badge } from './badge.ts';
+import { decodeMessage, encodeMessage, type Bulletin, type Report, type RoomMessage } from './bulletin.ts';
 import {
   FAULT_DELAY_MS,
   FAULT_DURATION_MS,
+  LUNCH_KEY,
   NOTICE_KEY,
   parseNotice,
-  separates,
   RUMOR_KEY,
-  type NetworkFault,
-  type Notice,
+  separates,
 } from './notice.ts';
-
-/*
- * Adds classroom behavior to a gossip node: its badge, injected faults and rumor receipts. Laptops, phones and
- * simulated members all share this code, so it uses no Node or browser APIs.
- */
+import type { NetworkFault, News, Notice } from './notice.ts';
 
 /** A receipt is sent several times, because datagrams are not acknowledged. */
 const RECEIPT_DELAYS_MS = [0, 1_000, 3_000];
-
-/** Tells the projector node, for its chart, that a member heard this version of the rumor `ago` milliseconds ago. */
-export interface RumorReceipt {
-  readonly version: number;
-  readonly ago: number;
-  /** The peer that sent it. Members of earlier releases omit this. */
-  readonly via?: NodeId;
-}
+const MAX_REPORTS_PER_SECOND = 3;
+/** A question or fault ends this long after the last bulletin, so that neither outlives the room. */
+const BULLETIN_LIFETIME_MS = 8_000;
+const NEWS_LIFETIME_MS = 60_000;
 
 export interface ParticipantOptions {
   readonly node: StoringNode;
   readonly world: World;
+  readonly clock: Clock;
+  readonly log: ActivityLog;
   /** The start time in milliseconds since the epoch. Badge versions count up from it. */
   readonly life: number;
   readonly badge: Badge;
-  readonly onNotice?: (notice: Notice) => void;
-  readonly onRumor?: (via: NodeId) => void;
-  /** Only the projector node receives receipts. */
-  readonly onHeard?: (from: NodeId, heard: RumorReceipt) => void;
+  readonly hasOwnPush?: boolean;
+  /** Only the projector node receives receipts and reports. */
+  readonly onMessage?: (from: NodeId, message: RoomMessage) => void;
 }
 
 export interface Participant {
@@ -44,88 +41,109 @@ export interface Participant {
   readonly world: World;
   /** Changes the badge and gossips the new version. */
   updateBadge(changes: Partial<Badge>): void;
+  follow(bulletin: Bulletin): Report;
+  news(): News;
 }
 
-export function createParticipant({
-  node,
-  world,
-  life,
-  badge,
-  onNotice = () => {},
-  onRumor,
-  onHeard,
-}: ParticipantOptions): Participant {
-  let [currentBadge, version] = [badge, life];
-  let fault: NetworkFault | undefined;
+export function createParticipant(options: ParticipantOptions): Participant {
+  const { node, world, clock, log, hasOwnPush, onMessage } = options;
+  const limit = new RateLimit(clock, MAX_REPORTS_PER_SECOND);
   const seen = { notice: 0, rumor: 0 };
+  let { badge, life: badgeVersion } = options;
+  let bulletin: Bulletin | undefined;
+  let bulletinAt = -Infinity;
+  let notice: Notice = {};
+  let noticeAt = -Infinity;
 
-  const shouldDrop = (other: NodeId | string): boolean => {
-    if (fault === undefined || typeof other === 'string') return false;
-    return 'cut' in fault ? separates(fault, node.id, other) : world.random.next() < fault.loss;
-  };
-  const send: World['send'] = (to, bytes) => void (shouldDrop(to) || world.send(to, bytes));
+  const hasBulletin = (lifetime = BULLETIN_LIFETIME_MS): boolean => clock.now() - bulletinAt < lifetime;
 
-  const scheduleFault = (next: NetworkFault): void => {
-    world.after(FAULT_DELAY_MS, () => (fault = next));
-    world.after(FAULT_DELAY_MS + FAULT_DURATION_MS, () => {
-      // Another fault may have started in the meantime.
-      if (fault === next) fault = undefined;
-    });
-  };
-  const sendReceipt = (projector: NodeId, heard: number, via: NodeId): void => {
-    for (const ago of RECEIPT_DELAYS_MS) {
-      world.after(ago, () =>
-        send(projector, new TextEncoder().encode(JSON.stringify({ type: 'heard', version: heard, ago, via }))),
-      );
-    }
-  };
+  function currentFault(): NetworkFault | undefined {
+    if (hasBulletin()) return bulletin!.fault;
+    const elapsed = clock.now() - noticeAt - FAULT_DELAY_MS;
+    return elapsed >= 0 && elapsed < FAULT_DURATION_MS ? notice.fault : undefined;
+  }
+
+  function shouldDrop(to: NodeId | string): boolean {
+    const fault = currentFault();
+    if (fault === undefined || typeof to === 'string') return false;
+    return 'cut' in fault ? separates(fault, node.id, to) : world.random.next() < fault.loss;
+  }
+
+  /** What the node holds, if the current demonstration wrote it. */
+  function valueOf(key: string): string | undefined {
+    const update = node.read(key);
+    return update !== undefined && update.version === bulletin?.run ? sanitizeName(String(update.value)) : undefined;
+  }
+
+  function follow(next: Bulletin): Report {
+    const { run, sentAt, subject, write } = next;
+    if (run !== bulletin?.run) log.clearOutages();
+    bulletin = next;
+    bulletinAt = clock.now();
+    log.subject = subject;
+    if (write !== undefined) node.write({ key: LUNCH_KEY, value: write, version: run, writer: node.id });
+    const activity = { rumor: log.rumor(run), lunch: valueOf(LUNCH_KEY), outage: log.outage() };
+    return { run, sentAt, subject, now: clock.now(), guess: badge.guess, hasOwnPush, ...activity };
+  }
+
+  function onBulletin(projector: NodeId, next: Bulletin): void {
+    const isLate = hasBulletin() && next.run === bulletin!.run && next.sentAt < bulletin!.sentAt;
+    if (isLate) return;
+    const report = follow(next);
+    if (limit.allows(projector)) world.send(projector, encodeMessage({ type: 'report', ...report }));
+  }
+
   /** Checks whether the last message delivered a new notice or rumor. */
-  const checkForUpdates = (from: NodeId): void => {
-    const [notice, rumor] = [node.read(NOTICE_KEY), node.read(RUMOR_KEY)];
-    if (notice !== undefined && notice.version > seen.notice) {
-      seen.notice = notice.version;
-      const parsed = parseNotice(notice);
-      if (parsed.fault !== undefined) scheduleFault(parsed.fault);
-      onNotice(parsed);
+  function checkForUpdates(via: NodeId): void {
+    const update = node.read(NOTICE_KEY);
+    if (update !== undefined && update.version > seen.notice) {
+      seen.notice = update.version;
+      notice = parseNotice(update);
+      noticeAt = clock.now();
     }
-    if (rumor !== undefined && rumor.version > seen.rumor) {
-      seen.rumor = rumor.version;
-      if (rumor.writer !== node.id) sendReceipt(rumor.writer, rumor.version, from);
-      onRumor?.(from);
+    const { version = 0, writer = node.id } = node.read(RUMOR_KEY) ?? {};
+    if (version <= seen.rumor || writer === node.id) return;
+    seen.rumor = version;
+    const by = log.rumor(version)?.by;
+    for (const ago of RECEIPT_DELAYS_MS) {
+      world.after(ago, () => world.send(writer, encodeMessage({ type: 'heard', version, ago, via, by })));
     }
-  };
+  }
 
-  node.write(badgeUpdate(node.id, currentBadge, version));
+  function headline(): string | undefined {
+    const rumor = valueOf(RUMOR_KEY);
+    if (rumor !== undefined) return `You heard the rumor: "${rumor}"`;
+    const lunch = valueOf(LUNCH_KEY);
+    return lunch && `Your node says that lunch is ${lunch.toUpperCase()}.`;
+  }
+
+  node.write(badgeUpdate(node.id, badge, badgeVersion));
   return {
     world: {
       random: world.random,
       after: world.after,
-      send,
+      send(to, bytes) {
+        if (!shouldDrop(to)) world.send(to, bytes);
+      },
       listen: (listener) =>
         world.listen((from, bytes) => {
-          const heard = onHeard === undefined ? undefined : parseReceipt(bytes);
-          if (heard !== undefined) return onHeard!(from, heard);
+          const message = decodeMessage(bytes);
+          if (message?.type === 'bulletin') return onBulletin(from, message);
+          if (message !== undefined) return onMessage?.(from, message);
           // A partition blocks both directions. Packet loss was already applied by the sender.
-          if (separates(fault, node.id, from)) return;
+          if (separates(currentFault(), node.id, from)) return;
           listener(from, bytes);
           checkForUpdates(from);
         }),
     },
     updateBadge(changes) {
-      currentBadge = { ...currentBadge, ...changes };
-      node.write(badgeUpdate(node.id, currentBadge, ++version));
+      badge = { ...badge, ...changes };
+      node.write(badgeUpdate(node.id, badge, ++badgeVersion));
     },
-  };
-}
-
-/** Returns undefined for gossip messages, none of which has this shape. */
-function parseReceipt(bytes: Uint8Array): RumorReceipt | undefined {
-  if (bytes.length > 100) return undefined;
-  const { type, version, ago, via } = parseFields(new TextDecoder().decode(bytes));
-  if (type !== 'heard' || typeof version !== 'number' || typeof ago !== 'number') return undefined;
-  return {
-    version,
-    ago: Math.min(Math.max(0, ago), RECEIPT_DELAYS_MS.at(-1)!),
-    via: typeof via === 'number' ? via : undefined,
+    follow,
+    news() {
+      const { question } = hasBulletin() ? bulletin! : notice;
+      return hasBulletin(NEWS_LIFETIME_MS) ? { question, headline: headline(), lines: bulletin!.lines } : { question };
+    },
   };
 }

@@ -28,9 +28,11 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
     '/wall/do': {
       post(query, text) {
         if (!query.has(key)) return false;
-        const { do: command, act, id, step } = parseFields(text);
-        if (command === 'act')
-          projector.act(typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined);
+        const { do: command, act, id, step, words } = parseFields(text);
+        const name = typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined;
+        if (command === 'act') projector.act(name);
+        if (command === 'press') projector.press(step === -1 ? -1 : 1, name);
+        if (command === 'words' && typeof words === 'string') projector.setRumor(words);
         if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
         if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
         if (command === 'hide') projector.toggleName();

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { ActName } from './acts/acts.ts';
-import type { Curve, Dot, Hop } from './view-types.ts';
+import type { Dot, Picture } from './view-types.ts';
 import type { StepTotal } from './board/board.ts';
 
 /** The state of the projector view, which both the web page and the terminal render. */
@@ -21,16 +21,17 @@ export interface View {
   readonly guesses?: readonly (readonly [answer: string, count: number])[] | undefined;
   /** The index of the correct answer. */
   readonly right?: number | undefined;
-  readonly curve?: Curve | undefined;
-  /** During the rumor demonstration, the members that have heard it. */
-  readonly knowing?: readonly NodeId[] | undefined;
-  readonly hops?: readonly Hop[] | undefined;
+  readonly picture: Picture;
+  /** The names in the picture, which may include members that have since left. */
+  readonly names: Readonly<Record<NodeId, string>>;
+  /** Once the demonstration is over, the frame of its replay. Position 0 is the result of the poll. */
+  readonly replay?: { readonly position: number; readonly length: number } | undefined;
   /** How many learners are working on each step. */
   readonly totals: readonly StepTotal[];
   /** The selected dot, which keyboard commands apply to. */
   readonly chosen?: NodeId | undefined;
-  /** Members below this ID are partitioned from the rest. */
-  readonly cut?: NodeId | undefined;
+  /** What the selected member's own screen says, without their guess. */
+  readonly part?: string | undefined;
   /** Says whether this is a rehearsal, and whether this machine is overloaded. */
   readonly note: string;
   /** The join command, and the URL for phones. Both are absent if the room is not open to other machines. */

@@ -6,6 +6,7 @@ import { drawFirst } from '../../cluster/numbering.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { isRunning } from '../../platform/process/is-running.ts';
 import { parseFields } from './badge.ts';
 import { PORT } from './invitation.ts';
 
@@ -24,6 +25,11 @@ export interface Session {
   readonly boardKey: string;
   /** 0 until the board has listened once. */
   readonly boardPort: number;
+  /** The members and names that the instructor has hidden. */
+  readonly hidden?: readonly (number | string)[];
+  /** The room's process and its projector view, for the deck. */
+  readonly pid?: number;
+  readonly page?: string;
 }
 
 /** Continues the last session if it has the given secret, or if it is recent and no secret is given. */
@@ -42,7 +48,11 @@ export function resumeSession(given: Partial<Pick<Session, 'secret' | 'port'>>):
   const isRecent = Date.now() - Number(saved.savedAt) < RESUME_WITHIN_MS;
   const isSame = given.secret === undefined ? isRecent : given.secret === saved.secret;
   const session = isValid && isSame ? (saved as unknown as Session) : fresh;
-  return { ...session, port: given.port ?? session.port };
+  return {
+    ...session,
+    port: given.port ?? session.port,
+    hidden: Array.isArray(session.hidden) ? session.hidden : undefined,
+  };
 }
 
 export function saveSession(session: Session): void {
@@ -51,6 +61,12 @@ export function saveSession(session: Session): void {
   } catch {
     // The room also works from a read-only folder; only its addresses then change on a restart.
   }
+}
+
+/** The address of the projector view, if a room is open in this copy. */
+export function openProjectorPage(): string | undefined {
+  const { pid, page } = parseFields(readIfThere(SESSION_FILE) ?? '');
+  return typeof pid === 'number' && typeof page === 'string' && isRunning(pid) ? page : undefined;
 }
 
 /** Takes over the room of an older copy, unless this copy has opened one since. Returns whether it did. */

@@ -1,7 +1,7 @@
 import type { ClusterCode } from '../../cluster/code.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { machineClock, type Clock, type Transport } from '../../wire/transport.ts';
-import { CLOSED_MS } from './acts/closed-laptop.ts';
+import { guessFor } from './notice.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
 import type { Transports } from './transports.ts';
 
@@ -91,23 +91,25 @@ export async function simulateClass({
     // The rehearsal is set in step 04, and some learners caught up on step 03.
     const badge = { name, steps: i % 5 === 4 ? '12' : '123' };
     const participant = startParticipant({
-      ...{ ...setup, id, badge, clock: laptop.clock, transports: { transport: laptop.transport, addresses } },
-      onNotice: ({ question }) => {
-        if (question === undefined) return;
-        const letter = 'abc'[participant.wired.random.int(3)]!;
-        participant.wired.after(MAX_GUESS_DELAY_MS * participant.wired.random.next(), () =>
-          participant.updateBadge({ guess: `${question.number}${letter}` }),
-        );
-      },
+      ...setup,
+      id,
+      badge,
+      clock: laptop.clock,
+      transports: { transport: laptop.transport, addresses },
     });
+    voteAtRandom(participant);
     members.push({ ...participant, name, laptop });
   }
   return members;
 }
 
-/** Temporarily closes a member's laptop and returns its ID. Returns undefined if the member is not simulated. */
-export function closeLid(simulated: readonly SimulatedMember[], id: NodeId | undefined): NodeId | undefined {
-  const member = simulated.find((each) => each.id === id);
-  member?.laptop.close(CLOSED_MS);
-  return member?.id;
+function voteAtRandom(participant: RunningParticipant, answered?: number): void {
+  const { wired } = participant;
+  wired.after(MAX_GUESS_DELAY_MS * wired.random.next(), () => {
+    const { question } = participant.news();
+    if (question !== undefined && question.number !== answered) {
+      participant.updateBadge({ guess: guessFor(question, wired.random.int(3)) });
+    }
+    voteAtRandom(participant, question?.number);
+  });
 }

@@ -7,6 +7,7 @@ import { writeAddresses } from '../../wire/address-book.ts';
 import { sealWith } from '../../wire/encryption.ts';
 import { machineClock, type Address, type Clock } from '../../wire/transport.ts';
 import type { WiredWorld } from '../../wire/world.ts';
+import { ActivityLog } from './activity-log.ts';
 import { createParticipant, type Participant, type ParticipantOptions } from './participant.ts';
 import type { Transports } from './transports.ts';
 
@@ -22,15 +23,13 @@ export const KNOBS = nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3, repairEvery:
 export interface RunningParticipant extends Participant {
   readonly id: NodeId;
   readonly node: StoringNode;
+  readonly log: ActivityLog;
   readonly wired: WiredWorld;
   /** Announces that the member is leaving, and closes its sockets. */
   leave(): Promise<void>;
 }
 
-export interface StartParticipantOptions extends Pick<
-  ParticipantOptions,
-  'badge' | 'onNotice' | 'onRumor' | 'onHeard'
-> {
+export interface StartParticipantOptions extends Pick<ParticipantOptions, 'badge' | 'hasOwnPush' | 'onMessage'> {
   readonly id: NodeId;
   readonly code: ClusterCode;
   readonly secret: string;
@@ -48,19 +47,24 @@ export function startParticipant({
   secret,
   transports,
   seeds,
-  clock,
+  clock = machineClock,
   ...setup
 }: StartParticipantOptions): RunningParticipant {
   const life = Date.now();
-  const time = { clock: clock ?? machineClock, life, seed: life + id };
+  const time = { clock, life, seed: life + id };
   const parts = { ...time, id, code, knobs: KNOBS, seal: sealWith(secret, LABEL) };
-  const { node, world } = assemble({ ...parts, transport: transports.transport });
-  const participant = createParticipant({ node, world, life, ...setup });
+  const log = new ActivityLog(id, () => clock.now());
+  const { node, world } = assemble({
+    ...parts,
+    transport: transports.transport,
+    listener: (event) => log.record(event),
+  });
+  const participant = createParticipant({ node, world, clock, log, life, ...setup });
   const member = code.run(node, participant.world);
   node.write(statedAddresses(id, writeAddresses(transports.addresses), life));
   member.join(seeds);
   return {
-    ...{ ...participant, id, node, wired: world },
+    ...{ ...participant, id, node, log, wired: world },
     async leave() {
       sayGoodbye(node, world, code.encode, life);
       member.leave();

@@ -7,6 +7,7 @@ import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 import { joinRoom } from '../room/join-room.ts';
 import { showRoom } from '../room/show-room.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
+import { MAX_RUMOR_LENGTH } from '../../classroom/live/notice.ts';
 import { openRoom } from '../../classroom/live/open-room.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { isForMany, isMistyped, loopbackOr } from '../../wire/own-addresses.ts';
@@ -28,6 +29,7 @@ export const room: Command = {
       help: 'when joining: code to run; the solutions fill in the rest (default steps)',
     },
     alone: { type: 'string', value: 'N', help: 'simulate a class of N on this machine, for a rehearsal or demo' },
+    rumor: { type: 'string', value: 'TEXT', help: `the words of the rumor, up to ${MAX_RUMOR_LENGTH} characters` },
     host: {
       type: 'string',
       value: 'ADDRESS',
@@ -59,6 +61,8 @@ export const room: Command = {
 
 async function hostRoom(args: Arguments): Promise<number> {
   const alone = args.wholeNumber('alone', 1, MAX_SIMULATED) ?? 0;
+  const words = args.text('rumor') ?? '';
+  if (words.length > MAX_RUMOR_LENGTH) throw new UsageError(`--rumor: the limit is ${MAX_RUMOR_LENGTH} characters`);
   const given = args.text('host');
   if (given !== undefined && (/:|^$/.test(given) || isMistyped(given) || isForMany(given))) {
     throw new UsageError(`--host ${given || '""'}: expected an IPv4 address of this machine, without a port`);
@@ -75,6 +79,7 @@ async function hostRoom(args: Arguments): Promise<number> {
     throw new UsageError("hosting a room needs all the solutions: use the instructor's copy, or restore solutions/");
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
   const opened = await withUsageErrors(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
+  opened.projector.setRumor(words);
   await showRoom(opened, given && host);
   await opened.close();
   return 0;

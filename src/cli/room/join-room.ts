@@ -8,7 +8,7 @@ import { joinWithOwnCode, type RoomConnection } from '../../classroom/live/join-
 import { joinHosted } from '../../classroom/live/join-hosted.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
 import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
-import { FAULT_DURATION_MS, type Notice, type Question } from '../../classroom/live/notice.ts';
+import { FAULT_DURATION_MS } from '../../classroom/live/notice.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
 import type { PeerCounts } from '../../classroom/live/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -18,6 +18,9 @@ import { UsageError, type Arguments } from '../../terminal/usage.ts';
 import { isMistyped } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { userName } from '../arguments/user-name.ts';
+import { NewsRelay } from './news-relay.ts';
+import { isCaughtUp } from '../../learner/progress/catch-up-history.ts';
+import { lookAt } from '../../learner/progress/written-files.ts';
 import { shareProgress, WHAT_IS_SHARED } from './share-progress.ts';
 
 const ADDRESS = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
@@ -45,12 +48,17 @@ export async function joinRoom(address: string, secret: string | undefined, args
   if (name === undefined) return 0;
   const projector = { host, port: Number(port) };
   const reporter = new StatusReporter();
-  const connection = join({
+  const relay = new NewsRelay(
+    (sentence) => reporter.say(sentence),
+    (guess) => connection.updateBadge({ guess }),
+  );
+  const connection: RoomConnection = join({
     ...{ name, code, secret },
     host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
     projector,
-    onNotice: (notice) => reporter.ask(notice),
-    onPeerCounts: (beliefs) => reporter.reportPeers(beliefs),
+    onNews: (news) => relay.show(news),
+    isOwnWork: (step) => lookAt(ROOT, code)[step - 1]?.file === 'own' && !isCaughtUp(ROOT, STEPS[step - 1]!),
+    onPeerCounts: (beliefs) => reporter.reportPeers(beliefs, relay.hasNews),
     onChanged: (sentence) => reporter.say(sentence),
   });
   reporter.greet(name, connection);
@@ -63,7 +71,7 @@ export async function joinRoom(address: string, secret: string | undefined, args
     attending: connection,
     say: (sentence) => reporter.say(sentence),
   });
-  await untilQuit((key) => (key === 'h' ? sharing.toggleHelp() : reporter.press(key, connection)));
+  await untilQuit((key) => (key === 'h' ? sharing.toggleHelp() : relay.press(key)));
   sharing.stop();
   await connection.leave();
   return 0;
@@ -103,7 +111,6 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
 
 /** Prints a line whenever the status of the learner's node changes. */
 class StatusReporter {
-  #question: Question | undefined;
   #lastStatus = '';
   #secondsJoining = 0;
   #hasJoined = false;
@@ -116,7 +123,7 @@ class StatusReporter {
   greet(name: string, { mixed }: RoomConnection): void {
     this.say(`${name}, your node runs ${mixed === undefined ? HOSTED : this.#describe(mixed)}.`);
     for (const line of WHAT_IS_SHARED) this.say(line);
-    this.say(keysLine('a b c: guess   h: ask for help   q: leave'));
+    this.say(keysLine('1 2 3: vote   h: ask for help   q: leave'));
   }
 
   #describe({ own, begun }: MixedCode): string {
@@ -129,7 +136,8 @@ class StatusReporter {
     return own.length === STEPS.length ? 'all of your steps' : runs;
   }
 
-  reportPeers({ others, suspect, dead, isWallGone }: PeerCounts): void {
+  /** During a demonstration, the changing counts would scroll its news away. */
+  reportPeers({ others, suspect, dead, isWallGone }: PeerCounts, isDemonstrating: boolean): void {
     this.#hasJoined ||= others > 0;
     if (!this.#hasJoined && ++this.#secondsJoining === JOIN_WARNING_SECONDS) {
       this.say(
@@ -137,6 +145,7 @@ class StatusReporter {
           'Run node rumor doctor --network to test network access.',
       );
     }
+    if (isDemonstrating && others > 0) return;
     const living = others - dead;
     this.#secondsWithoutProjector = isWallGone && living > 0 ? this.#secondsWithoutProjector + 1 : 0;
     if (this.#secondsWithoutProjector === PROJECTOR_WARNING_SECONDS)
@@ -147,20 +156,5 @@ class StatusReporter {
     const now = others < 1 ? withoutPeers : summary + (living === 0 ? REJOIN_ADVICE : '');
     if (now !== this.#lastStatus && now !== '') this.say(now);
     this.#lastStatus = now;
-  }
-
-  ask({ question }: Notice): void {
-    const isKnown = question?.number === this.#question?.number;
-    this.#question = question;
-    if (question === undefined || isKnown) return;
-    this.say(`\n${question.text}\n${question.answers.map((answer, i) => `  ${'abc'[i]}  ${answer}`).join('\n')}`);
-  }
-
-  press(key: string, connection: RoomConnection): void {
-    const answer = this.#question?.answers['abc'.indexOf(key)];
-    if (answer !== undefined) {
-      connection.updateBadge({ guess: `${this.#question!.number}${key}` });
-      this.say(`Your guess: ${answer}.`);
-    }
   }
 }

@@ -14,9 +14,10 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
   escape: undefined,
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
+const PRESSES: Readonly<Record<string, 1 | -1>> = { right: 1, pagedown: 1, space: 1, left: -1, pageup: -1 };
 const KEYS =
   'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   ' +
-  'esc stop   arrows select   h hide   q quit';
+  'left/right replay   esc stop   up/down select   h hide   q quit';
 const REFRESH_MS = 1_000;
 
 /** Mirrors the projector view as text in the terminal, with the same keys, until the instructor quits. */
@@ -40,16 +41,17 @@ export async function showRoom({ projector, page, boardPage, advice }: Room, hos
   const timer = setInterval(printChanges, REFRESH_MS);
   await untilQuit((key) => {
     if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
-    if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
+    if (Object.hasOwn(PRESSES, key) && projector.view().act !== undefined) projector.press(PRESSES[key]!);
+    else if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
     if (key === 'h') projector.toggleName();
     printChanges();
   });
   clearInterval(timer);
 }
 
-/** The current state as text: the question, the selected node, membership and the rumor's progress. */
+/** The current state as text: the caption, the poll, the selected node and membership. */
 function linesOf(view: View): string[] {
-  const { dots, say: sentence, act, asked = [], guesses = [], right, curve, chosen, hint, note } = view;
+  const { dots, say: sentence, act, asked = [], guesses = [], right, part, chosen, hint, note } = view;
   const named = (matches: (dot: View['dots'][number]) => boolean, prefix: string): string[] => {
     const names = dots.filter(matches).map(({ name }) => name);
     return names.length === 0 ? [] : [prefix + names.join(', ')];
@@ -61,7 +63,6 @@ function linesOf(view: View): string[] {
     ...named(({ help }) => help === true, 'needs help: '),
   ];
   const answers = guesses.map(([answer, count], i) => `${answer}: ${count}${i === right ? ' (correct)' : ''}`);
-  const last = curve?.times.at(-1);
   return [
     ...(note === '' ? [] : [note]),
     ...(hint === undefined ? [] : [hint]),
@@ -69,9 +70,7 @@ function linesOf(view: View): string[] {
     ...(right === undefined && guesses.every(([, count]) => count === 0) ? [] : [[asked, answers].flat().join('   ')]),
     ...named(({ id }) => id === chosen, 'selected: '),
     beliefs.join('; '),
-    ...(curve === undefined || last === undefined
-      ? []
-      : [`${curve.times.length} of ${curve.of} have heard the rumor, the last after ${last.toFixed(1)} s`]),
+    ...(part === undefined ? [] : [part]),
   ];
 }
 

@@ -30,6 +30,7 @@ import { lookAt } from '../progress/written-files.ts';
 import { choosingEditor } from '../progress/store.ts';
 import { describeUndoOfReset } from '../progress/undo.ts';
 import { outdated } from '../progress/update.ts';
+import { followNews } from './room/banner.ts';
 import { followRoom } from './room/ask-instructor.ts';
 import { BackgroundWork } from './work/background-work.ts';
 import { catchUpTo, resetStep, updateSteps, type FileReport } from './files/file-changes.ts';
@@ -140,6 +141,7 @@ class WatchMode implements Host {
     if (step === undefined && !this.#progress.loaded.found) this.#skipIfDone();
     this.#session.notify(this.#progress.loaded.notice);
     followRoom(ROOT, this.#session);
+    followNews(this.#session);
     followCourse(ROOT, this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
   }

@@ -1,51 +1,181 @@
 import type { NodeId } from '../../../gossip/types.ts';
-import { FAULT_DELAY_MS, FAULT_DURATION_MS } from '../notice.ts';
-import type { Act, ActStatus } from './act.ts';
+import { FAULT_DELAY_MS, FAULT_END_MS } from '../notice.ts';
+import type { Frame, MemberState } from '../view-types.ts';
+import { isReporting, type Act, type ActStatus, type InitialState, type Outcome, type Snapshot } from './act.ts';
+import { listNames, missingReports, paragraph } from './replay.ts';
+import { Spread } from './rumor.ts';
 
-const FAULT_END_MS = FAULT_DELAY_MS + FAULT_DURATION_MS;
+/** By now the fault also holds at members that learn of it through gossip. */
+const WRITE_AT_MS = FAULT_DELAY_MS + 4_000;
+/** How long to wait for a sync between the sides, and then for any further node to change its plan. */
+const HEAL_LIMIT_MS = 60_000;
+const STALL_LIMIT_MS = 25_000;
 
-/** Picks the caption for before, during or after a network fault. `at` is in milliseconds. */
-function faultStatus(at: number, [before, during, after]: readonly [string, string, string]): ActStatus {
-  if (at >= FAULT_END_MS) return { say: after };
-  const [say, until] = at < FAULT_DELAY_MS ? [before, FAULT_DELAY_MS] : [during, FAULT_END_MS];
-  return { say, left: Math.ceil((until - at) / 1_000) };
+function secondsLeft(at: number): number | undefined {
+  const until = [FAULT_DELAY_MS, FAULT_END_MS].find((end) => at < end);
+  return until && Math.ceil((until - at) / 1_000);
 }
 
 export const loss: Act = {
-  question: 'The network drops 30% of messages for 30 seconds. How many of you get declared dead?',
-  answers: ['none', 'fewer than half', 'half or more'],
+  question:
+    'The network drops 30% of messages. Each node pushes a rumor until three peers in a row reply that they knew it. ' +
+    'How many of you hear it?',
+  answers: ['fewer than half', 'about 70%', 'all, or nearly all'],
   fault: () => ({ loss: 0.3 }),
-  begin({ dots: before }) {
-    const dead = new Set<NodeId>();
-    const wasDead = new Set(before.flatMap(({ id, belief }) => (belief === 'dead' ? [id] : [])));
-    return ({ at, dots }) => {
+  rumorAt: WRITE_AT_MS,
+  begin(initial) {
+    const ever = { alive: new Set<NodeId>(), suspect: new Set<NodeId>(), dead: new Set<NodeId>() };
+    return (snapshot) => {
+      const { at, dots } = snapshot;
+      const spread = new Spread(initial, snapshot);
+      for (const { id, belief } of dots) if (spread.members.includes(id)) ever[belief].add(id);
       const isOver = at >= FAULT_END_MS;
-      for (const { id, belief } of isOver ? [] : dots) if (belief === 'dead' && !wasDead.has(id)) dead.add(id);
-      const status = faultStatus(at, [
-        'The network is about to drop 30% of messages.',
-        'Packet loss is 30%. Which nodes are suspected, and can they refute in time?',
-        'Packet loss has ended. Which nodes are still suspected?',
-      ]);
-      return { ...status, right: isOver ? (dead.size === 0 ? 0 : dead.size * 2 < before.length ? 1 : 2) : undefined };
+      return {
+        say:
+          at < FAULT_DELAY_MS
+            ? 'The network is about to drop 30% of messages.'
+            : `Packet loss is 30%. ${spread.count()} have heard the rumor. Is anyone suspected?`,
+        left: secondsLeft(at),
+        isOver,
+        stateOf: (id) => (dots.find((dot) => dot.id === id)?.belief === 'alive' ? spread.stateOf(id) : undefined),
+        partOf: (id) => spread.sourceOf(id),
+        conclude() {
+          const share = spread.reached.length / (spread.members.length - spread.silent.length);
+          const isSettled = share === 1 || (isOver && share >= 0);
+          const probes =
+            `Meanwhile, the projector suspected ${ever.suspect.size} of you, ` + `and declared ${ever.dead.size} dead.`;
+          return {
+            say: paragraph(spread.summary(), probes),
+            right: isSettled ? [0.5, 0.85].filter((bound) => share >= bound).length : undefined,
+            replay: spread.replay(),
+            partOf: (id) => spread.partOf(id),
+          };
+        },
+      };
     };
   },
 };
 
+/** In the order of writing. The side with the higher IDs writes first, so that the later write loses the tie. */
+const PLANS = ['pizza', 'sushi'] as const;
+type Plan = (typeof PLANS)[number];
+type Sides = Readonly<Record<Plan, readonly NodeId[]>>;
+
 export const cut: Act = {
-  question: 'The network is partitioned for 30 seconds. How many nodes on the other side get declared dead?',
-  answers: ['none', 'some', 'all'],
+  question:
+    'In a partition, the side with the higher IDs writes "lunch is pizza". Later, the other side writes "sushi", ' +
+    'with the same version. What is lunch after the partition heals?',
+  answers: ['pizza', 'sushi', 'each side keeps its plan'],
   fault: (ids) => ({ cut: ids[Math.ceil(ids.length / 2)] ?? 0 }),
-  begin({ farSide }) {
-    let dead = 0;
-    return ({ at, dots }) => {
-      const isOver = at >= FAULT_END_MS;
-      if (!isOver) dead = dots.filter(({ id, belief }) => belief === 'dead' && farSide.includes(id)).length;
-      const status = faultStatus(at, [
-        'The network is about to be partitioned.',
-        'The network is partitioned, but no node has crashed. Which nodes get declared dead?',
-        'The partition has healed. Which nodes are still considered dead?',
-      ]);
-      return { ...status, right: isOver ? (dead === 0 ? 0 : dead < farSide.length ? 1 : 2) : undefined };
+  begin(initial) {
+    const { cut: boundary } = initial.fault as { cut: NodeId };
+    const ids = [...initial.dots.map(({ id }) => id), initial.projector];
+    const sides = { pizza: ids.filter((id) => id >= boundary), sushi: ids.filter((id) => id < boundary) };
+    let split: Snapshot | undefined;
+    let progress = { switched: 0, deadline: FAULT_END_MS + HEAL_LIMIT_MS };
+    return (snapshot) => {
+      const { at } = snapshot;
+      const isHealed = at >= FAULT_END_MS;
+      if (!isHealed || split === undefined) split = snapshot;
+      const before = split;
+      const held = PLANS.filter((plan) => holders(ids, plan, snapshot).length > 0);
+      const switched = converts(sides, 'pizza', snapshot) + converts(sides, 'sushi', snapshot);
+      if (isHealed && switched > progress.switched) progress = { switched, deadline: at + STALL_LIMIT_MS };
+      const isOver = isHealed && (held.length < 2 || at >= progress.deadline);
+      let say = 'The network is partitioned, and each side gets a lunch plan. Compare screens with your neighbors.';
+      if (at < FAULT_DELAY_MS) say = 'The network is about to be partitioned.';
+      if (isHealed)
+        say = 'The partition has healed. Each node syncs with a random peer every 10 seconds. Watch your screen.';
+      return {
+        say,
+        left: secondsLeft(at),
+        isOver,
+        write: at >= WRITE_AT_MS && !isHealed ? nextWrite(sides, held, snapshot) : undefined,
+        stateOf: (id) => (at < FAULT_DELAY_MS ? undefined : planOf(id, snapshot)),
+        partOf(id) {
+          if (snapshot.reports.get(id)?.lunch === undefined) return [];
+          return [isHealed ? 'The partition has healed.' : 'The network is partitioned. What does your neighbor see?'];
+        },
+        conclude: () => concludePartition(initial, sides, before, snapshot, isOver),
+      };
     };
   },
 };
+
+function planOf(id: NodeId, snapshot: Snapshot): MemberState {
+  if (!isReporting(id, snapshot)) return 'silent';
+  return PLANS.find((plan) => plan === snapshot.reports.get(id)!.lunch) ?? 'unreached';
+}
+
+function holders(ids: readonly NodeId[], state: MemberState, snapshot: Snapshot): NodeId[] {
+  return ids.filter((id) => planOf(id, snapshot) === state);
+}
+
+function otherPlan(plan: Plan): Plan {
+  return plan === 'pizza' ? 'sushi' : 'pizza';
+}
+
+/** How many nodes on the other side hold this plan. */
+function converts(sides: Sides, plan: Plan, snapshot: Snapshot): number {
+  return holders(sides[otherPlan(plan)], plan, snapshot).length;
+}
+
+/** The nodes of a side take turns until one holds the plan, in case a laptop sleeps or its code drops the write. */
+function nextWrite(sides: Sides, held: readonly Plan[], snapshot: Snapshot): ActStatus['write'] {
+  const plan = PLANS.find((each) => !held.includes(each));
+  if (plan === undefined) return undefined;
+  const writers = holders(sides[plan], 'unreached', snapshot);
+  const by = writers[Math.floor(snapshot.at / 2_000) % writers.length];
+  return by === undefined ? undefined : { by, plan };
+}
+
+function concludePartition(
+  { dots, projector, nameOf }: InitialState,
+  sides: Sides,
+  before: Snapshot,
+  after: Snapshot,
+  isOver: boolean,
+): Outcome {
+  const ids = dots.map(({ id }) => id);
+  const missing = missingReports(holders(ids, 'silent', after), nameOf);
+  if (PLANS.some((plan) => !sides[plan].some((id) => before.reports.get(id)?.lunch === plan))) {
+    return {
+      say: paragraph('The two sides did not both report a plan, so there is nothing to compare.', missing),
+      replay: [],
+    };
+  }
+  const winner = PLANS.find((plan) => converts(sides, plan, after) > converts(sides, otherPlan(plan), after));
+  if (winner === undefined) {
+    return { say: paragraph('The two sides still disagree.', missing), right: isOver ? 2 : undefined, replay: [] };
+  }
+  const loser = otherPlan(winner);
+  const stale = holders(ids, loser, after);
+  const say = paragraph(
+    `Lunch is ${winner} on ${holders(ids, winner, after).length} of ${ids.length} screens.`,
+    stale.length > 0 && `It is still ${loser} for ${listNames(stale, nameOf)}.`,
+    stale.length === 0 && `The ${loser === 'sushi' ? 'later' : 'earlier'} write, ${loser}, was lost without an error.`,
+    missing,
+  );
+  const frame = (caption: string, snapshot: Snapshot): Frame => ({
+    say: caption,
+    columns: [sides.sushi, sides.pizza].map((side) =>
+      side.filter((id) => id !== projector).map((id) => ({ id, state: planOf(id, snapshot) })),
+    ),
+    isSplit: snapshot === before,
+  });
+  const isByRule = winner === 'pizza' && stale.length === 0;
+  const ending = isByRule
+    ? 'After it heals, they converge. The versions tie, so the higher writer ID wins, and sushi is lost.'
+    : say;
+  const counts = PLANS.map((plan) => `${plan} for ${holders(ids, plan, before).length}`).join(' of you, and ');
+  return {
+    say,
+    right: PLANS.indexOf(winner),
+    replay: [frame(`During the partition, the replicas diverge: lunch is ${counts}.`, before), frame(ending, after)],
+    partOf(id) {
+      if (stale.includes(id)) return [`Your node had not switched to ${winner} by the end.`];
+      if (planOf(id, before) === loser) return [`It said ${loser} during the partition. That write was lost.`];
+      return planOf(id, before) === winner ? [`The other side's ${loser} was lost.`] : [];
+    },
+  };
+}

@@ -1,8 +1,8 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
-import { button, setText } from '../../../canvas/draw/controls.ts';
-import { PROJECTOR_NAME, validateName, type Badge } from '../badge.ts';
-import { pollSeat, randomSeat, SEAT_PATH, type SeatAnswer, type SeatView } from '../hosted-client.ts';
-import type { Question } from '../notice.ts';
+import { setText } from '../../../canvas/draw/controls.ts';
+import { validateName, type Badge } from '../badge.ts';
+import { pollSeat, randomSeat, SEAT_PATH, type SeatAnswer } from '../hosted-client.ts';
+import { NewsPanel } from './news-panel.ts';
 
 /** Holds the learner's name while they ask for help, so that a reloaded page rejoins with the request. */
 const HELP_KEY = `help${location.search}`;
@@ -11,7 +11,8 @@ const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const form = byId('enter') as HTMLFormElement;
 const field = byId('name') as HTMLInputElement;
 let badge: Badge = { name: '' };
-let shown: Pick<SeatView, 'question' | 'rumor'> = {};
+const panel = new NewsPanel((guess) => (badge = { ...badge, guess }));
+byId('in').prepend(panel.element);
 
 function join(): void {
   const reason = validateName(field.value);
@@ -29,28 +30,11 @@ function join(): void {
 function show(answer: SeatAnswer): void {
   if (answer === 'refused') return setText(byId('said'), 'This invitation is no longer valid. Scan the code again.');
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
-  const { others, suspect, dead, question, rumor } = answer;
+  const { others, suspect, dead } = answer;
   const unhealthy = [`${suspect} suspected`, `${dead} declared dead`].filter((each) => !each.startsWith('0'));
   const peers = `You are a node. Known peers: ${others} (${unhealthy.join(', ') || 'all alive'}).`;
   setText(byId('said'), others < 1 ? 'Joining …' : peers);
-  if (question?.number !== shown.question?.number) showQuestion(question);
-  if (rumor?.version !== shown.rumor?.version) {
-    const from = rumor?.from === PROJECTOR_NAME ? 'the projector' : (rumor?.from ?? 'a peer');
-    setText(byId('rumor'), rumor ? `You heard the rumor from ${from} at ${new Date().toLocaleTimeString()}.` : '');
-  }
-  shown = answer;
-}
-
-function showQuestion(question: Question | undefined): void {
-  setText(byId('question'), question?.text ?? '');
-  const buttons = (question?.answers ?? []).map((answer, i) =>
-    button(answer, () => {
-      badge = { ...badge, guess: `${question!.number}${'abc'[i]}` };
-      for (const [j, each] of [...byId('answers').children].entries())
-        each.setAttribute('aria-pressed', String(i === j));
-    }),
-  );
-  byId('answers').replaceChildren(...buttons);
+  panel.show(answer);
 }
 
 function setHelp(help: boolean): void {

@@ -1,4 +1,5 @@
 import { askInstructorShortcut } from '../room/ask-instructor.ts';
+import { hideNewsShortcut, voteShortcut } from '../room/banner.ts';
 import type { Page, Shortcut } from '../session/page.ts';
 import { compareShortcut } from '../pages/compare.ts';
 import { counterexampleShortcut } from '../pages/counterexample.ts';
@@ -33,6 +34,7 @@ const FIRST: readonly Shortcut[] = [
   hintShortcut,
   eventsShortcut,
   askInstructorShortcut,
+  voteShortcut,
   walkthroughShortcut,
 ];
 
@@ -87,7 +89,7 @@ export function shortcutsOn(screen: Screen | undefined): Shortcut[] {
 
 /** The keys that work on a page now, its own first. Both the dispatch and the menu use this list. */
 export function bindingsOn(page: Page, state: WatchState, screen: Screen | undefined): Shortcut[] {
-  const own = available(page.bindings ?? [], state);
+  const own = available([...(screen === undefined ? [] : [hideNewsShortcut]), ...(page.bindings ?? [])], state);
   const taken = own.flatMap(keysOf);
   return [
     ...own,

@@ -1,5 +1,6 @@
 import { cut, cutMark, line, type Line, type Size } from '../../../terminal/line.ts';
 import { wrapLine } from '../../../terminal/wrap.ts';
+import { bannerLines } from '../room/banner.ts';
 import { headerLines } from './header.ts';
 import { layOut, type Layout } from './layout.ts';
 import { menuLine } from './menu.ts';
@@ -15,7 +16,7 @@ export interface Drawing {
   readonly layout: Layout;
 }
 
-/** The whole screen: the header, the page, a notice and the menu. */
+/** The whole screen: the header, the page, the room's banner, a notice and the menu. */
 export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean): Drawing {
   const compact = rows < COMPACT_BELOW;
   const sentence = (text: string): Line[] => wrapLine(line(` ${text}`, 'bold'), columns - 1);
@@ -26,7 +27,8 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const notice = [view.canceled, view.notice].flatMap((text) => (text === undefined ? [] : sentence(text)));
   // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.
   const height = compact ? rows : rows - 1;
-  const available = Math.max(0, height - header.length - rule.length - (prompt?.length ?? 1));
+  const banner = bannerLines(view.state, true).flatMap((each) => wrapLine(each, columns - 1));
+  const available = Math.max(0, height - banner.length - header.length - rule.length - (prompt?.length ?? 1));
   const pinned = available - notice.length >= MIN_PAGE_ROWS ? notice : [];
 
   const content = (view.page ?? view.home).content(view.state, { columns, unicode, compact, plain: false });
@@ -35,6 +37,6 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const layout = layOut(content, { columns, rows: pageRows, unicode }, view.scroll);
   const body = Array.from({ length: pageRows }, (_, row) => layout.lines[row] ?? []);
   const menu = prompt ?? [menuLine(view, layout, compact ? columns - 1 : columns, unicode)];
-  const lines = [...header, ...body, ...rule, ...pinned, ...menu].slice(-height);
+  const lines = [...header, ...body, ...rule, ...banner, ...pinned, ...menu].slice(-height);
   return { lines: lines.map((each) => cut(each, columns, cutMark(unicode))), layout };
 }

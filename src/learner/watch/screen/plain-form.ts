@@ -7,6 +7,7 @@ import { BUSY_LINE } from '../../../terminal/progress.ts';
 import { wrapLine } from '../../../terminal/wrap.ts';
 import { plainStory } from '../../../view/plain.ts';
 import { allLines } from '../../language/problem-lines.ts';
+import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
 import type { Page } from '../session/page.ts';
 import { briefTakeawayLines } from '../pages/end.ts';
@@ -43,6 +44,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   }
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(missedBugLines);
+  addIfChanged(bannerLines);
   const { page } = now;
   if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));
   if (now.canceled !== undefined && now.canceled !== before?.canceled) lines.push(line(now.canceled));

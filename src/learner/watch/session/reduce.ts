@@ -27,6 +27,7 @@ export type WatchEvent =
   | { readonly type: 'busy' }
   | { readonly type: 'picture'; readonly showsTimeline: boolean }
   | { readonly type: 'room'; readonly room: WatchState['room'] }
+  | { readonly type: 'news'; readonly news: WatchState['news'] }
   /** A test has failed, and the others are still running. */
   | { readonly type: 'failing'; readonly test: TestOutcome }
   /** Can come twice: once the required tests pass, and again with the bonus tests. */
@@ -62,6 +63,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return {
         ...initialState({ ...progress, current: event.step, tested: event.tested ?? progress.tested }, state.code),
         room: state.room,
+        news: state.news,
         playback: state.playback,
         lesson: event.lesson,
         saved: event.saved,
@@ -77,6 +79,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return { ...state, showsTimeline: event.showsTimeline };
     case 'room':
       return { ...state, room: event.room };
+    case 'news':
+      return { ...state, news: event.news };
     case 'busy':
       return { ...state, tests: { ...tests, isBusy: true } };
     case 'failing':

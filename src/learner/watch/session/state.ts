@@ -14,6 +14,7 @@ import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/test
 import { problemLines, type ProblemLines } from '../../language/problem-lines.ts';
 import type { Written } from '../../model/standing.ts';
 import type { Progress } from '../../progress/store.ts';
+import type { RoomNews } from '../room/news-file.ts';
 import type { RoomLink } from '../room/help-request.ts';
 import type { Player } from '../../../view/playing/player.ts';
 import type { Walkthrough } from '../../../recording/walkthrough.ts';
@@ -30,6 +31,8 @@ export interface WatchState {
   readonly findings: Findings;
   /** Set while the learner is in a classroom. */
   readonly room?: RoomLink;
+  /** The room's poll or demonstration. */
+  readonly news?: RoomNews & { readonly isHidden?: boolean };
   /** The picture shows the timeline and the chart instead of the network. */
   readonly showsTimeline?: boolean;
   /** The settings that each new run starts with. */

@@ -1,77 +1,111 @@
 import { expect, test } from 'vitest';
-import type { ActStatus, Snapshot } from '../../../../src/classroom/live/acts/act.ts';
+import type { Snapshot } from '../../../../src/classroom/live/acts/act.ts';
 import { ACTS, type ActName } from '../../../../src/classroom/live/acts/acts.ts';
+import type { Report } from '../../../../src/classroom/live/bulletin.ts';
 import type { Dot } from '../../../../src/classroom/live/view-types.ts';
+
+const NAMES = ['Ann', 'Ben', 'Cy', 'Dee', 'the projector'];
+const [ANN, BEN, CY, DEE, PROJECTOR] = [0, 1, 2, 3, 4];
+const BELIEFS: Record<string, Dot['belief']> = { a: 'alive', s: 'suspect', d: 'dead' };
 
 /** One letter per member: alive, suspect or dead. */
 const dotsOf = (beliefs: string): Dot[] =>
-  beliefs.split('').map((letter, id) => ({
-    ...{ id, name: `Ann ${id}` },
-    belief: ({ a: 'alive', s: 'suspect', d: 'dead' } as const)[letter]!,
-  }));
+  beliefs.split('').map((letter, id) => ({ id, name: NAMES[id]!, belief: BELIEFS[letter]! }));
 
-/** Starts a demonstration with four members. The last two are on the far side of the partition. */
-function begin(
-  act: ActName,
-  closed?: number,
-): (seconds: number, beliefs: string, heard?: Snapshot['heard']) => ActStatus {
-  const getStatus = ACTS[act].begin({ dots: dotsOf('aaaa'), farSide: [2, 3], closed });
-  return (seconds, beliefs, heard = new Map()) => getStatus({ at: seconds * 1_000, dots: dotsOf(beliefs), heard });
+/** Returns a function for the status at a given second. Reports are listed by member. */
+function begin(act: ActName) {
+  const nameOf = (id: number) => NAMES[id]!;
+  const getStatus = ACTS[act].begin({
+    dots: dotsOf('aaaa'),
+    projector: PROJECTOR,
+    fault: { cut: CY },
+    closed: undefined,
+    nameOf,
+  });
+  return (seconds: number, beliefs: string, fields: Partial<Report>[] = [], heard: Snapshot['heard'] = new Map()) => {
+    const at = seconds * 1_000;
+    const reports = new Map(fields.map((each, id) => [id, { run: 1, sentAt: at, now: at, at, ...each }]));
+    return getStatus({ at, dots: dotsOf(beliefs), heard, reports });
+  };
 }
 
-test('the partition demonstration shows its phase, the time left, and finally the correct answer', () => {
-  const statusAt = begin('cut');
-  expect(statusAt(0.1, 'aaaa')).toMatchObject({
-    say: 'The network is about to be partitioned.',
-    left: 5,
-    right: undefined,
-  });
-  expect(statusAt(15, 'aasd')).toMatchObject({
-    say: expect.stringMatching(/^The network is partitioned, but/),
-    left: 20,
-    right: undefined,
-  });
-  expect(statusAt(34.9, 'dadd')).toMatchObject({ left: 1, right: undefined });
-  const after = statusAt(36, 'aaaa');
-  expect(after).toMatchObject({ say: 'The partition has healed. Which nodes are still considered dead?', right: 2 });
-  expect(after).not.toHaveProperty('left');
+test('a part says "your code" only for own code, and "pushed" only for a push', () => {
+  const heard = new Map([
+    [ANN, { via: PROJECTOR, by: 'push' }],
+    [BEN, { via: ANN, by: 'delta' }],
+    [CY, { via: ANN }],
+  ]);
+  const rumor = { received: 2, pushed: 4 };
+  const outcome = begin('rumor')(25, 'aaaa', [{ rumor, hasOwnPush: true }, { rumor }, {}, { rumor }], heard).conclude();
+  expect([ANN, BEN, CY, DEE].map((id) => outcome.partOf!(id))).toEqual([
+    [
+      'The projector pushed it to you.',
+      'Your node received it twice, and your code pushed it 4 times.',
+      'You told Ben and Cy.',
+    ],
+    [
+      'It came from Ann, in an anti-entropy sync.',
+      'Your node received it twice, and pushed it 4 times.',
+      '2 of 4, including you, told nobody new. Redundant pushes are the subject of step 04.',
+    ],
+    ['It came from Ann.'],
+    ['Your node received the rumor twice, but did not store it.'],
+  ]);
+  expect(outcome.right).toBe(1);
 });
 
-test.each([
-  ['aaaa', 0],
-  ['adaa', 1],
-  ['adad', 2],
-])('with statuses %s during packet loss, answer %i is correct', (beliefs, right) => {
-  const statusAt = begin('loss');
-  expect(statusAt(10, beliefs)).toMatchObject({ left: 25, right: undefined });
-  expect(statusAt(40, 'dddd')).toMatchObject({ right });
+test('a replay names a missing report, and invents no arrow for it', () => {
+  const heard = new Map([
+    [ANN, { via: PROJECTOR }],
+    [BEN, { via: ANN }],
+    [CY, { via: DEE }],
+  ]);
+  const { replay, right } = begin('rumor')(25, 'aaaa', [], heard).conclude();
+  expect(replay.map(({ say }) => say)).toEqual([
+    'The projector tells Ann. That makes 1 of 4.',
+    'Ann tells Ben. That makes 2 of 4.',
+    expect.stringContaining('No report came from Dee. The reports do not show the whole path to Cy.'),
+  ]);
+  expect(replay.at(-1)!.arrows!.map(({ to }) => to)).toEqual([ANN, BEN]);
+  expect(right).toBeUndefined();
 });
 
-test.each([
-  [4.94, 0],
-  [4.96, 1],
-  [10.04, 1],
-  [10.06, 2],
-])('after %f seconds, rounded as in the chart, answer %i is correct', (last, right) => {
-  const heard = new Map([1, 2, 3, last].map((seconds, id) => [id, seconds]));
-  expect(begin('rumor')(20, 'aaaa', heard)).toMatchObject({ right });
-});
-
-test('the chart counts only the initial members, and does not wait for dead ones', () => {
-  const statusAt = begin('rumor');
-  const heard = new Map([0, 1, 2, 7].map((id) => [id, 2]));
-  expect(statusAt(3, 'aaaa', heard)).toMatchObject({ right: undefined, curve: { times: [2, 2, 2], of: 4 } });
-  expect(statusAt(9, 'aaad', heard)).toMatchObject({ right: 0, curve: { times: [2, 2, 2], of: 4 } });
-});
-
-test('infers which laptop was closed from the member that becomes suspected', () => {
+test.each(['asaa', 'adaa'])("a bystander's hiccup (%s) settles nothing", (beliefs) => {
   const statusAt = begin('lid');
-  expect(statusAt(1, 'aaaa').say).toMatch(/^One volunteer: close your laptop/);
-  expect(statusAt(4, 'asaa').say).toMatch(/^Ann 1 missed a probe,/);
-  expect(statusAt(5, 'aasa')).toMatchObject({ right: 1 });
-  expect(statusAt(9, 'aada').say).toMatch(/^Ann 2 has been declared dead\./);
-  expect(statusAt(12, 'aaaa')).toEqual({
-    say: 'Ann 2 is alive again: the laptop told its peers that it is back.',
-    right: 2,
+  statusAt(3, beliefs);
+  statusAt(4, 'aaaa');
+  expect(statusAt(30, 'aaaa')).toMatchObject({ isOver: false, say: expect.stringMatching(/^One volunteer/) });
+});
+
+test('the volunteer is the member that comes back, and not a phone that locked earlier', () => {
+  const statusAt = begin('lid');
+  statusAt(5, 'daaa');
+  expect(statusAt(10, 'daad').say).toBe('The projector has declared Ann and Dee dead. Ann: open your laptop now.');
+  statusAt(20, 'daaa');
+  expect(statusAt(25, 'daaa')).toMatchObject({ isOver: true, subject: DEE });
+});
+
+test('the first probe is found by its age, however the clocks differ', () => {
+  const probed = (now: number, age: number) => ({
+    subject: DEE,
+    now,
+    outage: { probe: { at: now - age, proxies: [CY] } },
+  });
+  const { replay } = begin('lid')(10, 'aaad', [probed(9_000, 7_000), probed(5_000_000, 8_000)]).conclude();
+  expect(replay[0]!.say).toMatch(/^Ben pings Dee, and gets no ack/);
+  expect(replay[1]!.say).toContain('No report confirms a ping by Cy.');
+});
+
+test('a plan is not called lost while a node with a wrong merge still holds it', () => {
+  const statusAt = begin('cut');
+  const holding = (...plans: string[]) => plans.map((lunch) => ({ lunch }));
+  expect(statusAt(30, 'aadd', holding('sushi', 'sushi', 'pizza', 'pizza')).left).toBe(5);
+  const healed = holding('sushi', 'pizza', 'pizza', 'pizza');
+  expect(statusAt(40, 'aaaa', healed).isOver).toBe(false);
+  const status = statusAt(70, 'aaaa', healed);
+  expect(status.isOver).toBe(true);
+  expect(status.conclude()).toMatchObject({
+    right: 0,
+    say: 'Lunch is pizza on 3 of 4 screens. It is still sushi for Ann.',
   });
 });

@@ -149,22 +149,10 @@ test('a caught-up, failing or since-edited step is not solved', () => {
   expect(solvedSteps(root, 'steps')).toEqual([2]);
 });
 
-test('the hops of a rumor form a tree rooted at the projector', async () => {
-  const { projector, advance } = await openVirtualProjector(10);
-  projector.act('rumor');
-  projector.act('rumor');
-  const reached = new Set<unknown>(['projector']);
-  for (const { from, to } of advance(25).at(-1)!.hops!) {
-    expect([reached.has(from), reached.has(to)]).toEqual([true, false]);
-    reached.add(to);
-  }
-  expect(reached.size).toBe(11);
-});
-
 test('a fault that has ended is withdrawn, so that a reloaded node does not replay it', async () => {
   const { projector, advance } = await openVirtualProjector(4);
   projector.act('loss');
   projector.act('loss');
   advance(40);
-  expect(projector.participant.node.read(NOTICE_KEY)?.value).toBe('{}');
+  expect(projector.participant.node.read(NOTICE_KEY)?.value).toBe('{"hasBulletins":true}');
 });

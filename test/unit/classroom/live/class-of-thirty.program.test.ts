@@ -75,8 +75,8 @@ async function openPage(ask: Ask, url: string): Promise<Page> {
   };
 }
 
-/** Reads the alive, suspected and dead counts from the projector's legend. */
-const COUNTS = `[...document.querySelectorAll('.legend b')].map((count) => Number(count.textContent))`;
+/** Reads the alive, suspected and dead counts from the projector's picture. */
+const COUNTS = `['alive', 'suspect', 'dead'].map((state) => document.querySelectorAll('.name.' + state).length)`;
 const press = (key: string): string => `dispatchEvent(new KeyboardEvent('keydown', { key: '${key}' })); true`;
 
 test.skipIf(skipReason !== undefined)(
@@ -105,7 +105,7 @@ test.skipIf(skipReason !== undefined)(
         await phone.evaluate(`document.getElementById('name').value = 'Phone ${i}'`);
         await phone.evaluate(`document.querySelector('form button').click()`);
       }
-      const alive = (min: number, max = 30): string => `(([alive]) => alive >= ${min} && alive <= ${max})(${COUNTS})`;
+      const alive = (min: number): string => `(([alive]) => alive >= ${min})(${COUNTS})`;
       await projector.until(`${COUNTS}.reduce((sum, count) => sum + count, 0) === 30`);
       // Names are gossiped too, so some arrive after the member has appeared.
       await projector.until(`!document.getElementById('ring').textContent.includes('anonymous')`);
@@ -119,7 +119,7 @@ test.skipIf(skipReason !== undefined)(
         await projector.evaluate(press(key));
       };
       await play('r');
-      await projector.until(`document.getElementById('curve').dataset.heard === '30'`);
+      await projector.until(`document.querySelectorAll('.name.knows').length === 30`);
 
       await play('l');
       room.unplug(1);
@@ -129,12 +129,13 @@ test.skipIf(skipReason !== undefined)(
       await projector.until(alive(MIN_ALIVE));
 
       await play('c');
-      await projector.until(alive(0, 20));
+      await projector.until(`['.pizza', '.sushi'].every((plan) => document.querySelector(plan) !== null)`);
+      await projector.until(`document.getElementById('say').textContent.includes('was lost')`);
+      await projector.evaluate(press('Escape'));
       await projector.until(alive(MIN_ALIVE));
 
       await play('x');
-      await projector.until(`document.getElementById('say').textContent.includes('30%')`);
-      await projector.until(alive(MIN_ALIVE));
+      await projector.until(`document.getElementById('say').textContent.includes('The rumor has reached')`);
 
       program.kill('SIGTERM');
       await projector.until(

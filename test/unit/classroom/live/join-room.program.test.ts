@@ -52,7 +52,7 @@ test.each<[string, string, string, Record<string, string | Buffer>?]>([
     await new Promise<void>((done) => {
       const connection = joinWithOwnCode({
         ...{ host: '127.0.0.1', projector, secret: 'secret', name: 'Ann', code: codeWith(line, files) },
-        onNotice: () => {},
+        onNews: () => {},
         onChanged: (message) => void changes.push(message),
         onPeerCounts: ({ others }) => void (changes.length > 0 && others > 0 && done()),
       });
@@ -75,7 +75,7 @@ test('an edit to a step that was already written is loaded', async () => {
     secret: 'secret',
     name: 'Ann',
     code,
-    onNotice: () => {},
+    onNews: () => {},
     onPeerCounts: () => {},
     onChanged: (message) => changes.push(message),
   });

@@ -1,8 +1,6 @@
-import { expect, test } from 'vitest';
-import { assemble, statedAddresses } from '../../../../src/cluster/assemble.ts';
-import type { StoringNode } from '../../../../src/gossip/types.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { badgeOf } from '../../../../src/classroom/live/badge.ts';
-import { createParticipant, type RumorReceipt } from '../../../../src/classroom/live/participant.ts';
+import { decodeMessage, encodeMessage, type RoomMessage } from '../../../../src/classroom/live/bulletin.ts';
 import {
   FAULT_DELAY_MS,
   FAULT_DURATION_MS,
@@ -10,36 +8,57 @@ import {
   RUMOR_KEY,
   type NetworkFault,
 } from '../../../../src/classroom/live/notice.ts';
-import { KNOBS } from '../../../../src/classroom/live/start-participant.ts';
+import { startParticipant } from '../../../../src/classroom/live/start-participant.ts';
 import { MemoryNetwork, VirtualClock } from '../../../../src/wire/memory.ts';
-import { CODE, SEAL } from '../../cluster/virtual-cluster.ts';
+import { CODE } from '../../cluster/virtual-cluster.ts';
 
 /** Starts `count` nodes on an in-memory network with a virtual clock. Node 0 is the projector. */
 function openVirtualRoom(count: number) {
   const clock = new VirtualClock();
   const network = new MemoryNetwork(clock, 5);
-  const heard: (RumorReceipt & { readonly from: number })[] = [];
-  const nodes = Array.from({ length: count }, (_, id): StoringNode => {
-    const { node, world } = assemble({
+  // Each member derives its random seed from the current time.
+  vi.useFakeTimers({ toFake: ['Date'], now: 1 });
+  onTestFinished(() => void vi.useRealTimers());
+  const heard: (RoomMessage & { readonly from: number })[] = [];
+  const members = Array.from({ length: count }, (_, id) =>
+    startParticipant({
       id,
       code: CODE,
-      knobs: KNOBS,
-      transport: network.open(`at-${id}`),
+      secret: 'secret',
       clock,
-      seal: SEAL,
-      life: 1,
-      seed: id,
-    });
-    const onHeard =
-      id === 0 ? { onHeard: (from: number, receipt: RumorReceipt) => void heard.push({ ...receipt, from }) } : {};
-    const participant = createParticipant({ node, world, life: 1, badge: { name: `Ann ${id}` }, ...onHeard });
-    const member = CODE.run(node, participant.world);
-    node.write(statedAddresses(id, `at-${id}`, 1));
-    member.join(id === 0 ? [] : ['at-0']);
-    return node;
-  });
-  return { clock, nodes, heard };
+      transports: { transport: network.open(`at-${id}`), addresses: [`at-${id}`] },
+      seeds: id === 0 ? [] : ['at-0'],
+      badge: { name: `Ann ${id}` },
+      onMessage: (from, message) => void heard.push({ ...message, from }),
+    }),
+  );
+  return { clock, members, nodes: members.map(({ node }) => node), heard };
 }
+
+test('a flood of bulletins gets three reports a second, and their question ends with them', () => {
+  const { clock, members, heard } = openVirtualRoom(2);
+  const question = { number: 1, text: 'Why?', answers: ['a', 'b', 'c'] } as const;
+  clock.pass(5_000);
+  for (let sentAt = 0; sentAt < 50; sentAt++) {
+    members[0]!.wired.send(1, encodeMessage({ type: 'bulletin', run: 1, sentAt, lines: [], question }));
+  }
+  clock.pass(1_000);
+  expect(members[1]!.news().question).toEqual(question);
+  clock.pass(10_000);
+  expect(members[1]!.news().question).toBeUndefined();
+  expect(heard).toHaveLength(3);
+});
+
+test.each([
+  { rumor: null },
+  { rumor: { received: '1', pushed: 1 } },
+  { outage: { probe: { at: 1, proxies: [1, 2, 3, 4, 5] } } },
+  { lunch: 'x'.repeat(5_000) },
+])('refuses invalid report %#', (fields) => {
+  const report = { type: 'report', run: 1, sentAt: 1, now: 1 } as const;
+  expect(decodeMessage(encodeMessage(report))).toEqual(report);
+  expect(decodeMessage(Buffer.from(JSON.stringify({ ...report, ...fields })))).toBeUndefined();
+});
 
 test('names reach every node, and the projector gets a rumor receipt from each member', () => {
   const { clock, nodes, heard } = openVirtualRoom(12);
@@ -53,7 +72,7 @@ test('names reach every node, and the projector gets a rumor receipt from each m
   nodes[0]!.write({ key: RUMOR_KEY, value: 'psst', version: 7, writer: 0 });
   clock.pass(20_000);
   expect(new Set(heard.map(({ from }) => from)).size).toBe(11);
-  expect(new Set(heard.map(({ version }) => version))).toEqual(new Set([7]));
+  for (const receipt of heard) expect(receipt).toMatchObject({ type: 'heard', version: 7 });
 });
 
 test('a partition replaces an earlier fault, splits the room, and heals', () => {

@@ -5,25 +5,20 @@ import { openVirtualProjector } from './virtual-projector.ts';
 const notAlive = ({ dots }: View): string[] => dots.flatMap(({ name, belief }) => (belief === 'alive' ? [] : [name]));
 
 test('the selected simulated member closes its laptop, is declared dead, and recovers', async () => {
-  const { projector, advance } = await openVirtualProjector(8);
+  const { projector, simulated, advance } = await openVirtualProjector(8);
   expect(projector.view().note).toBe('Rehearsal: 8 simulated nodes.');
   projector.moveSelection(1);
   projector.moveSelection(1);
   projector.act('lid');
-  const before = advance(5).at(-1)!;
+  const before = advance(10).at(-1)!;
   projector.act('lid');
-  const views = advance(25);
-  expect([...new Set(views.map(({ say }) => say))]).toEqual([
-    "Ben's laptop is closed. When will the projector node notice?",
-    'Ben missed a probe, and the projector node is waiting. What happens next?',
-    'Ben has been declared dead. What happens when the laptop reopens?',
-    'Ben is alive again: the laptop told its peers that it is back.',
-  ]);
+  const views = advance(35);
+  expect(views.map(({ say }) => say)).toContain('The projector has declared Ben dead. Ben: open your laptop now.');
+  expect(simulated[1]!.news().lines![0]).toBe('While you were away, 8 of 8 peers reported you dead.');
   // The laptop suspects no other node, either while it sleeps or after it wakes.
   expect(new Set(views.flatMap(notAlive))).toEqual(new Set(['Ben']));
-  expect(views.at(-1)!.right).toBe(2);
-  // Guesses made after the start do not count.
-  expect(before.guesses!.some(([, count]) => count > 0)).toBe(true);
+  expect(views.at(-1)!.right).toBe(1);
+  expect(before.guesses!.reduce((sum, [, count]) => sum + count, 0)).toBe(8);
   expect(views.at(-1)!.guesses).toEqual(before.guesses);
 });
 
@@ -55,21 +50,64 @@ test.each([
   expect(views.flatMap(notAlive)).toEqual([]);
 });
 
-test('hiding a name needs a selection, and a demonstration shows no data from the previous one', async () => {
-  const { projector, advance } = await openVirtualProjector(4);
+test('a hidden name is on no screen, even if it is hidden during the replay', async () => {
+  const { projector, simulated, advance } = await openVirtualProjector(4);
+  const screens = () => JSON.stringify([advance(2), simulated.map((member) => member.news())]);
   projector.toggleName();
   expect(projector.view().hint).toMatch(/^Select a node first/);
   projector.moveSelection(-1);
+  projector.act('lid');
+  projector.act('lid');
+  advance(35);
+  expect(simulated[0]!.news().lines).toContain('Your node declared Dmitri dead.');
   projector.toggleName();
-  expect(projector.view()).toMatchObject({ hint: undefined, chosen: 104 });
-  expect(projector.view().dots.map(({ name }) => name)).toEqual(['Ann', 'Ben', 'Chloé', 'anonymous']);
+  while (projector.view().act !== undefined) {
+    expect(screens()).not.toContain('Dmitri');
+    projector.press(1);
+  }
+});
+
+test.each([1, 4, 12])('a clicker runs every demonstration for %i learners, and each has its answer', async (count) => {
+  const { projector, advance } = await openVirtualProjector(count);
+  for (const [act, right] of Object.entries({ rumor: 2, lid: 1, cut: 0, loss: 2 })) {
+    projector.press(1);
+    expect(advance(2).at(-1)).toMatchObject({ act, right: undefined, replay: undefined });
+    projector.press(1);
+    const result = advance(60).at(-1)!;
+    expect(result).toMatchObject({ act, right });
+    projector.press(1);
+    expect(projector.view().say).not.toBe(result.say);
+    projector.press(-1);
+    expect(projector.view()).toEqual(result);
+    for (let frame = 0; frame <= result.replay!.length; frame++) projector.press(1);
+  }
+  expect(projector.view().act).toBeUndefined();
+});
+
+test("each screen shows what its own node holds, and nothing of the previous demonstration's", async () => {
+  const { projector, simulated, advance } = await openVirtualProjector(4);
+  const lastWords = (seconds: number) => {
+    advance(seconds);
+    return simulated.map((member) => member.news().headline?.split(' ').at(-1));
+  };
+  projector.setRumor('<b>cake\u001b');
   projector.act('rumor');
   projector.act('rumor');
-  expect(advance(6).at(-1)).toMatchObject({ right: 0, curve: { of: 4 }, asked: 'How long until it reaches everyone?' });
-  expect(projector.view().knowing).toEqual(expect.arrayContaining([101, 102, 103, 104]));
+  expect(new Set(lastWords(10))).toEqual(new Set(['"<b>cake"']));
   projector.act('cut');
-  expect([projector.view().asked, projector.view().knowing]).toEqual([undefined, undefined]);
-  expect(projector.view().curve).toBeUndefined();
-  projector.act(undefined);
-  expect(projector.view()).not.toHaveProperty('curve');
+  expect(new Set(lastWords(1))).toEqual(new Set([undefined]));
+  projector.act('cut');
+  expect(lastWords(30)).toEqual(['SUSHI.', 'SUSHI.', 'PIZZA.', 'PIZZA.']);
+  expect(lastWords(40)).toEqual(['PIZZA.', 'PIZZA.', 'PIZZA.', 'PIZZA.']);
+  expect(projector.view().say).toContain('The later write, sushi, was lost');
+});
+
+test('ending a demonstration early takes a deliberate second press, and settles no poll', async () => {
+  const { projector, advance } = await openVirtualProjector(4);
+  for (let press = 0; press < 4; press++) projector.press(1, 'lid');
+  expect(advance(1).at(-1)).toMatchObject({ replay: undefined, hint: expect.stringContaining('still running') });
+  projector.press(1, 'lid');
+  const view = advance(20).at(-1)!;
+  expect(view).toMatchObject({ replay: { length: 0 }, right: undefined });
+  expect(notAlive(view)).toEqual([]);
 });

@@ -53,7 +53,14 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
       return projector.view();
     });
   const board = new ProgressBoard(() => clock.now());
-  const { route } = openSeats({ ...setup, seeds: ['at-100'], ticket: 'ticket', board, openTransports });
+  const { route } = openSeats({
+    ...setup,
+    seeds: ['at-100'],
+    ticket: 'ticket',
+    board,
+    nameOf: projector.nameOf,
+    openTransports,
+  });
   async function poll(name: string): Promise<void> {
     vi.setSystemTime(1_000_000 + clock.now());
     const seat = Buffer.from(name).toString('hex').padEnd(24, '0');

@@ -31,7 +31,15 @@ test('invalid requests get an error status and do not stop the server', async ()
 test('browser reports need the invitation, and are limited in size and rate', async () => {
   const board = new ProgressBoard(() => 0);
   const openTransports = () => Promise.reject(new Error('no sockets'));
-  const seats = openSeats({ code: {} as never, secret: 's', seeds: [], ticket: 'ticket', board, openTransports });
+  const seats = openSeats({
+    nameOf: String,
+    code: {} as never,
+    secret: 's',
+    seeds: [],
+    ticket: 'ticket',
+    board,
+    openTransports,
+  });
   const web = await startWebServer('127.0.0.1', 0, new Map(), { '/seat': seats.route });
   onTestFinished(() => Promise.all([web.close(), seats.close()]).then(() => {}));
   const post = async (query: string, name: string, padding = '') => {
