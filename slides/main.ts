@@ -17,6 +17,7 @@ import { layOutOverview } from './stage/overview.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
 import { mendSpeakersPage, quietStart } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
+import { RoomSlides } from './stage/room.ts';
 import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
 import { Windows } from './stage/windows.ts';
@@ -36,6 +37,7 @@ const windows = new Windows(isCopy);
 const countdowns = new Map<Element, Countdown>();
 const tallies = new Map<Element, Tally>();
 const theme = new Theme();
+let room: RoomSlides | undefined;
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
@@ -66,7 +68,10 @@ const deck = new Reveal({
   // Reveal shows the pace only if this is set; every slide has a time of its own. Its types say null.
   defaultTiming: 120 as unknown as null,
   // What is pressed in the speaker's page comes as the number of a key, and nothing else.
-  keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => !(event.keyCode === SPACE && 'composedPath' in event && isPressable(event.composedPath()[0])),
+  keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
+    if (event.keyCode === SPACE && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
+    return room?.press(event) !== true;
+  },
 });
 
 deck.addKeyBinding({ keyCode: ENTER, key: 'Enter', description: 'Play or pause the simulation or countdown' }, () => {
@@ -99,6 +104,7 @@ deck.on('ready', () => {
   if (!isCopy) mendSpeakersPage();
   // Of the speaker view's two frames, Reveal gives this parameter only to the current slide.
   if (isCopy && query.has('postMessageEvents')) showNextPress(deck);
+  if (!onPaper && (!isCopy || query.has('postMessageEvents'))) room = new RoomSlides(deck, !isCopy);
   windows.join([...countdowns.values(), ...tallies.values(), theme]);
   enter();
 });

@@ -11,6 +11,12 @@ export function withKeys(text: string, isExercise: boolean): string {
 }
 
 function keysOf(text: string): string | undefined {
+  if (text.includes(' data-room='))
+    return (
+      'Right arrow opens the poll, starts the demonstration, and steps through its replay. Without a class, ' +
+      'it plays a simulation instead. If the network fails midway, press Escape, and then Enter.'
+    );
+  if (text.includes('<gossip-decision')) return 'Right arrow shows the runs, and then marks the winner.';
   if (text.includes('<gossip-walkthrough')) return 'Right arrow shows the next row. Left arrow goes back.';
   if (text.includes('class="pair fragment'))
     return 'Right arrow runs both. Discuss, then press it again for the answer.';

@@ -9,6 +9,13 @@ import { loadNode } from '../model/code.ts';
 /** The debrief of a lesson's decision: the runs of every value, on the reference solution. */
 export class GossipDecision extends HTMLElement {
   #finished: Promise<void> | undefined;
+  readonly #results = el('div', { class: 'results fragment custom' });
+  readonly #conclusion = el('p', { class: 'conclusion fragment' });
+
+  /** Reveal counts fragments at startup, so they must exist before the runs. */
+  connectedCallback(): void {
+    if (this.#finished === undefined) this.replaceChildren(this.#results, this.#conclusion);
+  }
 
   /** The runs take seconds, so they start only when the slide is shown or printed. */
   run(): Promise<void> {
@@ -26,8 +33,9 @@ export class GossipDecision extends HTMLElement {
     const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
     const needed = [...new Set(decision.goals.map((goal) => goal.needed))].join(' and ');
     const rule = `Each mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
-    this.replaceChildren(el('p', { class: 'source' }, rule), view.history);
+    this.prepend(el('p', { class: 'source' }, rule));
+    this.#results.append(view.history);
     for (const { value } of decision.options) await view.run(value);
-    this.append(el('p', {}, decision.lesson));
+    this.#conclusion.append(decision.lesson);
   }
 }

@@ -21,6 +21,7 @@ function nextPress(deck: RevealApi): string {
     const title = slide.nextElementSibling?.querySelector('h1, h2')?.textContent;
     return title ? `go to “${title}”` : 'go to the next slide';
   }
+  if (slide.matches(':has([data-room]):not(:has(.beat.visible))')) return 'advance the demonstration';
   if (fragment.matches('.row')) return `show “${fragment.querySelector('p')?.textContent}”`;
   if (fragment.matches('.pair')) return 'reveal the answer';
   if (!fragment.matches('.beat')) return 'show the next part of this slide';

@@ -42,6 +42,30 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
   afterAll(() => browser?.close());
 
+  test('a decision waits for the class, then shows its runs, and then marks the winner', async () => {
+    const page = await open();
+    await openDeck(page, inject('deck'));
+    await goTo(page, await slideCalled(page, 'After how many redundant pushes?'));
+    const conclusion = page.locator('section.present .conclusion:not(:empty)');
+    const winner = page.locator('section.present .winner');
+    await conclusion.waitFor({ state: 'attached' });
+    const shown = async () => [await winner.locator('b').first().isVisible(), await conclusion.isVisible()];
+    expect(await shown()).toEqual([false, false]);
+    await page.keyboard.press('PageDown');
+    await expect.poll(shown).toEqual([true, false]);
+    await page.keyboard.press('PageDown');
+    await expect.poll(shown).toEqual([true, true]);
+    expect(await winner.locator('th').textContent()).toBe('4 in a row');
+  });
+
+  test('a demonstration slide plays its simulation if there is no room', async () => {
+    const page = await open();
+    await openDeck(page, inject('deck'));
+    await goTo(page, await slideCalled(page, 'Spread a rumor through this room'));
+    await page.keyboard.press('PageDown');
+    await page.locator('section.present .said', { hasText: 'tells two peers' }).waitFor();
+  });
+
   test('PageDown alone shows every caption and answer of the talk, however fast it is pressed', async () => {
     const page = await open(undefined, { viewport: SIZES[1] });
     const expected = await page.$$eval('gossip-sim[stops]', (sims) =>

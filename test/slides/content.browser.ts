@@ -17,7 +17,6 @@ const minutes = (path: Path): number => deckOf(path, texts).reduce((sum, slide) 
 const HALF_DAY = 240;
 /** What the 90-minute path only shows, and what looks back on it. */
 const SHOWN = ['merge', 'rumor-decay', 'failure-detection', 'in-the-wild', 'next'];
-const ROOM_DEMONSTRATIONS = 9;
 const SLACK = 10;
 
 describe('the text of the deck', () => {
@@ -81,7 +80,7 @@ describe('the text of the deck', () => {
   });
 
   test('the half-day with two breaks takes half a day', () => {
-    expect(minutes('half') + ROOM_DEMONSTRATIONS + SLACK).toBe(HALF_DAY);
+    expect(minutes('half') + SLACK).toBe(HALF_DAY);
   });
 
   test('the 90-minute path takes 90 minutes', () => {

@@ -113,7 +113,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       await sim(page).getByRole('button', { name: 'Inspect' }).click();
       await expect.poll(() => sim(desk).locator('.panel').isVisible()).toBe(true);
       await sim(desk).getByRole('button', { name: 'Reset' }).click();
-      await expect.poll(() => sim(page).locator('[data-knob=step] select').inputValue()).toBe('4');
+      await expect.poll(() => sim(page).locator('[data-knob=step] select').inputValue()).toBe('7');
       expect(await sim(page).locator('.panel').isVisible()).toBe(false);
       expect(await sim(page).getByLabel('On click').inputValue()).toBe('tell');
       await expect.poll(() => state(desk)).toBe(await state(page));

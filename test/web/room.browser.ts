@@ -7,6 +7,7 @@ import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { readRoomLink, writeRoomLink } from '../../src/learner/watch/room/help-request.ts';
+import { readRoomFile, writeRoomFile } from '../../src/learner/watch/room/news-file.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import { launch, replaceCode } from './support.ts';
@@ -109,8 +110,14 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
   const save = (await learner.getByRole('button', { name: 'Save for home' }).boundingBox())!;
   expect(poll.y).toBeGreaterThanOrEqual(save.y + save.height);
-  await projector.keyboard.press('r');
+  await expect.poll(() => readRoomFile(terminal(), 'news')?.question).toBeDefined();
+  writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
+  await projector.locator('#guesses li', { hasText: 'about twice1' }).waitFor();
+  await Promise.all([projector.waitForResponse(/wall\/do/), projector.fill('#words', '<b>Cake</b>')]);
+  await projector.keyboard.press('PageDown');
   await whereToVote.waitFor({ state: 'hidden' });
+  for (const page of [learner, phone]) await page.getByText('You heard the rumor: "<b>Cake</b>"').waitFor();
+  await expect.poll(() => readRoomFile(terminal(), 'news')?.headline).toContain('<b>Cake</b>');
 
   first.child.kill('SIGKILL');
   await learner.locator('#room button', { hasText: 'Download' }).waitFor();
@@ -132,4 +139,38 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await home.reload();
   await home.locator('#steps a.done[href="#1"]').waitFor();
   expect(await home.locator('#dialog').isVisible()).toBe(false);
+});
+
+test("the deck's clicker runs a demonstration, also from the speaker view, and then goes on", async () => {
+  const workshop = Workshop.fresh();
+  start(workshop, '--alone', '4', '--port', String((await freePort()) - 1));
+  const slides = spawn(process.execPath, ['rumor.js', 'slides'], { cwd: workshop.root });
+  onTestFinished(() => void slides.kill());
+  let output = '';
+  slides.stdout.on('data', (data: Buffer) => (output += data.toString()));
+  await expect.poll(() => output).toMatch(/http:\S+\s/);
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const deck = await browser.newPage();
+  await deck.goto(/http:\S+/.exec(output)![0]);
+  await deck.locator('.reveal.ready').waitFor();
+  await deck.$$eval('.slides > section', (all) => {
+    location.hash = `#/${all.findIndex((slide) => slide.matches('.demo'))}`;
+  });
+  const room = deck.frameLocator('iframe.room');
+  await room.locator('.name', { hasText: 'Dmitri' }).waitFor({ state: 'attached' });
+  const [speaker] = await Promise.all([deck.context().waitForEvent('page'), deck.keyboard.press('s')]);
+
+  await deck.keyboard.press('PageDown');
+  await speaker.frameLocator('#current-slide iframe').locator('iframe.room').waitFor();
+  await speaker.keyboard.press('PageDown');
+  const next = room.locator('#next');
+  await next.getByText('Replay').waitFor();
+  for (let text = await next.textContent(); text !== '→ Finish'; text = await next.textContent()) {
+    await deck.keyboard.press('PageDown');
+    await expect.poll(() => next.textContent()).not.toBe(text);
+  }
+  await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
+  await speaker.keyboard.press('PageDown');
+  await deck.locator('section.present h2', { hasText: 'Break' }).waitFor();
 });

@@ -66,7 +66,12 @@ export class TrialsView {
       );
     const headings = trials.decision.goals.map(({ label }) => el('th', { scope: 'col' }, label));
     const rows = trials.tried.map(({ value, label }) =>
-      el('tr', {}, el('th', { scope: 'row' }, label), ...trials.rows(value).map(cellOf)),
+      el(
+        'tr',
+        trials.verdict(value)?.isRight === true ? { class: 'winner' } : {},
+        el('th', { scope: 'row' }, label),
+        ...trials.rows(value).map(cellOf),
+      ),
     );
     this.goals.replaceChildren(...trials.rows(current).map(describe));
     this.history.replaceChildren(el('tr', {}, el('td'), ...headings), ...rows);

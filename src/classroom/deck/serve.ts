@@ -1,6 +1,7 @@
 import { join } from 'node:path';
-import { createServer, type ViteDevServer } from 'vite';
+import { createServer, type Plugin, type ViteDevServer } from 'vite';
 import { readableSteps } from '../../course/source/readable-steps.ts';
+import { openProjectorPage } from '../live/session.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
@@ -11,6 +12,14 @@ import { ROOT, viteConfig } from './vite-config.ts';
  * older code. It must be well above 5, for the watcher looks at a file no more often than that.
  */
 const QUIET = 50;
+
+/** Tells a demonstration's slide where the projector view is. */
+const roomPlugin: Plugin = {
+  name: 'rumor-room',
+  configureServer({ middlewares }) {
+    middlewares.use('/room', (_request, response) => response.end(openProjectorPage() ?? ''));
+  },
+};
 
 /**
  * Serves the deck to this machine only. Saved Markdown, styles and steps appear at once.
@@ -26,7 +35,7 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [readableSteps(ROOT), coursePlugin()],
+    plugins: [readableSteps(ROOT), coursePlugin(), roomPlugin],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },

@@ -55,11 +55,16 @@ describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (heading, path, length
     expect(rows.at(-1)!.from - rows[0]!.from).toBe(length);
   });
 
+  test('each room demonstration has a slide of its length', () => {
+    const planned = rows.filter(({ what }) => /^\[?room/.test(what)).map(({ minutes }) => minutes);
+    expect(deck.filter(({ classes }) => classes === 'demo').map((slide) => minutesOf(slide, path))).toEqual(planned);
+  });
+
   test('has the sections of the deck in their order, with the minutes of their slides', () => {
     const planned = rows.filter((row) => sectionOf(row) !== undefined);
     expect(planned.map(sectionOf).sort()).toEqual([...new Set(deck.map(({ section }) => section))].sort());
     for (const row of planned) {
-      const slides = deck.filter(({ section, classes }) => section === sectionOf(row) && classes !== 'break');
+      const slides = deck.filter(({ section, classes }) => section === sectionOf(row) && classes !== 'break' && classes !== 'demo');
       expect(row.minutes, row.what).toBe(sum(slides, path));
       if (path !== 'day') expect(Number(row.more), row.what).toBe(sum(slides.filter((slide) => handsOn(slide, path)), path));
     }
