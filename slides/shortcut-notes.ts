@@ -14,7 +14,7 @@ function keysOf(text: string): string | undefined {
   if (text.includes(' data-room='))
     return (
       'Right arrow opens the poll, starts the demonstration, and steps through its replay. Without a class, ' +
-      'it plays a simulation instead. If the network fails midway, press Escape, and then Enter.'
+      'it plays a simulation instead. If the network fails midway, go back until this slide returns, and then on.'
     );
   if (text.includes('<gossip-decision')) return 'Right arrow shows the runs, and then marks the winner.';
   if (text.includes('<gossip-walkthrough')) return 'Right arrow shows the next row. Left arrow goes back.';

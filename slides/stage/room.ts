@@ -25,6 +25,8 @@ export class RoomSlides {
   readonly #isLeader: boolean;
   #frame: HTMLIFrameElement | undefined;
   #state: RoomState = {};
+  /** The speaker has backed out of the demonstration, so the next presses play the simulation. */
+  #isDeclined = false;
 
   constructor(deck: RevealApi, isLeader: boolean) {
     this.#deck = deck;
@@ -33,6 +35,7 @@ export class RoomSlides {
       this.#frame?.remove();
       this.#frame = undefined;
       this.#state = {};
+      this.#isDeclined = false;
       void this.#connect();
     });
     addEventListener('message', ({ source, data }: MessageEvent<RoomState>) => {
@@ -60,7 +63,7 @@ export class RoomSlides {
     if (this.#frame.hidden) {
       const isSimulating =
         this.#deck.getCurrentSlide().querySelector('[data-moment=begun], [data-moment=told]') !== null;
-      return step === 1 && this.#state.hasClass === true && !isSimulating ? press : undefined;
+      return step === 1 && this.#state.hasClass === true && !isSimulating && !this.#isDeclined ? press : undefined;
     }
     if (keyCode === ESCAPE) return { do: 'act' };
     if (keyCode === H) return { do: 'hide' };
@@ -78,6 +81,7 @@ export class RoomSlides {
   #follow(state: RoomState): void {
     const frame = this.#frame!;
     const isFinished = !frame.hidden && this.#state.isLast === true && state.act === undefined;
+    this.#isDeclined ||= !frame.hidden && state.act === undefined;
     this.#state = state;
     frame.hidden = state.act === undefined || (frame.hidden && state.act !== this.#act);
     // After a click in the frame, it would keep the clicker.

@@ -31,8 +31,6 @@ export interface Scene {
   readonly asked: Flight | undefined;
   /** How the node that was asked came to know. */
   readonly chain?: readonly Arrow[] | undefined;
-  /** Names stand beside the nodes, and no numbers in them. */
-  readonly bare?: boolean;
 }
 
 /** What of a network is kept from frame to frame. */
@@ -73,13 +71,13 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   if (scene.asked !== undefined) paintAsked(ctx, view, places[scene.asked.from]!, places[scene.asked.to]!);
 }
 
-function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, looks, bare = false }: Scene, only?: ReadonlySet<NodeId>): void {
+function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, looks }: Scene, only?: ReadonlySet<NodeId>): void {
   places.forEach((place, node) => {
     if (only?.has(node) === false) return;
     const { x, y } = toScreen(view, place);
     const look = looks[node]!;
     paintShape(ctx, look, x, y, view.radius);
-    if (!bare && places.length <= NUMBERED && view.radius > LEAST_NUMBERED) paintNumber(ctx, look, node, x, y, view.radius);
+    if (places.length <= NUMBERED && view.radius > LEAST_NUMBERED) paintNumber(ctx, look, node, x, y, view.radius);
   });
 }
 

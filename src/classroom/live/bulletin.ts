@@ -56,6 +56,9 @@ export interface RumorTally extends Source {
 export interface Report extends Pick<Bulletin, 'run' | 'sentAt' | 'subject'> {
   /** The member's clock, against which the report's other times are read. */
   readonly now: number;
+  /** Changes when the node restarts, as it does after each save. */
+  readonly life?: number;
+  readonly isPhone?: boolean;
   readonly guess?: string;
   /** Whether the learner wrote the code that sends this node's pushes. */
   readonly hasOwnPush?: boolean;

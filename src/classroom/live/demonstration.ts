@@ -61,13 +61,14 @@ export class Demonstration {
     if (message.sentAt < Math.max(previous?.sentAt ?? -Infinity, this.#now() - MAX_ROUND_TRIP_MS)) return;
     if (message.rumor?.via !== undefined) this.#hear(from, message.rumor);
     this.#vote(from, message.guess);
-    // A save restarts the learner's node, which then forgets its part and hears everything again.
-    const isFirstHearing = message.rumor?.via === this.#heard.get(from)?.via;
-    const isNewer = isFirstHearing && (message.rumor?.pushed ?? 0) >= (previous?.rumor?.pushed ?? 0);
-    const { rumor, hasOwnPush } = (isNewer ? message : previous) ?? {};
-    const hasLostOutage = previous?.subject === message.subject && previous?.outage?.dead && !message.outage?.suspect;
-    if (hasLostOutage) return;
-    this.#reports.set(from, { ...message, rumor, hasOwnPush, at: this.#now() - (this.startedAt ?? 0) });
+    const isNewLife = this.startedAt !== undefined && previous !== undefined && previous.life !== message.life;
+    const hasRestarted = isNewLife || previous?.hasRestarted === true;
+    const rumor = hasRestarted ? undefined : message.rumor;
+    this.#reports.set(from, { ...message, rumor, hasRestarted, at: this.#now() - (this.startedAt ?? 0) });
+  }
+
+  hasReported(id: NodeId): boolean {
+    return this.#reports.has(id);
   }
 
   /** `guessOf` reads a gossiped badge, which is how a member that sends no reports votes. */
@@ -105,8 +106,8 @@ export class Demonstration {
     const right = this.outcome?.right;
     const vote = this.#votes.get(id);
     if (right === undefined || vote === undefined) return [];
-    if (vote === right) return [`Your guess, "${answers[vote]}", was right.`];
-    return [`You guessed "${answers[vote]}", but the answer is "${answers[right]}".`];
+    if (vote === right) return [`Your vote, "${answers[vote]}", was right.`];
+    return [`You voted "${answers[vote]}", but the answer is "${answers[right]}".`];
   }
 
   #hear(id: NodeId, { via, by }: Source): void {

@@ -15,6 +15,7 @@ export interface SeatRequest {
   /** 24 random hexadecimal digits that identify the learner. */
   readonly seat: string;
   readonly badge: Badge;
+  readonly isPhone?: boolean;
   /** Puts the learner on the progress board. */
   readonly progress?: { readonly status?: StepStatus };
 }

@@ -53,7 +53,7 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
   const seats = new Map<string, Seat>();
   const allows = reportLimiter(() => clock.now());
 
-  async function startNode(key: string, seat: Seat): Promise<void> {
+  async function startNode(key: string, seat: Seat, isPhone: boolean): Promise<void> {
     const id = seatId(key);
     const { transport, addresses } = await openTransports(id);
     if (seats.get(key) !== seat) return transport.close();
@@ -61,6 +61,7 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
     const participant = startParticipant({
       ...setup,
       id,
+      isPhone,
       badge: seat.badge,
       clock: laptop.clock,
       transports: { transport: laptop.transport, addresses },
@@ -68,13 +69,13 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
     seat.member = { participant, laptop };
   }
 
-  function visit(key: string, badge: Badge): SeatView {
+  function visit(key: string, badge: Badge, isPhone: boolean): SeatView {
     let seat = seats.get(key);
     if (seat === undefined && seats.size < MAX_SEATS) {
       seat = { lastSeen: 0, badge };
       seats.set(key, seat);
       // If this machine has no socket left, the next request tries again.
-      startNode(key, seat).catch(() => seats.delete(key));
+      startNode(key, seat, isPhone).catch(() => seats.delete(key));
     }
     if (seat !== undefined) {
       seat.lastSeen = clock.now();
@@ -118,7 +119,10 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
         const status = parseStatus((progress as { status?: unknown }).status);
         board.receive({ learner: seat, name: badge.name, help: badge.help === true, status });
       }
-      return { status: 200, json: { ...visit(seat, badge), isHelpCleared: board.isHelpCleared(seat) } };
+      return {
+        status: 200,
+        json: { ...visit(seat, badge, fields.isPhone === true), isHelpCleared: board.isHelpCleared(seat) },
+      };
     },
   };
   return {

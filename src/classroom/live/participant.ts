@@ -32,6 +32,7 @@ export interface ParticipantOptions {
   readonly life: number;
   readonly badge: Badge;
   readonly hasOwnPush?: boolean;
+  readonly isPhone?: boolean;
   /** Only the projector node receives receipts and reports. */
   readonly onMessage?: (from: NodeId, message: RoomMessage) => void;
 }
@@ -46,7 +47,7 @@ export interface Participant {
 }
 
 export function createParticipant(options: ParticipantOptions): Participant {
-  const { node, world, clock, log, hasOwnPush, onMessage } = options;
+  const { node, world, clock, log, life, hasOwnPush, isPhone, onMessage } = options;
   const limit = new RateLimit(clock, MAX_REPORTS_PER_SECOND);
   const seen = { notice: 0, rumor: 0 };
   let { badge, life: badgeVersion } = options;
@@ -83,7 +84,7 @@ export function createParticipant(options: ParticipantOptions): Participant {
     log.subject = subject;
     if (write !== undefined) node.write({ key: LUNCH_KEY, value: write, version: run, writer: node.id });
     const activity = { rumor: log.rumor(run), lunch: valueOf(LUNCH_KEY), outage: log.outage() };
-    return { run, sentAt, subject, now: clock.now(), guess: badge.guess, hasOwnPush, ...activity };
+    return { run, sentAt, subject, now: clock.now(), life, isPhone, guess: badge.guess, hasOwnPush, ...activity };
   }
 
   function onBulletin(projector: NodeId, next: Bulletin): void {

@@ -123,7 +123,7 @@ export function openProjector({
 
   function begin(demonstration: Demonstration): void {
     const { act: name, run } = demonstration;
-    const members = refresh().filter(({ belief }) => belief !== 'dead');
+    const members = refresh().filter(({ id, belief }) => belief !== 'dead' || demonstration.hasReported(id));
     const ids = members.map(({ id }) => id);
     const fault = ACTS[name].fault?.(ids.length > 1 ? ids : [...ids, self].sort((a, b) => a - b));
     previous = name;
@@ -169,9 +169,11 @@ export function openProjector({
     } else if (current.outcome !== undefined) {
       position = Math.max(0, position + by);
       if (position > current.outcome.replay.length) act(undefined);
-    } else if (by > 0) {
-      if (currentHint() !== STILL_RUNNING) hint = { text: STILL_RUNNING, at: clock.now() };
-      else if (clock.now() - hint!.at >= MIN_CONFIRM_MS) current.conclude();
+    } else if (currentHint() !== STILL_RUNNING) {
+      hint = { text: STILL_RUNNING, at: clock.now() };
+    } else if (clock.now() - hint!.at >= MIN_CONFIRM_MS) {
+      if (by > 0) current.conclude();
+      else act(undefined);
     }
   }
 

@@ -29,7 +29,10 @@ export interface RunningParticipant extends Participant {
   leave(): Promise<void>;
 }
 
-export interface StartParticipantOptions extends Pick<ParticipantOptions, 'badge' | 'hasOwnPush' | 'onMessage'> {
+export interface StartParticipantOptions extends Pick<
+  ParticipantOptions,
+  'badge' | 'hasOwnPush' | 'isPhone' | 'onMessage'
+> {
   readonly id: NodeId;
   readonly code: ClusterCode;
   readonly secret: string;

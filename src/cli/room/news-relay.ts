@@ -51,7 +51,7 @@ export class NewsRelay {
     if (question === undefined) return;
     this.#vote = answer;
     this.#onGuess(guessFor(question, answer));
-    this.#say(`Your guess: ${question.answers[answer]}.`);
+    this.#say(`Your vote: ${question.answers[answer]}.`);
     this.#tellWatchMode();
   }
 

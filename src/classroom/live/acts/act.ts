@@ -20,7 +20,7 @@ export interface Act {
 export type NameOf = (id: NodeId) => string;
 
 export interface InitialState {
-  /** The members that take part: all that are not considered dead. */
+  /** The members that take part: all but those that were already dead when the poll opened. */
   readonly dots: readonly Dot[];
   readonly projector: NodeId;
   readonly fault: NetworkFault | undefined;
@@ -32,6 +32,8 @@ export interface InitialState {
 export interface ReceivedReport extends Report {
   /** When it arrived, in milliseconds since the demonstration started. */
   readonly at: number;
+  /** The node has restarted since then, and forgotten its part. */
+  readonly hasRestarted?: boolean;
 }
 
 /** What the projector knows at one point in time. */

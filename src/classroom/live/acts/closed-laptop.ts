@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../gossip/types.ts';
 import { isReporting, type Act, type Snapshot } from './act.ts';
 import { concludeOutage, DETECTION_SECONDS } from './outage-replay.ts';
-import { listNames } from './replay.ts';
+import { listNames, paragraph } from './replay.ts';
 
 /** How long the other nodes get to reach the projector node's conclusion, and to report it. */
 const SETTLE_MS = 4_000;
@@ -24,32 +24,39 @@ export const lid: Act = {
     const { closed, nameOf } = initial;
     const candidates = closed === undefined ? initial.dots.map(({ id }) => id) : [closed];
     let absences: Absence[] = [];
+    let early: NodeId | undefined;
     return (snapshot) => {
       const { at, selected } = snapshot;
+      // Phones lock themselves, so they count only if selected, or in a class without laptops.
+      const isPhone = (id: NodeId): boolean => snapshot.reports.get(id)?.isPhone === true;
+      const mayVolunteer = (id: NodeId): boolean => !isPhone(id) || id === selected || candidates.every(isPhone);
       const dots = snapshot.dots.filter(({ id }) => candidates.includes(id));
       for (const { id, belief } of dots) {
         const known = absences.find((each) => each.id === id);
         if (known !== undefined && belief === 'alive') known.backAt ??= at;
-        if (known === undefined && belief === 'dead' && !isReporting(id, snapshot)) {
+        if (known === undefined && belief === 'dead' && !isReporting(id, snapshot) && mayVolunteer(id)) {
           absences.push({ id, deadAt: at, lastReportAt: snapshot.reports.get(id)?.at });
         }
       }
       // A bystander may go silent too, but only the volunteer stays away until asked, and then comes back.
-      absences = absences.filter(
-        ({ id, deadAt, backAt = Infinity }) => id === selected || backAt >= deadAt + SETTLE_MS,
+      const brief = absences.filter(
+        ({ id, deadAt, backAt = Infinity }) => id !== selected && backAt < deadAt + SETTLE_MS,
       );
+      absences = absences.filter((each) => !brief.includes(each));
+      early = brief[0]?.id ?? early;
       const absence =
         absences.find(({ id }) => id === selected) ??
         absences.find(({ backAt }) => backAt !== undefined) ??
         absences[0];
       if (absence === undefined) {
+        const tooSoon = early !== undefined && `${nameOf(early)} came back too soon for a replay.`;
         return {
           say:
             closed === undefined
-              ? 'One volunteer: close your laptop, and keep it closed until this screen tells you by name to open it.'
+              ? paragraph('One volunteer: close your laptop until this screen tells you by name to open it.', tooSoon)
               : `${nameOf(closed)}'s laptop is closed. Who will notice?`,
           isOver: false,
-          conclude: () => ({ say: 'No laptop went silent for long enough to be declared dead.', replay: [] }),
+          conclude: () => ({ say: tooSoon || 'The projector has not declared a closed laptop dead.', replay: [] }),
         };
       }
       const absent = absences.filter(({ backAt }) => backAt === undefined);
@@ -77,6 +84,6 @@ export const lid: Act = {
 function recovery({ id, backAt }: Absence, snapshot: Snapshot, name: string): string | undefined {
   if (backAt !== undefined) return `${name} is alive again.`;
   return isReporting(id, snapshot)
-    ? `${name}'s laptop is open, but nobody pings the dead. How will it find out?`
+    ? `${name}'s laptop is open, but its peers have stopped pinging it. How will it find out?`
     : undefined;
 }

@@ -24,11 +24,16 @@ export const loss: Act = {
   fault: () => ({ loss: 0.3 }),
   rumorAt: WRITE_AT_MS,
   begin(initial) {
+    const away = new Set<NodeId>();
     const ever = { alive: new Set<NodeId>(), suspect: new Set<NodeId>(), dead: new Set<NodeId>() };
     return (snapshot) => {
       const { at, dots } = snapshot;
       const spread = new Spread(initial, snapshot);
-      for (const { id, belief } of dots) if (spread.members.includes(id)) ever[belief].add(id);
+      for (const { id, belief } of dots) {
+        // A phone that is locked is declared dead with or without packet loss.
+        if (snapshot.reports.has(id) && !isReporting(id, snapshot)) away.add(id);
+        if (spread.members.includes(id) && !away.has(id)) ever[belief].add(id);
+      }
       const isOver = at >= FAULT_END_MS;
       return {
         say:
@@ -43,7 +48,8 @@ export const loss: Act = {
           const share = spread.reached.length / (spread.members.length - spread.silent.length);
           const isSettled = share === 1 || (isOver && share >= 0);
           const probes =
-            `Meanwhile, the projector suspected ${ever.suspect.size} of you, ` + `and declared ${ever.dead.size} dead.`;
+            `Meanwhile, the projector suspected ${ever.suspect.size} of the running nodes, ` +
+            `and declared ${ever.dead.size} dead.`;
           return {
             say: paragraph(spread.summary(), probes),
             right: isSettled ? [0.5, 0.85].filter((bound) => share >= bound).length : undefined,
@@ -63,8 +69,8 @@ type Sides = Readonly<Record<Plan, readonly NodeId[]>>;
 
 export const cut: Act = {
   question:
-    'In a partition, the side with the higher IDs writes "lunch is pizza". Later, the other side writes "sushi", ' +
-    'with the same version. What is lunch after the partition heals?',
+    'In a partition, one side writes "lunch is pizza". Later, the side with the lower IDs writes "sushi". ' +
+    'The versions tie. What does the merge from step 03 keep?',
   answers: ['pizza', 'sushi', 'each side keeps its plan'],
   fault: (ids) => ({ cut: ids[Math.ceil(ids.length / 2)] ?? 0 }),
   begin(initial) {
@@ -93,7 +99,9 @@ export const cut: Act = {
         write: at >= WRITE_AT_MS && !isHealed ? nextWrite(sides, held, snapshot) : undefined,
         stateOf: (id) => (at < FAULT_DELAY_MS ? undefined : planOf(id, snapshot)),
         partOf(id) {
-          if (snapshot.reports.get(id)?.lunch === undefined) return [];
+          if (snapshot.reports.get(id)?.lunch === undefined) {
+            return at < FAULT_DELAY_MS ? [] : ['No lunch plan has reached your node since it last started.'];
+          }
           return [isHealed ? 'The partition has healed.' : 'The network is partitioned. What does your neighbor see?'];
         },
         conclude: () => concludePartition(initial, sides, before, snapshot, isOver),
@@ -165,7 +173,7 @@ function concludePartition(
   });
   const isByRule = winner === 'pizza' && stale.length === 0;
   const ending = isByRule
-    ? 'After it heals, they converge. The versions tie, so the higher writer ID wins, and sushi is lost.'
+    ? paragraph('After it heals, the higher writer ID wins the tie, and sushi is lost.', missing)
     : say;
   const counts = PLANS.map((plan) => `${plan} for ${holders(ids, plan, before).length}`).join(' of you, and ');
   return {
@@ -174,7 +182,8 @@ function concludePartition(
     replay: [frame(`During the partition, the replicas diverge: lunch is ${counts}.`, before), frame(ending, after)],
     partOf(id) {
       if (stale.includes(id)) return [`Your node had not switched to ${winner} by the end.`];
-      if (planOf(id, before) === loser) return [`It said ${loser} during the partition. That write was lost.`];
+      if (planOf(id, after) === 'silent') return [`While your node was away, ${winner} won.`];
+      if (planOf(id, before) === loser) return [`Your node held ${loser} during the partition. That write was lost.`];
       return planOf(id, before) === winner ? [`The other side's ${loser} was lost.`] : [];
     },
   };

@@ -41,7 +41,11 @@ class OutageStory {
     this.#name = nameOf(laptop);
     this.#nameOf = nameOf;
     this.#peers = [projector, ...dots.map(({ id }) => id)].filter((id) => id !== laptop);
-    this.#reports = new Map([...reports].filter(([, { subject }]) => subject === laptop));
+    const usable = [...reports].filter(([id, { subject, hasRestarted, outage }]) => {
+      const hasForgotten = hasRestarted === true && id !== laptop && outage?.suspect === undefined;
+      return subject === laptop && !hasForgotten;
+    });
+    this.#reports = new Map(usable);
     this.missing = missingReports(
       this.#peers.filter((id) => !this.#reports.has(id)),
       nameOf,
@@ -133,8 +137,8 @@ class OutageStory {
     const source = this.#refutationSource();
     const say = paragraph(
       source === undefined
-        ? `${this.#name} refutes the verdict, but has not reported how.`
-        : `${this.#name} learns of it ${source}, and refutes it.`,
+        ? `${this.#name} is back, but has not reported how it found out.`
+        : `${this.#name} learns ${source} that it was declared dead, and refutes that.`,
       `${this.#share(convinced)} see ${this.#name} alive again.`,
     );
     const stateOf = (id: NodeId): MemberState => {

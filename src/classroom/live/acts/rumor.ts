@@ -11,7 +11,7 @@ const LESSON = 'Redundant pushes are the subject of step 04.';
 
 export const rumor: Act = {
   question:
-    'Each node pushes a rumor to random peers, until three in a row knew it already. ' +
+    'Each node pushes a rumor to random peers, until three in a row already know it. ' +
     'How often does the average node receive it?',
   answers: ['about once', 'about twice', 'three times or more'],
   rumorAt: 0,
@@ -94,13 +94,15 @@ export class Spread {
       if (tally === undefined) return ['The rumor had not reached your node by the end.'];
       return [`Your node received the rumor ${times(tally.received)}, but did not store it.`];
     }
-    if (tally === undefined) return this.sourceOf(id);
+    const told = this.#toldBy(id);
+    const result =
+      told.length > 0
+        ? `You told ${listNames(told, this.#initial.nameOf)}.`
+        : `${this.#waste(', including you,')} ${LESSON}`;
+    if (tally === undefined || !isReporting(id, this.#snapshot)) return [...this.sourceOf(id), result];
     const pusher = hasOwnPush === true ? 'your code ' : '';
     const pushes = tally.pushed === 0 ? 'never pushed it' : `${pusher}pushed it ${times(tally.pushed)}`;
-    const counts = `Your node received it ${times(tally.received)}, and ${pushes}.`;
-    const told = this.#toldBy(id);
-    if (told.length > 0) return [...this.sourceOf(id), counts, `You told ${listNames(told, this.#initial.nameOf)}.`];
-    return [...this.sourceOf(id), counts, `${this.#waste(', including you,')} ${LESSON}`];
+    return [...this.sourceOf(id), `Your node received it ${times(tally.received)}, and ${pushes}.`, result];
   }
 
   replay(): Frame[] {

@@ -2,6 +2,6 @@
 export const SHARING_NOTICE = [
   'Only the instructor sees your step, gap, number of passing tests, first failing test, and time since you last ' +
     'edited or made progress.',
-  'The class gets your name, guesses, help requests, solved steps, and what your node does in a demonstration. ' +
+  'The class gets your name, votes, help requests, solved steps, and what your node does in a demonstration. ' +
     'Your code is never shared.',
 ];

@@ -24,7 +24,7 @@ function join(): void {
   // A phone keeps its seat when the page is reloaded.
   const seat = sessionStorage.getItem('seat') ?? randomSeat();
   sessionStorage.setItem('seat', seat);
-  pollSeat(`${SEAT_PATH}${location.search}`, () => ({ seat, badge }), show);
+  pollSeat(`${SEAT_PATH}${location.search}`, () => ({ seat, badge, isPhone: true }), show);
 }
 
 function show(answer: SeatAnswer): void {

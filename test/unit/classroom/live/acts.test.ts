@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Snapshot } from '../../../../src/classroom/live/acts/act.ts';
+import type { ReceivedReport, Snapshot } from '../../../../src/classroom/live/acts/act.ts';
 import { ACTS, type ActName } from '../../../../src/classroom/live/acts/acts.ts';
-import type { Report } from '../../../../src/classroom/live/bulletin.ts';
 import type { Dot } from '../../../../src/classroom/live/view-types.ts';
 
 const NAMES = ['Ann', 'Ben', 'Cy', 'Dee', 'the projector'];
@@ -22,7 +21,12 @@ function begin(act: ActName) {
     closed: undefined,
     nameOf,
   });
-  return (seconds: number, beliefs: string, fields: Partial<Report>[] = [], heard: Snapshot['heard'] = new Map()) => {
+  return (
+    seconds: number,
+    beliefs: string,
+    fields: Partial<ReceivedReport>[] = [],
+    heard: Snapshot['heard'] = new Map(),
+  ) => {
     const at = seconds * 1_000;
     const reports = new Map(fields.map((each, id) => [id, { run: 1, sentAt: at, now: at, at, ...each }]));
     return getStatus({ at, dots: dotsOf(beliefs), heard, reports });
@@ -48,7 +52,7 @@ test('a part says "your code" only for own code, and "pushed" only for a push', 
       'Your node received it twice, and pushed it 4 times.',
       '2 of 4, including you, told nobody new. Redundant pushes are the subject of step 04.',
     ],
-    ['It came from Ann.'],
+    ['It came from Ann.', expect.stringContaining('told nobody new')],
     ['Your node received the rumor twice, but did not store it.'],
   ]);
   expect(outcome.right).toBe(1);
@@ -77,7 +81,7 @@ test.each(['asaa', 'adaa'])("a bystander's hiccup (%s) settles nothing", (belief
   expect(statusAt(30, 'aaaa')).toMatchObject({ isOver: false, say: expect.stringMatching(/^One volunteer/) });
 });
 
-test('the volunteer is the member that comes back, and not a phone that locked earlier', () => {
+test('the volunteer is the member that comes back, and not one that left earlier', () => {
   const statusAt = begin('lid');
   statusAt(5, 'daaa');
   expect(statusAt(10, 'daad').say).toBe('The projector has declared Ann and Dee dead. Ann: open your laptop now.');
@@ -108,4 +112,15 @@ test('a plan is not called lost while a node with a wrong merge still holds it',
     right: 0,
     say: 'Lunch is pizza on 3 of 4 screens. It is still sushi for Ann.',
   });
+});
+
+test('a phone that locks itself is not taken for the volunteer', () => {
+  const statusAt = begin('lid');
+  expect(statusAt(15, 'daaa', [{ isPhone: true, at: 0 }]).subject).toBeUndefined();
+  expect(statusAt(16, 'daaa', [{ at: 0 }]).subject).toBe(ANN);
+});
+
+test('a node that has forgotten the outage in a restart counts as a missing report', () => {
+  const reports = [{ subject: DEE, hasRestarted: true }, { subject: DEE }, { subject: DEE }];
+  expect(begin('lid')(10, 'aaad', reports).conclude().say).toContain('No report came from the projector and Ann.');
 });
