@@ -46,7 +46,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['Gossip ends with 97 of 100', ({ knowing, hot }) => knowing === 97 && hot === 0],
   ['Six messages to it were lost, and no node', ({ lost, believers }) => lost === 6 && believers === 0],
   ['three nodes have detected', ({ believers }) => believers === 3],
-  ['Gossip has told the rest', ({ believers, nodes }) => believers === nodes - 1],
+  ['398 of its 399 peers know', ({ believers }) => believers === 398],
   ['most pushes were redundant', ({ hot, duplicates, knowing }) => hot === 0 && duplicates > 2 * knowing],
   ['misses a probe, and is suspected', ({ suspecting, believers }) => suspecting > 0 && believers === 0],
   ['Its peers have declared it dead', ({ believers, nodes }) => believers === nodes - 1],

@@ -226,7 +226,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       const boxes = await page.evaluate(() => [...document.querySelectorAll('.slides > section')].map((one) => {
         const { left, top, width, height } = one.getBoundingClientRect();
         // That of a question waits for the hands.
-        const picture = one.querySelector('.stage gossip-sim:not(.guess *)')?.getBoundingClientRect();
+        const picture = one.querySelector('.stage gossip-sim:not(.guess *, .demo *)')?.getBoundingClientRect();
         return { left: Math.round(left), top: Math.round(top), right: left + width, bottom: top + height, share: picture === undefined ? undefined : picture.height / height };
       }));
       expect(boxes.every(({ left, top, right, bottom }) => left >= 0 && top >= 0 && right <= 1280 && bottom <= 720)).toBe(true);
