@@ -1,4 +1,4 @@
-import { loadNode, loadStandalone } from '../model/code.ts';
+import { loadNode, loadRuntime, loadStandalone } from '../model/code.ts';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { Scene } from '../../src/canvas/draw/scene.ts';
 import { parseScript } from '../../src/canvas/walkthrough/script.ts';
@@ -36,10 +36,13 @@ export class GossipWalkthrough extends HTMLElement {
     this.replaceChildren(...items);
 
     // The captions describe one run. The presenter's own code may pick different peers.
-    const walkthrough = await traceWalkthrough({ attributes: this, cues }, (settings) =>
-      this.hasAttribute('standalone')
-        ? loadStandalone(this.getAttribute('additions'))
-        : loadNode(settings, 'solutions'),
+    const walkthrough = await traceWalkthrough(
+      { attributes: this, cues },
+      (settings) =>
+        this.hasAttribute('standalone')
+          ? loadStandalone(this.getAttribute('additions'))
+          : loadNode(settings, 'solutions'),
+      loadRuntime,
     );
     for (const [index, row] of walkthrough.rows.entries()) {
       const scene = new Scene(walkthrough, SIZE).show(index);

@@ -1,11 +1,12 @@
 import { nearMiss } from '../../src/course/source/misnamed-steps.ts';
-import { fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { CLUSTER_STEP, fileOf, STEPS } from '../../src/course/content/steps.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
 import { callerNode } from '../../src/host/node/caller-node.ts';
 import { mistakes, reliable, standalone } from 'virtual:course';
 import { sortedByCoin } from './coin-sort.ts';
 import { simulatedNode, simulatedReliableNode } from './standalone.ts';
 import * as presenter from './presenter-code.ts';
+import type { Runtime } from '../../src/canvas/walkthrough/record-members.ts';
 import type { Settings } from '../../src/canvas/model/settings.ts';
 
 /** Whose code runs: the reference solutions, or the presenter's own (dev server only). */
@@ -59,6 +60,14 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
     throw new Error(`${where} could not be loaded: ${lastProblem ?? String(error)}`);
   }));
   return nodeIn(module, step, where, chooser);
+}
+
+/** The reference solution of step 08, with the runtime around its node. */
+export async function loadRuntime(): Promise<Runtime> {
+  const where = `solutions/${fileOf(CLUSTER_STEP)}`;
+  const load = solutions[`../../${where}`];
+  if (load === undefined) throw new Error(`${where} is missing.`);
+  return (await load()) as Runtime;
 }
 
 /** The node of rumor-mongering.ts, or with additions, of reliable-gossip.ts. Throws an error whose message can be shown if the file is withheld. */

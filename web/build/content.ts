@@ -2,12 +2,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { walkthroughsIn } from '../../src/canvas/walkthrough/script.ts';
+import { loadClusterCode } from '../../src/cluster/code.ts';
 import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { limitedLesson } from '../../src/course/content/hints.ts';
 import { filesIn, hasSolutions, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
-import { fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -105,5 +106,9 @@ async function walkthroughOf(step: Step): Promise<Walkthrough | undefined> {
   // A student edition has neither the deck nor the solution, but it has the data that was generated from them.
   if (script === undefined || !hasSolutions(ROOT, step.number)) return readWalkthrough(ROOT, step);
   // Only the recorded cards go into the page, so it does not matter whether the solution is released.
-  return traceWalkthrough(script, (run) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[run.step - 1]!));
+  return traceWalkthrough(
+    script,
+    (run) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[run.step - 1]!),
+    () => loadClusterCode(join(ROOT, 'solutions', fileOf(CLUSTER_STEP))),
+  );
 }

@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { walkthroughsIn } from '../../canvas/walkthrough/script.ts';
 import { traceWalkthrough } from '../../canvas/walkthrough/trace.ts';
+import { loadClusterCode } from '../../cluster/code.ts';
 import { readText, solutionOf } from '../../course/content/material.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, CLUSTER_STEP, fileOf, type Step } from '../../course/content/steps.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { regenerateCommand, type Finding } from './finding.ts';
@@ -22,8 +23,10 @@ export async function checkDiagram(root: string, step: Step, update: boolean): P
   try {
     const [script] = walkthroughsIn(readText(root, section));
     if (script === undefined) return [];
-    const { nodes, rows } = await traceWalkthrough(script, (run) =>
-      loadCode(join(root, 'solutions'), ALL_STEPS[run.step - 1]!),
+    const { nodes, rows } = await traceWalkthrough(
+      script,
+      (run) => loadCode(join(root, 'solutions'), ALL_STEPS[run.step - 1]!),
+      () => loadClusterCode(join(root, 'solutions', fileOf(CLUSTER_STEP))),
     );
     const solution = solutionOf(root, step);
     const known = gapNames(solution);

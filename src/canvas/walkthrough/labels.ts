@@ -9,6 +9,8 @@ const LOCAL_LABELS = {
   recovered: 'comes back',
   restarted: 'restarts',
   cooled: '',
+  join: 'join',
+  leave: 'leave',
 };
 
 export function describeEntry(entry: Entry, run: readonly Entry[]): RowEvent {

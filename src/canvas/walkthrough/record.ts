@@ -10,8 +10,8 @@ import { simulate, Simulation } from '../../sim/simulate.ts';
 import { readSettings, scenarioOf, type Attributes } from '../model/settings.ts';
 import type { Cue } from './script.ts';
 
-/** The trace has no event for one node's start of a round. */
-type Turn = Pick<TraceEvent, 'round' | 'at'> & { readonly type: 'turn'; readonly node: NodeId };
+/** The trace has no event for one node's start of a round, or for step 08's calls of `join` and `leave`. */
+type Turn = Pick<TraceEvent, 'round' | 'at'> & { readonly type: 'turn' | 'join' | 'leave'; readonly node: NodeId };
 
 export interface Entry {
   readonly event: Exclude<TraceEvent, { type: 'sent' | 'doubled' | 'learned' }> | Turn;

@@ -6,6 +6,7 @@ import type { Crowd, Row, RowEvent, Walkthrough } from '../../recording/walkthro
 import { readSettings, type Attributes, type Settings } from '../model/settings.ts';
 import { describeEntry, describeRead } from './labels.ts';
 import { recordRun, type Entry } from './record.ts';
+import { recordMembers, type Runtime } from './record-members.ts';
 import type { Cue, Script } from './script.ts';
 
 /** Beside those that the script names. A row that would need more skips time instead. */
@@ -25,13 +26,18 @@ interface Span {
 export async function traceWalkthrough(
   { attributes, cues }: Script,
   loadNode: (settings: Settings) => Promise<CreateNode>,
+  loadRuntime?: () => Promise<Runtime>,
 ): Promise<Walkthrough> {
   const rows: Row[] = [];
   for (const isProblem of [true, undefined]) {
     const own = cues.filter((cue) => cue.isProblem === isProblem);
     if (own.length === 0) continue;
     const run = isProblem === true ? problemAttributes(attributes) : attributes;
-    const reader = new RunReader(recordRun(run, own, await loadNode(readSettings(run))), own);
+    const isCluster = loadRuntime !== undefined && run.getAttribute('seeds') !== null;
+    const entries = isCluster
+      ? recordMembers(run, await loadRuntime())
+      : recordRun(run, own, await loadNode(readSettings(run)));
+    const reader = new RunReader(entries, own);
     for (const cue of own) {
       const row = reader.rowFor(cue, cues.indexOf(cue) + 1);
       const startsOver = cue === own[0] && rows.length > 0;

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
+import * as runtime from '../../../solutions/08-cluster/cluster.ts';
 import * as reliable from '../../../solutions/reliable-gossip.ts';
 import type { Point } from '../../../src/canvas/model/place.ts';
 import { pointOn, RADIUS, SceneLayout, type Box, type Line } from '../../../src/canvas/walkthrough/layout.ts';
@@ -38,8 +39,11 @@ test.each([
 
 function trace(script: Script) {
   const additions = script.attributes.getAttribute('additions')?.split(' ');
-  return traceWalkthrough(script, async ({ step }) =>
-    additions ? simulatedReliableNode(reliable, additions) : loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!),
+  return traceWalkthrough(
+    script,
+    async ({ step }) =>
+      additions ? simulatedReliableNode(reliable, additions) : loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!),
+    async () => runtime,
   );
 }
 

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
+import * as runtime from '../../../solutions/08-cluster/cluster.ts';
 import * as reliable from '../../../solutions/reliable-gossip.ts';
 import { walkthroughProblems } from '../../../src/authoring/verify/walkthrough-checks.ts';
 import { parseScript, walkthroughsIn, type Script } from '../../../src/canvas/walkthrough/script.ts';
@@ -15,7 +16,11 @@ import { describeRow, durationOf, frameAt, timeOf, visibleEvents } from '../../.
 function trace(script: Script) {
   const additions = script.attributes.getAttribute('additions')?.split(' ');
   if (additions !== undefined) return traceWalkthrough(script, async () => simulatedReliableNode(reliable, additions));
-  return traceWalkthrough(script, ({ step }) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!));
+  return traceWalkthrough(
+    script,
+    ({ step }) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[step - 1]!),
+    async () => runtime,
+  );
 }
 
 function scripted(attributes: Record<string, string>, script: string) {
