@@ -5,6 +5,7 @@ import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository } from 'virtual:course';
 import { GossipDecision } from './element/gossip-decision.ts';
+import { GossipReplicas } from './element/gossip-replicas.ts';
 import { GossipSim } from './element/gossip-sim.ts';
 import { GossipWalkthrough } from './element/gossip-walkthrough.ts';
 import { deckOf, pathIn } from './sections.ts';
@@ -41,6 +42,7 @@ let room: RoomSlides | undefined;
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
+customElements.define('gossip-replicas', GossipReplicas);
 customElements.define('gossip-walkthrough', GossipWalkthrough);
 const run = linkedRunSlide(query);
 if (run === undefined) fill(document.querySelector('.slides')!);

@@ -17,7 +17,7 @@ function keysOf(text: string): string | undefined {
       'it plays a simulation instead. If the network fails midway, go back until this slide returns, and then on.'
     );
   if (text.includes('<gossip-decision')) return 'Right arrow shows the runs, and then marks the winner.';
-  if (text.includes('<gossip-walkthrough')) return 'Right arrow shows the next row. Left arrow goes back.';
+  if (/<gossip-(walkthrough|replicas)/.test(text)) return 'Right arrow shows the next row. Left arrow goes back.';
   if (text.includes('class="pair fragment'))
     return 'Right arrow runs both. Discuss, then press it again for the answer.';
   const [simulation, other] = text.match(SIMULATION) ?? [];

@@ -16,6 +16,7 @@ import type { Decision } from '../src/course/claims/decision.ts';
 import type { Figure } from '../src/course/claims/measures.ts';
 import type { Gain, ViewName } from '../src/recording/recording.ts';
 import type { RunRecording } from '../src/runner/playback/record-run.ts';
+import type { TryJob } from '../src/runner/playback/try-application.ts';
 import type { Spot } from '../src/course/scenario/replay.ts';
 import type { NodeHistory } from '../src/recording/events/history.ts';
 import type { Inspection } from '../src/recording/session.ts';
@@ -135,6 +136,7 @@ export interface RunnerApi {
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
   /** Repeats an experiment's run to measure it, with `flags` added to its command. */
   conclude: (files: Files, experiment: Prediction, prediction: string) => Promise<Conclusion>;
+  tryApplication: (files: Files, request: TryJob['request']) => Promise<TryJob['result']>;
   /** Measures one run of a decision. */
   trial: (files: Files, decision: Decision, value: string, seed: number) => Promise<Figure[]>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */

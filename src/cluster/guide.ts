@@ -27,6 +27,8 @@ export class Guide {
   view: 'beliefs' | 'values' = 'beliefs';
   /** One side of the partition, while there is one. */
   partitioned: readonly NodeId[] | undefined;
+  /** The guide has shown the lost write, and offered step 10. */
+  hasOfferedFix = false;
   readonly #isInWatchMode: boolean;
   readonly #writes: Write[] = [];
   /** The latest write on each side of the latest partition, the older one first. */
@@ -135,8 +137,9 @@ export class Guide {
     const agreement = `All hold ${updateText(common)}`;
     const lost = this.#rivals.findLast((rival) => rival.value !== common.value);
     if (lost === undefined) return `${agreement}. Press c to partition the network.`;
-    const quit = this.#isInWatchMode ? 'q continues.' : 'q quits.';
+    const quit = this.#isInWatchMode ? 'Press Enter.' : 'q quits.';
     const next = this.#rivals.length < 2 ? 'c partitions.' : quit;
+    this.hasOfferedFix ||= this.#isInWatchMode && next === quit;
     const loser = updateOf(situation, lost);
     if (loser === undefined || compareUpdates(common, loser) <= 0) {
       return `${agreement}. ${writeText(situation, lost)} is lost: no live node had it. ${next}`;

@@ -42,8 +42,8 @@ export interface LiveOptions {
   readonly onOthers: (others: Others) => void;
 }
 
-/** Shows a cluster as it runs, and does to it what keys ask for. Ends when somebody presses q. */
-export async function showLive(options: LiveOptions): Promise<void> {
+/** Shows a cluster as it runs, and does to it what keys ask for. Resolves to whether the learner asked for step 10. */
+export async function showLive(options: LiveOptions): Promise<boolean> {
   const { cluster, maker, round } = options;
   const io = processIo();
   const unicode = knowsUnicode(io.env, io.platform);
@@ -92,7 +92,7 @@ export async function showLive(options: LiveOptions): Promise<void> {
   await new Promise<void>((quit) => {
     const stopListening = listenToKeys(io.stdin, (key) => {
       hand.press(key);
-      if (hand.hasQuit) {
+      if (hand.hasQuit || hand.wantsFix) {
         stopListening();
         return quit();
       }
@@ -102,12 +102,14 @@ export async function showLive(options: LiveOptions): Promise<void> {
   clearInterval(timer);
   clock.setRunning(false);
   screen.close();
+  return hand.wantsFix;
 }
 
 /** What somebody at the keys has done so far, and is told. */
 class Hand {
   /** In menu order. */
   static readonly keys: readonly Binding<Hand>[] = [
+    { keys: ['return'], help: 'after a lost write: step 10', isAvailable: (hand) => hand.guide.hasOfferedFix, label: () => 'fix the lost write', run: (hand) => (hand.wantsFix = true) },
     { keys: ['k'], help: 'kill the selected node', label: () => 'kill', run: (hand) => hand.#kill() },
     { keys: DIGITS, help: 'select a node by ID', label: () => 'select', run: (hand, key) => hand.#choose(key) },
     { keys: ['left', 'right'], aliases: ['up', 'down', 'tab'], help: 'previous or next node', run: (hand, key) => hand.#selectNeighbor(key) },
@@ -131,6 +133,7 @@ class Hand {
   readonly guide: Guide;
   helpPage: number | undefined;
   hasQuit = false;
+  wantsFix = false;
   #report: RoundReport | undefined;
   readonly #options: LiveOptions;
   #mark: NodeId = 0;

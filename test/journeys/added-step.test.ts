@@ -56,7 +56,7 @@ test.runIf(HAS_TERMINAL)('a step added with its own files and one registration w
   workshop.write(file, workshop.read(file).replace(/throw new Error.*/, 'return Math.max(0, size - 1);'));
   await watch.shows('all 2 pass');
   watch.press('n');
-  await watch.shows('You finished the last step.');
+  await watch.shows('Export your code as a library');
   watch.press('\x03');
   await watch.ended;
 

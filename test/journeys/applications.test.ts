@@ -27,9 +27,25 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.node')));
   const watch = workshop.terminal('start', '10', '--no-open');
   await watch.shows('so one like is lost');
-  await watch.shows(/likes given; |\d+ of \d+ live nodes show/);
+  await watch.shows('replica 0: wrong');
+  const moves = [
+    ['y', 'The replicas start'],
+    ['l', 'takes a like'],
+    ['s', 'All replicas sync'],
+    ['r', 'restarts empty'],
+    ['l', 'takes a like'],
+    ['s', 'agree on a wrong answer'],
+  ] as const;
+  for (const [key, text] of moves) {
+    watch.press(key);
+    await watch.shows(text);
+  }
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
-  await watch.shows('createCart');
+  await watch.shows('agree on the right answer');
+  watch.press('y');
+  await watch.shows('200 likes given; 200 counted');
+  watch.press('n');
+  await watch.shows('The obvious shopping cart');
   watch.press('\x03');
   await watch.ended;
 

@@ -57,11 +57,11 @@ test.runIf(HAS_TERMINAL)(
       }
       watch.press('n');
       if (following?.optional === true) {
-        await watch.shows(`Press ${following.number} for an optional challenge`);
+        await watch.shows(`for step ${String(following.number).padStart(2, '0')}: `);
         watch.press(String(following.number));
       }
     }
-    await watch.shows('You finished the last step.');
+    await watch.shows('Export your code as a library');
     watch.press('\x03');
     expect(await watch.ended).toBe(0);
 

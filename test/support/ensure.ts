@@ -13,6 +13,7 @@ export interface Explanation extends Omit<Told, 'given' | 'replay'> {
   /** Replaces `because` below the test's example, if `because` may be true only of the check's own case. */
   readonly rule?: string | undefined;
   readonly replay?: () => string | undefined;
+  readonly picture?: FailedInput['picture'];
   /** The failure is about the last event with a line that matches. Without it, about the last event. */
   readonly about?: RegExp;
   /** The gap that this failure points to, if it is not the first one that the test declares. */
@@ -40,7 +41,7 @@ export class Explained extends Error {
     this.stack = [this.message, ...(TEST_FRAME.exec(this.stack ?? '') ?? [])].join('\n');
     this.#explanation = explanation;
     // A test that shrinks its input throws this error only after it has tried others.
-    this.#input = currentInput(explanation.about);
+    this.#input = { ...currentInput(explanation.about), ...(explanation.picture && { picture: explanation.picture }) };
     noteFailure(this);
   }
 

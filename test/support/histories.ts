@@ -1,25 +1,22 @@
 /** Plays histories of requests, deliveries and restarts on a model of the store, and reports a minimal failing one. */
 import { withoutWorld } from '../../src/host/node/forbid-globals.ts';
 import { FunctionFault } from '../../src/host/node/node-fault.ts';
+import { filterOutput } from '../../src/host/node/output.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { FURTHER_CASE } from '../../src/runner/tests/explanation.ts';
 import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
-import type { Store } from '../../src/sim/clients/applications.ts';
-import {
-  keyAt,
-  randomHistories,
-  type Arguments,
-  type Event,
-  type History,
-  type Request,
-  type Subset,
-} from './history-generator.ts';
+import { Cluster, record, type Replicas } from '../../src/sim/histories/cluster.ts';
+import { USE_COUNTERS, Violation } from '../../src/sim/histories/history.ts';
+import type { Event, History, Judge, Move, Replica, Request, Rules } from '../../src/sim/histories/history.ts';
+import { StoreModel, type Write } from '../../src/sim/histories/store-model.ts';
+import type { StoryEvent } from '../../src/sim/histories/story.ts';
+import { failureFrames } from '../../src/recording/replicas/frames.ts';
+import { keyAt, randomHistories } from './history-generator.ts';
 import { shrink } from './history-shrinker.ts';
-import { describeDelivery, explainConflict, mainConflict, narrate, type StoryEvent } from './history-story.ts';
+import { narrate } from './history-story.ts';
 import { seeded } from './seed.ts';
 import { shortHistories } from './short-histories.ts';
 import { explained, type Explanation } from './step-test.ts';
-import { StoreModel, type Write } from './store-model.ts';
 import { SAME_PROCESS } from '../../src/course/challenge/private-modules.ts';
 
 /** Starting the watchdog costs more than a short history, so it guards several at once. */
@@ -29,9 +26,6 @@ const SHARED_VARIABLES =
   'one process can have many stores, such as one per user. They share your top-level variables, ' +
   'so keep state inside the create function';
 const MAX_EXAMPLE_EVENTS = 14;
-const USE_COUNTERS =
-  'not available, because runs must be reproducible. ' +
-  'For a unique ID, combine `store.process` with a counter. To order edits, number them';
 
 /** Everything on one replica reaches another. */
 export const sync = (from: number, at: number): Event => ({ type: 'delivery', from, at });
@@ -49,40 +43,6 @@ export function restartWithData(at: number, index?: number): Event {
   return { type: 'restart', at, findsData: index === undefined ? (keys) => keys : keyAt(index) };
 }
 
-export interface Replica<App, Change> {
-  readonly name: string;
-  readonly app: App;
-  /** The changes whose writes it has in full, and those that may have influenced it in any way. */
-  readonly received: Set<Change>;
-  readonly heardOf: Set<Change>;
-  has(this: void, write: Write): boolean;
-}
-
-/** Adds a sentence to the story, followed by the writes that `action` made. Returns those writes. */
-export type Tell = (sentence: string, action: () => void) => readonly Write[];
-
-/** Judges one history. Its methods throw a `Violation`. */
-export interface Judge<App, Change> {
-  start(store: Store): App;
-  serve(replica: Replica<App, Change>, request: Request, tell: Tell): void;
-  /** Returns what the replica shows. `isFinal` means that every write has reached every replica. */
-  inspect(replica: Replica<App, Change>, isFinal: boolean): string;
-}
-
-export interface Rules<App, Change> {
-  judge(history: History): Judge<App, Change>;
-  readonly arguments: Arguments;
-}
-
-export class Violation extends Error {
-  readonly explanation: Explanation;
-
-  constructor(did: string, expected: string, because: string) {
-    super(did);
-    this.explanation = { did, expected, because };
-  }
-}
-
 export function ensureHistories<App, Change>(
   rules: Rules<App, Change>,
   replicas: number,
@@ -90,7 +50,7 @@ export function ensureHistories<App, Change>(
 ): void {
   const examples = scripted.map((events) => ({ replicas, events }));
   const generated = randomHistories(examples, rules.arguments, seeded(10));
-  ensureAll(examples, [generated], (history) => new Cluster(rules.judge(history), history).play());
+  ensureAll(examples, [generated], (history) => playOnCluster(rules, history));
 }
 
 /** Plays every short history of these requests, partial deliveries and a restart. */
@@ -98,7 +58,7 @@ export function ensureShortHistories<App, Change>(rules: Rules<App, Change>, req
   const missingKeys = new Map<History, readonly number[]>();
   const groups = shortHistories(requests, (history) => missingKeys.get(history)!);
   ensureAll([], groups, (history) =>
-    new Cluster(rules.judge(history), history).play((model) => {
+    playOnCluster(rules, history, (model) => {
       missingKeys.set(history, [model.missing(1, 0).length, model.missing(0, 1).length]);
     }),
   );
@@ -111,50 +71,115 @@ export function ensureSeparateStores<App, Change>(rules: Rules<App, Change>, scr
   ensureAll(examples, [generated], (history) => playOnStores(rules, history));
 }
 
-function playOnStores<App, Change>(rules: Rules<App, Change>, history: History): Failure | undefined {
-  const process = {};
-  const stores = new Map<number, { judge: Judge<App, Change>; replica: Replica<App, Change>; model: StoreModel }>();
-  const story: StoryEvent[] = [];
-
-  function open(at: number) {
-    const [judge, model] = [rules.judge(history), new StoreModel(history)];
-    const name = `store ${String.fromCharCode('A'.charCodeAt(0) + stores.size)}`;
-    const app = judge.start(Object.defineProperty(model.start(0), SAME_PROCESS, { value: process }));
-    const replica = { name, app, has: () => true, received: new Set<Change>(), heardOf: new Set<Change>() };
-    stores.set(at, { judge, replica, model });
-    return { judge, replica, model };
-  }
-
+function playOnCluster<App, Change>(
+  rules: Rules<App, Change>,
+  history: History,
+  beforeFinalSync?: (model: StoreModel) => void,
+): Failure | undefined {
+  const open = (): Cluster<App, Change> => new Cluster(rules.judge(history), history);
+  const cluster = open();
   try {
-    for (const event of history.events) {
-      if (event.type !== 'request') continue;
-      const { judge, replica, model } = stores.get(event.at) ?? open(event.at);
-      judge.serve(replica, event, (sentence, action) => record(story, model, { sentence }, action));
-      if (!history.isUnobserved) for (const each of stores.values()) each.judge.inspect(each.replica, false);
-    }
-    for (const { judge, replica } of stores.values()) judge.inspect(replica, true);
+    cluster.start();
+    for (const event of history.events) cluster.play(event);
+    beforeFinalSync?.(cluster.model);
+    cluster.play({ type: 'sync' });
     return undefined;
   } catch (error) {
-    if (!(error instanceof Violation)) throw error;
-    const { did, expected, because } = error.explanation;
+    if (!(error instanceof Violation || error instanceof FunctionFault)) throw error;
+    const explanation =
+      error instanceof Violation
+        ? { ...error.explanation, ...(cluster.hasFoundData && { because: EXISTING_DATA }) }
+        : {
+            did: error.message,
+            expected: 'the types declared in applications.ts',
+            because: 'the store and the users rely on those types',
+          };
+    const order = history.listsNewestFirst ? ['store.keys lists the newest key first'] : [];
     return () => ({
-      given: narrate(story, []),
-      did,
-      expected,
-      because: stores.size > 1 ? SHARED_VARIABLES : because,
+      ...explanation,
+      given: [...order, ...narrate(cluster.storyWithConflict(), cluster.initialWrites)],
+      picture: pictureOf(() => failureFrames(rules, open, history.events)),
     });
   }
 }
 
-/** Adds an event to the story, with the writes that `action` made. Returns those writes. */
-function record(story: StoryEvent[], { writes }: StoreModel, event: StoryEvent, action: () => void): readonly Write[] {
-  const before = writes.length;
+function playOnStores<App, Change>(rules: Rules<App, Change>, history: History): Failure | undefined {
+  const open = (): SeparateStores<App, Change> => new SeparateStores(rules, history);
+  const stores = open();
   try {
-    action();
-  } finally {
-    story.push({ ...event, writes: writes.slice(before) });
+    for (const event of history.events) stores.play(event);
+    stores.play({ type: 'sync' });
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof Violation)) throw error;
+    return () => ({
+      ...error.explanation,
+      ...(stores.replicas.length > 1 && { because: SHARED_VARIABLES }),
+      given: narrate(stores.story, []),
+      picture: pictureOf(() => failureFrames(rules, open, history.events)),
+    });
   }
-  return writes.slice(before);
+}
+
+/** Drawing runs the code again. That must print nothing, and must not replace the failure with another. */
+function pictureOf(draw: () => ReturnType<typeof failureFrames>): Explanation['picture'] {
+  const restoreOutput = filterOutput(() => '');
+  try {
+    const frames = withoutWorld(() => stopIfEndless(patienceSeconds() * 1000, draw), USE_COUNTERS);
+    return frames.length === 0 ? undefined : { frames };
+  } catch {
+    return undefined;
+  } finally {
+    restoreOutput();
+  }
+}
+
+/** Each store is opened by its first request. */
+class SeparateStores<App, Change> implements Replicas<App, Change> {
+  readonly replicas: Replica<App, Change>[] = [];
+  readonly story: StoryEvent[] = [];
+  readonly conflicts = [];
+  current = 0;
+  readonly #rules: Rules<App, Change>;
+  readonly #history: History;
+  readonly #process = {};
+  readonly #stores: { at: number; judge: Judge<App, Change>; model: StoreModel }[] = [];
+
+  constructor(rules: Rules<App, Change>, history: History) {
+    this.#rules = rules;
+    this.#history = history;
+  }
+
+  heldBy(index: number): Write[] {
+    return this.#stores[index]!.model.heldBy(0);
+  }
+
+  play(move: Move): void {
+    if (move.type === 'sync') this.#inspect(true);
+    if (move.type !== 'request') return;
+    if (!this.#stores.some(({ at }) => at === move.at)) this.#open(move.at);
+    this.current = this.#stores.findIndex(({ at }) => at === move.at);
+    const { judge, model } = this.#stores[this.current]!;
+    judge.serve(this.replicas[this.current]!, move, (sentence, action) =>
+      record(this.story, model, { sentence }, action),
+    );
+    if (!this.#history.isUnobserved) this.#inspect(false);
+  }
+
+  #open(at: number): void {
+    const [judge, model] = [this.#rules.judge(this.#history), new StoreModel(this.#history)];
+    const name = `store ${String.fromCharCode('A'.charCodeAt(0) + this.#stores.length)}`;
+    const app = judge.start(Object.defineProperty(model.start(0), SAME_PROCESS, { value: this.#process }));
+    this.replicas.push({ name, app, has: () => true, received: new Set(), heardOf: new Set() });
+    this.#stores.push({ at, judge, model });
+  }
+
+  #inspect(isFinal: boolean): void {
+    for (const [index, { judge }] of this.#stores.entries()) {
+      this.current = index;
+      judge.inspect(this.replicas[index]!, isFinal);
+    }
+  }
 }
 
 /** Words a failure. Most are never shown, because shrinking finds a simpler one. */
@@ -199,145 +224,4 @@ function* batchesOf(groups: Iterable<Iterable<History>>): Generator<History[]> {
     }
     if (batch.length > 0) yield batch;
   }
-}
-
-class Cluster<App, Change> {
-  readonly #judge: Judge<App, Change>;
-  readonly #history: History;
-  readonly #model: StoreModel;
-  readonly #replicas: Replica<App, Change>[] = [];
-  readonly #story: StoryEvent[] = [];
-  /** For each of the model's conflicts, the index of the story event that resolved it. */
-  readonly #conflictEvents: number[] = [];
-  #initialWrites: readonly Write[] = [];
-  #hasFoundData = false;
-
-  constructor(judge: Judge<App, Change>, history: History) {
-    this.#judge = judge;
-    this.#history = history;
-    this.#model = new StoreModel(history);
-  }
-
-  play(beforeFinalSync?: (model: StoreModel) => void): Failure | undefined {
-    const { replicas, events, isUnobserved } = this.#history;
-    try {
-      for (let node = 0; node < replicas; node++) this.#start(node);
-      this.#initialWrites = [...this.#model.writes];
-      for (const event of events) {
-        this.#apply(event);
-        if (!isUnobserved) this.#judge.inspect(this.#replicas[event.at]!, false);
-      }
-      beforeFinalSync?.(this.#model);
-      this.#settle();
-      return undefined;
-    } catch (error) {
-      if (error instanceof Violation) {
-        const because = this.#hasFoundData ? EXISTING_DATA : error.explanation.because;
-        return () => ({ ...error.explanation, given: this.#narrate(), because });
-      }
-      if (!(error instanceof FunctionFault)) throw error;
-      const because = 'the store and the users rely on those types';
-      return () => ({
-        given: this.#narrate(),
-        did: error.message,
-        expected: 'the types declared in applications.ts',
-        because,
-      });
-    }
-  }
-
-  #start(node: number, findsData?: Subset): void {
-    const store = this.#model.start(node);
-    const known = { received: new Set<Change>(), heardOf: new Set<Change>() };
-    for (const [from, sender] of this.#replicas.entries()) {
-      if (findsData === undefined || from === node) continue;
-      const { arrived, delayed } = this.#model.deliver(from, node, findsData);
-      noteDelivery(sender, known, delayed.length === 0);
-      if (arrived.length === 0) continue;
-      this.#hasFoundData = true;
-      const keys = describeDelivery(arrived, delayed);
-      this.#tellDelivery(`replica ${node} receives ${keys} from ${sender.name} before your code runs`);
-    }
-    const has = (write: Write): boolean => this.#model.hasReached(write, node);
-    const create = (): void => {
-      this.#replicas[node] = { name: `replica ${node}`, app: this.#judge.start(store), has, ...known };
-    };
-    if (findsData === undefined) create();
-    // The story mentions the creation only if it wrote something.
-    else if (this.#tell({ sentence: 'it starts', isStartUp: true }, create).length === 0) this.#story.pop();
-  }
-
-  #apply(event: Event): void {
-    const replica = this.#replicas[event.at]!;
-    if (event.type === 'request') {
-      this.#judge.serve(replica, event, (sentence, action) => this.#tell({ sentence }, action));
-    } else if (event.type === 'delivery') {
-      const { arrived, delayed } = this.#model.deliver(event.from, event.at, event.subset);
-      if (arrived.length === 0 && delayed.length > 0) return;
-      const sender = this.#replicas[event.from]!;
-      noteDelivery(sender, replica, delayed.length === 0);
-      const sentence = `${replica.name} receives ${describeDelivery(arrived, delayed)} from ${sender.name}`;
-      this.#tellDelivery(sentence);
-    } else if (this.#isBackedUp(replica)) {
-      const sentence = `${replica.name} restarts empty`;
-      if (event.findsData === undefined)
-        return void this.#tell({ sentence, isStartUp: true }, () => this.#start(event.at));
-      this.#story.push({ sentence });
-      this.#start(event.at, event.findsData);
-    }
-  }
-
-  #tellDelivery(sentence: string): void {
-    while (this.#conflictEvents.length < this.#model.conflicts.length) this.#conflictEvents.push(this.#story.length);
-    this.#story.push({ sentence });
-  }
-
-  #tell(event: StoryEvent, action: () => void): readonly Write[] {
-    return record(this.#story, this.#model, event, action);
-  }
-
-  #isBackedUp(replica: Replica<App, Change>): boolean {
-    const others = this.#replicas.filter((other) => other !== replica);
-    return [...replica.received].every((change) => others.some(({ received }) => received.has(change)));
-  }
-
-  /** Replica 0 collects every write, and then hands them out. */
-  #settle(): void {
-    const others = [...this.#replicas.keys()].slice(1);
-    const trips = [...others.map((node) => [node, 0] as const), ...others.map((node) => [0, node] as const)];
-    for (const [from, to] of trips) {
-      this.#model.deliver(from, to);
-      noteDelivery(this.#replicas[from]!, this.#replicas[to]!, true);
-    }
-    if (others.length > 0) this.#tellDelivery('all replicas sync');
-    const shown = new Set(this.#replicas.map((replica) => this.#judge.inspect(replica, true)));
-    if (shown.size === 1) return;
-    const did = `the replicas show ${[...shown].join(' and ')}`;
-    throw new Violation(did, 'the same on every replica', 'they hold the same keys and values');
-  }
-
-  #narrate(): string[] {
-    const { conflicts, writes } = this.#model;
-    const restarts = this.#story.filter(({ isStartUp }) => isStartUp);
-    const startUpWrites = [...this.#initialWrites, ...restarts.flatMap((event) => event.writes ?? [])];
-    // A write at start-up holds no user's data, so losing it explains nothing.
-    const conflict = mainConflict(conflicts.filter(({ loser }) => !startUpWrites.includes(loser)));
-    const story = [...this.#story];
-    if (conflict !== undefined) {
-      const index = this.#conflictEvents[conflicts.indexOf(conflict)]!;
-      story[index] = { sentence: `${story[index]!.sentence}: ${explainConflict(conflict, this.#history, writes)}` };
-    }
-    const order = this.#history.listsNewestFirst ? ['store.keys lists the newest key first'] : [];
-    return [...order, ...narrate(story, this.#initialWrites)];
-  }
-}
-
-function noteDelivery<App, Change>(
-  sender: Replica<App, Change>,
-  recipient: Pick<Replica<App, Change>, 'received' | 'heardOf'>,
-  isComplete: boolean,
-): void {
-  for (const change of sender.heardOf) recipient.heardOf.add(change);
-  if (!isComplete) return;
-  for (const change of sender.received) recipient.received.add(change);
 }

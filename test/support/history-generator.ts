@@ -1,6 +1,13 @@
-/** The events of step 10's histories, and random histories made of them. */
+/** Random histories for step 10. */
 import type { Random } from '../../src/gossip/types.ts';
-import type { StoreBehavior } from './store-model.ts';
+import {
+  pick,
+  type Arguments,
+  type Event,
+  type History,
+  type Request,
+  type Subset,
+} from '../../src/sim/histories/history.ts';
 
 /** More kinds of events have more combinations, so they get more histories. */
 const HISTORIES_BY_KINDS = [0, 15, 60, 120, 300, 700];
@@ -15,39 +22,9 @@ const MANY = 11;
 const VERY_MANY = 34;
 const PARTIAL = 'partial delivery';
 
-export interface Request {
-  readonly type: 'request';
-  readonly at: number;
-  readonly action: string;
-  readonly argument?: string;
-}
-
-/** Picks some of the keys that a replica lacks. They are in the order in which the sender got them. */
-export type Subset = <T>(keys: T[]) => T[];
-
-export type Event =
-  | Request
-  | { readonly type: 'delivery'; readonly at: number; readonly from: number; readonly subset?: Subset }
-  /** With `findsData`, those keys of the other replicas arrive before the application is created. */
-  | { readonly type: 'restart'; readonly at: number; readonly findsData?: Subset };
-
-export interface History extends StoreBehavior {
-  readonly replicas: number;
-  readonly events: readonly Event[];
-  /** Nothing is read between the events, because a read could refresh a stale cache. */
-  readonly isUnobserved?: boolean;
-}
-
-/** Called once per history, with the arguments in the examples. Returns a function that chooses each request's. */
-export type Arguments = (examples: readonly string[], random: Random) => (action: string) => string | undefined;
-
 /** A negative index counts from the newest key. */
 export function keyAt(index: number): Subset {
   return (keys) => (keys.length === 0 ? [] : [keys.at(index % keys.length)!]);
-}
-
-export function pick<T>(options: readonly T[], random: Random): T {
-  return options[random.int(options.length)]!;
 }
 
 /** Yields histories with the same kinds of events as `examples`. They start short, so that most failures are too. */

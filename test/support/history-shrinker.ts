@@ -1,5 +1,6 @@
 /** Simplifies a failing history. The last one for which `fails` returns true is the simplest. */
-import { keyAt, type Event, type History } from './history-generator.ts';
+import type { Event, History } from '../../src/sim/histories/history.ts';
+import { keyAt } from './history-generator.ts';
 
 /** The searches that take quadratic time are for histories up to this long. */
 const SHORT = 20;

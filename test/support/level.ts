@@ -1,7 +1,13 @@
 /** Runs a level of step 09 as a test, and explains its first violation. */
 import { type CreateReplica } from '../../src/course/challenge/json-node.ts';
 import { createLevel, type Level, type Period } from '../../src/course/challenge/levels.ts';
-import { runLevel, totalBytes, type Usage, type Violation } from '../../src/course/challenge/run-level.ts';
+import {
+  runLevel,
+  totalBytes,
+  type LevelResult,
+  type Usage,
+  type Violation,
+} from '../../src/course/challenge/run-level.ts';
 import type { Update } from '../../src/gossip/types.ts';
 import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
 import { patienceSeconds } from '../../src/runner/tests/heartbeat.ts';
@@ -13,18 +19,22 @@ import { updateText } from '../../src/host/node/notation.ts';
 export function ensureLevel(number: number, createReplica: CreateReplica, seeds: readonly number[] = [1, 2, 3]): void {
   for (const levelSeed of seeds.map(seed)) {
     const level = createLevel(number, levelSeed);
-    const { violations, idleBytes } = runLevel(level, createReplica, {
+    const result = runLevel(level, createReplica, {
       stopAtViolation: true,
       // The time limit applies per round, so a wasteful design is not mistaken for an infinite loop.
       guard: (work) => stopIfEndless(patienceSeconds() * 1000, work),
     });
-    const [violation] = violations;
+    const [violation] = result.violations;
     if (violation === undefined) continue;
-    throw explained({ ...explain(violation, level, idleBytes), replay: () => replayCommand(number, level, violation) });
+    throw explained({
+      ...explain(violation, level, result),
+      picture: pictureOf(violation, level, result),
+      replay: () => replayCommand(number, level, violation),
+    });
   }
 }
 
-function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idleBytes: number): Explanation {
+function explain(violation: Violation, { deadline, maxBytes, idle }: Level, result: LevelResult): Explanation {
   switch (violation.kind) {
     case 'stale': {
       const { node, actual, expected, checkpoint } = violation;
@@ -44,11 +54,44 @@ function explain(violation: Violation, { deadline, maxBytes, idle }: Level, idle
     }
     case 'idle':
       return {
-        did: `sent ${Math.ceil(idleBytes)} bytes per node per idle round: ${shares(violation.usage)}`,
+        did: `sent ${Math.ceil(result.idleBytes)} bytes per node per idle round: ${shares(violation.usage)}`,
         expected: `at most ${idle!.maxBytes}, averaged over rounds ${idle!.periods.map(rangeOf).join(' and ')}`,
-        because: 'the replicas already match, and confirming that should be cheap even with 300 keys',
+        because:
+          differingSummaries(violation.usage, idle!.maxBytes, result) ??
+          'the replicas already match, and confirming that should be cheap even with 300 keys',
       };
   }
+}
+
+/** Applies if the costliest messages answer small ones, which differed although the replicas did not. */
+function differingSummaries(usage: Usage, budget: number, { equalAt, idleRequests }: LevelResult): string | undefined {
+  const [reply] = largestTypes(usage)[0]!;
+  const [first, second] = idleRequests.get(reply) ?? [];
+  if (first === undefined || second === undefined || first.json.length > budget) return undefined;
+  return (
+    `the replicas were equal from round ${equalAt}, yet their "${first.type}" messages differed, and got "${reply}" ` +
+    'replies. Do equal replicas compare as equal, in whatever order their keys arrived?'
+  );
+}
+
+function pictureOf(
+  violation: Violation,
+  { maxBytes, idle, scenario }: Level,
+  { traffic, equalAt }: LevelResult,
+): Explanation['picture'] {
+  if (violation.kind === 'stale') return undefined;
+  const isIdle = violation.kind === 'idle';
+  const rounds = traffic.map((nodes) => (isIdle ? nodes : [nodes[violation.node]!]));
+  const series = largestTypes(violation.usage).map(([type]) => ({
+    type,
+    bytes: rounds.map((nodes) =>
+      Math.round(nodes.reduce((sum, usage) => sum + (usage.get(type) ?? 0), 0) / nodes.length),
+    ),
+  }));
+  const limits = isIdle
+    ? { sender: 'the average node', budget: idle!.maxBytes, budgetFrom: idle!.periods[0]!.from }
+    : { sender: `node ${violation.node}`, budget: Math.round(maxBytes! / scenario.rounds), budgetFrom: 1 };
+  return { traffic: { ...limits, series, equalAt } };
 }
 
 function rangeOf({ from, to }: Period): string {
@@ -60,9 +103,12 @@ function describe(update: Update | undefined): string {
 }
 
 /** The three message types that used the most bytes. */
+function largestTypes(usage: Usage): [type: string, bytes: number][] {
+  return [...usage].sort((a, b) => b[1] - a[1]).slice(0, 3);
+}
+
 function shares(usage: Usage): string {
-  const largest = [...usage].sort((a, b) => b[1] - a[1]).slice(0, 3);
-  return largest
+  return largestTypes(usage)
     .map(([type, bytes]) => `${Math.round((100 * bytes) / totalBytes(usage))}% in "${type}" messages`)
     .join(', ');
 }

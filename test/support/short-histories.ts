@@ -1,5 +1,5 @@
 /** Enumerates step 10's short histories on two replicas. Unlike a random sample, this misses no order of events. */
-import type { Event, History, Request, Subset } from './history-generator.ts';
+import type { Event, History, Request, Subset } from '../../src/sim/histories/history.ts';
 
 /** A move is a request, a delivery, or a restart together with the sync that saves the replica's data. */
 const MAX_MOVES = 5;

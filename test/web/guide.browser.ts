@@ -187,3 +187,37 @@ test('a pass leaves the lesson alone if the step passed before, or the learner h
   await page.waitForSelector('#guide .stage', { state: 'attached' });
   expect(await page.isVisible('#lesson')).toBe(true);
 });
+
+test('step 10 leads from the lost likes, through a failure and moves by hand, to the cart', async () => {
+  const own = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+  const press = (name: string, index = 0) => own.getByRole('button', { name, exact: true }).nth(index).click();
+  const starter = starterOf(styledSolution(ROOT, ALL_STEPS[9]!, 'plain')!, 10);
+  const counter = (key: string) => `return {
+    like: () => store.set(${key}, String(Number(store.get(${key}) ?? 0) + 1)),
+    count: () => store.keys('').reduce((sum, key) => sum + Number(store.get(key)), 0),
+  };`;
+  await own.goto(`${inject('page')}#10`);
+  for (let frame = 0; frame < 6; frame++) await press('Next');
+  await press('a) 200');
+  await press('Skip to the result');
+  await expectText(own, '#guide', 'It counts 57 of 200 likes. The answer is c)');
+
+  await replaceCode(own, starter.replace(/throw new Error.*/, counter("'likes'")));
+  await expectText(own, '#guide .history', 'so one like is lost');
+  await press('Try it by hand');
+  for (const replica of [0, 1]) await press('Like', replica);
+  await press('Sync');
+  await expectText(own, '#guide .history', 'agree on a wrong answer');
+  await axeIn(own);
+  expect([...(await faultsIn(own)), ...(await contrastIn(own))]).toEqual([]);
+
+  await replaceCode(own, starter.replace(/throw new Error.*/, counter('store.process')));
+  await expectText(own, '#guide .history', 'agree on the right answer');
+  await press('Now break it: crash before gossip');
+  await press('a) all 200');
+  await press('Skip to the result');
+  await expectText(own, '#guide', 'The replicas count 190 of the 200 likes.');
+  await press('On to the cart');
+  await expectText(own, '#guide .history', 'The obvious shopping cart');
+  await expectText(own, '#tests', 'Now write createCart');
+});

@@ -1,5 +1,5 @@
 /** The Tests and Compare panels. Everything that comes from learner code is inserted as text. */
-import { lessons } from 'generated:page';
+import { articles, lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
 import { byRelevance, summarize, type Problem } from '../../src/course/language/problem.ts';
@@ -21,7 +21,9 @@ import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
 import type { NextActions } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
-import { renderWaiting } from './guide/parts.ts';
+import { introduce, renderWaiting } from './guide/parts.ts';
+import { APPLICATIONS_STEP } from '../../src/course/content/steps.ts';
+import { describeOffer, describeWork, openOptionalSteps } from '../../src/learner/model/finish.ts';
 
 export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
   byId('status').textContent = text;
@@ -57,6 +59,9 @@ export function showReport(lesson: Lesson, report: TestReport): void {
   if (phase.kind === 'waiting') {
     showStatus(`Waiting for step ${phase.awaited.number}`, 'dim');
     panel.replaceChildren(renderWaiting(lesson, phase.awaited));
+  } else if (phase.kind === 'milestone') {
+    showStatus(`Your ${phase.application.name} passes`, 'good');
+    panel.replaceChildren(renderSuccess(lesson, phase));
   } else if (phase.kind === 'writing' && phase.gap !== undefined) {
     showStatus(`Next: write ${phase.gap.name}`, 'dim');
     panel.replaceChildren(...renderTask(phase.gap, holds(outcome)));
@@ -77,6 +82,7 @@ export function showReport(lesson: Lesson, report: TestReport): void {
 export function refreshSuccess(lesson: Lesson): void {
   const phase = currentPhase({ isOpening: false });
   const shown = byId('tests').querySelector('.success');
+  if (phase.kind === 'writing' && phase.gap !== undefined) shown?.replaceWith(...renderTask(phase.gap, true));
   if ('untried' in phase && !shown?.contains(document.activeElement)) shown?.replaceWith(renderSuccess(lesson, phase));
 }
 
@@ -105,15 +111,30 @@ function experimentButton(experiment: Experiment): HTMLElement {
   return button(`Now break it: ${experiment.title}`, open, 'primary');
 }
 
-function renderSuccess(lesson: Lesson, { untried, nextStep }: NextActions): HTMLElement {
+function renderSuccess(lesson: Lesson, { untried, nextStep, nextApplication }: NextActions): HTMLElement {
+  const experiment = untried === undefined ? '' : experimentButton(untried);
+  if (nextApplication !== undefined) {
+    const open = (): void => {
+      introduce(nextApplication);
+      revealPanel('guide');
+    };
+    const next = button(`On to the ${nextApplication.name}`, open, untried === undefined ? 'primary' : '');
+    return el('div', { class: 'success' }, el('p', { class: 'row wrap' }, experiment, next));
+  }
   const guess = load<string>(`guess:${lesson.number}`, '');
   const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
-  // After the last required step come the optional ones.
-  const next = nextStep ?? lessons[lesson.number];
-  const style = untried === undefined ? 'button primary' : '';
-  const onward = next
-    ? el('a', { href: `#${next.number}`, class: style }, `Continue to step ${next.number}: ${next.title}`)
-    : 'To run real processes, download your work and continue in the terminal.';
+  const standings = lessons.map(standingOfStep);
+  const optional = openOptionalSteps(standings).filter(
+    (step) => nextStep === undefined || (lesson.endsCore === true && step === APPLICATIONS_STEP),
+  );
+  const onward = optional.map((step) => el('a', { href: `#${step.number}` }, `Try ${describeOffer(step)}`));
+  if (nextStep !== undefined) {
+    onward.unshift(el('a', { href: `#${nextStep.number}` }, `Continue to step ${nextStep.number}: ${nextStep.title}`));
+  } else if (articles[0] !== undefined) {
+    onward.push(el('a', { href: `#${articles[0].id}` }, 'Diagnose an incident'));
+  }
+  if (untried === undefined) onward[0]?.classList.add('button', 'primary');
+  const library = 'To run real processes, or to export a library with `node rumor take-home`, download your work.';
   return el(
     'div',
     { class: 'success' },
@@ -121,10 +142,11 @@ function renderSuccess(lesson: Lesson, { untried, nextStep }: NextActions): HTML
     el(
       'p',
       { class: 'row wrap' },
-      untried === undefined ? '' : experimentButton(untried),
+      experiment,
       el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Finish the lesson'),
-      onward,
+      ...onward,
     ),
+    nextStep === undefined ? el('p', {}, `${describeWork(standings)} `, ...withInlineCode(library)) : '',
     guess &&
       el(
         'p',

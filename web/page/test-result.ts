@@ -8,7 +8,8 @@ import type { TestOutcome } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { openTestEvents } from './debugger/failure-events.ts';
-import { withInlineCode } from './dom.ts';
+import { showDialog, withInlineCode } from './dom.ts';
+import { renderFrames } from './guide/replicas.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
@@ -38,7 +39,7 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
     ? [renderExplanation(explanation, replays)]
     : message.split('\n').map((text) => el('p', {}, text));
   const failure = card(failed.skipped ? `Skipped: ${title}` : title, ...parts);
-  const events = hasEvents(failed) ? eventsButton(lesson, failed, replays) : '';
+  const events = hasEvents(failed) ? eventsButton(lesson, failed, replays) : historyButton(failed);
   failure.prepend(el('div', { class: 'failure-actions' }, sourceButton(lesson, failed), events));
   return [failure, counts];
 }
@@ -46,6 +47,12 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
 function sourceButton(lesson: Lesson, test: TestOutcome): HTMLElement | string {
   const declared = test.declared ?? locateTest((file) => documents[file], lesson, test.title);
   return declared === undefined ? '' : button('Read this test', () => showSource(declared.file, declared.line));
+}
+
+function historyButton({ title, input }: TestOutcome): HTMLElement | string {
+  const picture = input?.picture;
+  if (picture === undefined || !('frames' in picture)) return '';
+  return button('Show events', () => showDialog(title, renderFrames(picture.frames)), 'show-events');
 }
 
 function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): HTMLElement {

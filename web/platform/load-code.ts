@@ -1,7 +1,7 @@
 /** Loads step code from the in-memory workshop folder. */
 import type { CreateReplica } from '../../src/course/challenge/json-node.ts';
 import { withPrivateModules, type ModuleHost } from '../../src/course/challenge/private-modules.ts';
-import { fileOf, exportsOf, STORE_STEP, kindOf } from '../../src/course/content/steps.ts';
+import { fileOf, exportsOf, kindOf } from '../../src/course/content/steps.ts';
 import type * as LoadCode from '../../src/course/source/load-code.ts';
 import { UsageError } from '../../src/terminal/usage.ts';
 import { createLoader, evaluate, resolveImport } from '../worker/learner-code.ts';
@@ -16,7 +16,8 @@ export const loadCode: typeof LoadCode.loadCode = async (folder, step) => {
   const name = exportsOf(step)[0]!;
   const exported = stopIfEndless(patienceSeconds() * 1000, () => createLoader()(path))[name];
   if (typeof exported !== 'function') throw new UsageError(`${fileOf(step)} must export a function named ${name}`);
-  if (kindOf(step).hasApplications) return loadCode(storeCode(folder).folder, STORE_STEP);
+  const store = kindOf(step).hasApplications ? storeCode(folder) : undefined;
+  if (store !== undefined) return loadCode(store.folder, store.step);
   return nodesOf(step, exported, () => loadIsolated(path));
 };
 

@@ -7,6 +7,7 @@ import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
+import { tryApplication } from '../../src/runner/playback/try-application.ts';
 import { runTests } from '../../src/runner/quick/run-tests.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
@@ -45,6 +46,7 @@ serve<RunnerApi>(
     play: withFiles(recordWithFallback),
     conclude: withFiles(concludeExperiment),
     trial: withFiles(trial),
+    tryApplication: withFiles(tryApplication),
     inspect: withFiles(inspectWithFallback, { marksLines: true }),
     compare: withFiles(compare),
     inspectTest: withFiles(inspectTest, { marksLines: true }),

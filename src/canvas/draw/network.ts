@@ -25,6 +25,8 @@ export interface Scene {
   /** The nodes that the caption names. */
   readonly named?: readonly NodeId[] | undefined;
   readonly slow?: readonly NodeId[];
+  /** What each replica of an application shows its users. */
+  readonly pages?: readonly string[] | undefined;
   readonly marksLosses?: boolean;
   readonly pending: readonly Pending[];
   /** The message that was asked. */
@@ -32,6 +34,9 @@ export interface Scene {
   /** How the node that was asked came to know. */
   readonly chain?: readonly Arrow[] | undefined;
 }
+
+/** In pixels. A narrower card would be unreadable, so the node keeps its shape instead. */
+const MIN_PAGE_WIDTH = 46;
 
 /** What of a network is kept from frame to frame. */
 export interface Kept {
@@ -65,6 +70,7 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
     paintNodes(ctx, view, scene, new Set(chain.flatMap(({ from, to }) => [from, to])));
     paintChain(ctx, view, places, chain);
   }
+  scene.pages?.forEach((page, node) => paintPage(ctx, view, scene, node, page));
   for (const node of scene.slow ?? []) paintSlow(ctx, view, places[node]!);
   for (const each of scene.pending) paintPending(ctx, view, places[each.node]!, each);
   if (scene.chosen !== undefined) paintChoice(ctx, view, places[scene.chosen]!);
@@ -79,6 +85,38 @@ function paintNodes(ctx: CanvasRenderingContext2D, view: Viewport, { places, loo
     paintShape(ctx, look, x, y, view.radius);
     if (places.length <= NUMBERED && view.radius > LEAST_NUMBERED) paintNumber(ctx, look, node, x, y, view.radius);
   });
+}
+
+/** A card in place of the node, with one line per item. Its corner keeps the node's shape and number. */
+function paintPage(ctx: CanvasRenderingContext2D, view: Viewport, { places, looks }: Scene, node: NodeId, page: string): void {
+  // Neighbors at the top of the ring are this far apart.
+  const width = Math.min(130, view.scale * Math.sin((2 * Math.PI) / Math.max(8, places.length)) - 3);
+  if (width < MIN_PAGE_WIDTH) return;
+  const size = Math.max(12, width / 5.4);
+  const items = page.split(', ').map((item) => (item.length > 10 ? `${item.slice(0, 9)}…` : item));
+  const lines = items.length > 3 ? [...items.slice(0, 2), `${items.length - 2} more`] : items;
+  const height = Math.max((lines.length + 1.5) * size, 2.2 * view.radius);
+  const center = toScreen(view, { x: 0, y: 0 });
+  const { x, y } = toScreen(view, places[node]!);
+  const left = Math.max(1, Math.min(x - width / 2, 2 * center.x - width - 1));
+  const top = Math.max(1, Math.min(y - height / 2, 2 * center.y - height - 1));
+  ctx.save();
+  ctx.fillStyle = GROUND;
+  ctx.strokeStyle = looks[node]!.color;
+  ctx.lineWidth = 2;
+  ctx.beginPath();
+  ctx.roundRect(left, top, width, height, size / 3);
+  ctx.fill();
+  ctx.stroke();
+  paintShape(ctx, looks[node]!, left + 0.7 * size, top + 0.7 * size, 0.35 * size);
+  ctx.fillStyle = INK;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  ctx.font = `${0.85 * size}px system-ui, sans-serif`;
+  ctx.fillText(String(node), left + width / 2, top + 0.75 * size);
+  ctx.font = `bold ${size}px system-ui, sans-serif`;
+  lines.forEach((text, row) => ctx.fillText(text, left + width / 2, top + (row + 1.8) * size, width - 6));
+  ctx.restore();
 }
 
 function paintCut(ctx: CanvasRenderingContext2D, view: Viewport, [from, to]: Across): void {

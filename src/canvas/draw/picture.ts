@@ -2,6 +2,7 @@ import type { LinkFault, Scenario } from '../../sim/scenario.ts';
 import { outlineOf, partitionIn, slowNodesIn, type Partition } from '../model/conditions.ts';
 import type { Chain } from '../model/causal-chain.ts';
 import type { Motion } from '../../recording/recording.ts';
+import { pagesIn } from '../../recording/views/clients.ts';
 import { rolesAt, sceneOf, type RoundScene } from '../../recording/views/scene.ts';
 import type { SceneMessage } from '../../recording/views/view.ts';
 import type { RunView } from '../model/run.ts';
@@ -82,6 +83,7 @@ export class Picture {
     const scene = {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing || !this.hasMarks ? [] : run.pending,
+      pages: run.film && pagesIn(run.film, run.film.frames[round]!),
       marksLosses: this.hasMarks,
       named: this.cue.spotlight?.moment.nodes,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],

@@ -19,7 +19,9 @@ import { record } from '../../runner/playback/record.ts';
 import { showRun } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Command } from '../../terminal/usage.ts';
-import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { drawReplicas } from '../../view/close-up/replicas.ts';
+import { drawTraffic } from '../../view/close-up/traffic.ts';
+import { firstFailure, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -68,12 +70,17 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
   // The standard run would look healthy below the failure if it lacks a level's faults, or runs another step's code.
-  const wouldMislead = !done && (kindOf(step).hasLevels || step.simulates !== undefined);
+  const picture = firstFailure(outcome)?.input?.picture;
+  const wouldMislead = !done && (picture !== undefined || kindOf(step).hasLevels || step.simulates !== undefined);
   if (wouldMislead || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);
   const display = displayOf(options);
   display.print([...renderVerdict(step, shown, code, above, display.width), ...below]);
+  if (picture !== undefined) {
+    const size = { columns: Math.min(80, display.width ?? 80), rows: 14, unicode: false };
+    display.print('traffic' in picture ? drawTraffic(picture.traffic, size) : drawReplicas(picture.frames.at(-1)!, size));
+  }
   if (inTime === undefined) {
     const late = aroundResult(await problems, step, outcome);
     for (const each of [...late.above, ...late.below]) displayOf(options).print([each]);

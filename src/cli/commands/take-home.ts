@@ -3,7 +3,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { exportsOf, STEPS } from '../../course/content/steps.ts';
+import { APPLICATIONS_STEP, exportsOf, STEPS } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { reusableResults } from '../../learner/progress/listed-results.ts';
@@ -21,7 +21,6 @@ import {
 } from '../../learner/take-home/repository.ts';
 import { passesOnReference } from '../../learner/take-home/on-reference.ts';
 import { appendResults, MeasurementError } from '../../learner/take-home/readme-results.ts';
-import { APPLICATIONS_STEP } from '../../learner/take-home/step-files.ts';
 import { required, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { printStatus, progressBar, tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';

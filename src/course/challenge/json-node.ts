@@ -18,7 +18,8 @@ export interface Envelope {
   readonly json: string;
 }
 
-type SendListener = (from: NodeId, envelope: Envelope) => void;
+/** `request` is the message that the node was handling, if any. */
+type SendListener = (from: NodeId, envelope: Envelope, request: Envelope | undefined) => void;
 
 export const REPLICA_METHODS = ['handle', 'write', 'read'] as const;
 
@@ -34,12 +35,12 @@ export function jsonNodes(createReplica: CreateReplica, onSend?: SendListener): 
     if (missing !== undefined) throw new FunctionFault(`createNode must return an object with a ${missing} method`);
 
     // The simulator rejects and explains malformed effects, so they pass through.
-    function pack(original: unknown): unknown {
+    function pack(original: unknown, request: Envelope | undefined): unknown {
       if (typeof original !== 'object' || original === null) return original;
       const effect: Record<string, unknown> = { ...original };
       if (effect.type !== 'send') return effect;
       const message = { type: labelOf(effect.message), json: serialize(effect.message) };
-      onSend?.(id, message);
+      onSend?.(id, message, request);
       return { ...effect, message };
     }
 
@@ -49,7 +50,10 @@ export function jsonNodes(createReplica: CreateReplica, onSend?: SendListener): 
       handle(event) {
         const copy = event.type === 'message' ? { ...event, message: JSON.parse(event.message.json) } : { ...event };
         const effects = replica.handle(copy);
-        return (Array.isArray(effects) ? Array.from(effects, pack) : effects) as Effect<Envelope>[];
+        const request = event.type === 'message' ? event.message : undefined;
+        return (
+          Array.isArray(effects) ? Array.from(effects, (effect) => pack(effect, request)) : effects
+        ) as Effect<Envelope>[];
       },
       write: (update) => replica.write({ ...update }),
       read: (key) => copyUpdate(key, replica.read(key)),

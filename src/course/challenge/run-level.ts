@@ -29,6 +29,12 @@ export interface LevelResult {
   readonly busiestBytes: number;
   /** Mean bytes per node per idle round. */
   readonly idleBytes: number;
+  /** What each node sent in each round, from round 1 on. */
+  readonly traffic: readonly (readonly Usage[])[];
+  /** The round in which the nodes first held every write of the first checkpoint. */
+  readonly equalAt: number | undefined;
+  /** By the type of a reply, two different messages of one type that got it while the replicas were equal and idle. */
+  readonly idleRequests: ReadonlyMap<string, readonly Envelope[]>;
 }
 
 export interface LevelOptions {
@@ -60,19 +66,25 @@ class LevelRun {
   readonly #usage: Usage[];
   readonly #idleUsage: Usage = new Map();
   readonly #convergedAfter = new Map<Checkpoint, number>();
+  readonly #traffic: Usage[][] = [];
+  readonly #idleRequests = new Map<string, Envelope[]>();
   #messagesThisRound = 0;
   #idleRounds = 0;
 
   constructor(level: Level, createReplica: CreateReplica) {
     this.#level = level;
     this.#usage = Array.from({ length: level.scenario.nodes }, () => new Map());
-    const createNode = jsonNodes(createReplica, (from, envelope) => this.#count(from, envelope));
+    const createNode = jsonNodes(createReplica, (from, envelope, request) => {
+      this.#count(from, envelope);
+      if (request !== undefined) this.#noteReply(envelope, request);
+    });
     this.#simulation = new Simulation(level.scenario, createNode);
   }
 
   playRound(): void {
     const { checkpoints, idle, scenario, maxBytes = Infinity } = this.#level;
     this.#messagesThisRound = 0;
+    this.#traffic.push(this.#usage.map(() => new Map()));
     this.#simulation.playRound();
     const { round } = this.#simulation;
     for (const checkpoint of checkpoints) this.#check(checkpoint, round);
@@ -86,7 +98,12 @@ class LevelRun {
   result(): LevelResult {
     const { checkpoints, scenario } = this.#level;
     const times = [...this.#convergedAfter.values()];
+    const first = checkpoints[0]!;
+    const elapsed = this.#convergedAfter.get(first);
     return {
+      traffic: this.#traffic,
+      equalAt: elapsed && first.from + elapsed - 1,
+      idleRequests: this.#idleRequests,
       violations: this.violations,
       rounds: times.length === checkpoints.length ? Math.max(...times) : undefined,
       busiestBytes: Math.max(...this.#usage.map(totalBytes)),
@@ -102,9 +119,20 @@ class LevelRun {
       );
     }
     const bytes = /[^ -~]/.test(json) ? new TextEncoder().encode(json).length : json.length;
-    const meters = [this.#usage[from]!];
+    const meters = [this.#usage[from]!, this.#traffic.at(-1)![from]!];
     if (this.#isIdle(this.#simulation.round)) meters.push(this.#idleUsage);
     for (const usage of meters) usage.set(type, (usage.get(type) ?? 0) + bytes);
+  }
+
+  /** In later idle periods, one node is out of date. */
+  #noteReply({ type }: Envelope, request: Envelope): void {
+    const { round } = this.#simulation;
+    if (!this.#isIdle(round) || round > this.#level.idle!.periods[0]!.to) return;
+    const [first, second] = this.#idleRequests.get(type) ?? [];
+    if (first === undefined) this.#idleRequests.set(type, [request]);
+    else if (second === undefined && first.type === request.type && first.json !== request.json) {
+      this.#idleRequests.set(type, [first, request]);
+    }
   }
 
   #isIdle(round: number): boolean {

@@ -16,6 +16,8 @@ export interface Step {
   /** The one file that the learner writes. */
   readonly file: string;
   readonly title: string;
+  /** Completes "You built …" on the finish page, if the title does not. */
+  readonly builds?: string;
   /** The view that a run opens in. */
   readonly topic: ViewName;
   /** The view for a scenario that writes several values, if `topic` cannot show them. */
@@ -193,6 +195,7 @@ export const ALL_STEPS: readonly Step[] = [
     folder: '08-cluster',
     file: 'cluster.ts',
     title: 'Cluster',
+    builds: 'a cluster runtime',
     topic: 'beliefs',
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
@@ -223,6 +226,7 @@ export const ALL_STEPS: readonly Step[] = [
     folder: '10-applications',
     file: 'applications.ts',
     title: 'Converged is not correct',
+    builds: 'three applications',
     topic: 'counter',
     otherViews: ['cart', 'profile'],
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
@@ -246,6 +250,8 @@ export const STEPS: readonly Step[] = ALL_STEPS.slice(0, CLUSTER_STEP.number);
 
 /** The step that `scorecard` measures. */
 export const CHALLENGE: Step = ALL_STEPS.find(({ reward }) => reward === 'scorecard')!;
+
+export const APPLICATIONS_STEP: Step = ALL_STEPS.find((step) => kindOf(step).hasApplications)!;
 
 /** The step whose nodes replicate the data of applications. */
 export const STORE_STEP: Step = ALL_STEPS.find(({ features }) => features?.includes('sync'))!;

@@ -5,7 +5,7 @@ import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { describeEsbuildFailure } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, exportsOf, STORE_STEP, kindOf, type Step } from '../content/steps.ts';
+import { fileOf, exportsOf, kindOf, type Step } from '../content/steps.ts';
 import { firstUnreadable, missingStep, diagnose, diagnoseImportError } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
 import { loadIsolated } from '../challenge/load-isolated.ts';
@@ -20,7 +20,8 @@ export async function loadCode(folder: string, step: Step, onCompiled?: () => vo
   const why = diagnose(join(folder, fileOf(step)));
   if (why !== undefined) throw new UsageError(describeDiagnosis(why, fileOf(step)));
   // Applications are not nodes themselves. Their store comes first, so that `onCompiled` follows all compiling.
-  const store = kindOf(step).hasApplications ? await loadCode(storeCode(folder).folder, STORE_STEP) : undefined;
+  const source = kindOf(step).hasApplications ? storeCode(folder) : undefined;
+  const store = source && (await loadCode(source.folder, source.step));
   const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href, onCompiled).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);

@@ -91,6 +91,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   [resolve(ROOT, 'src/runner/tests/heartbeat.ts')]: 'export const beat = () => {}; export const tellFailure = () => {}; export const patienceSeconds = () => 2;',
   // Repeating a failed test would count against its time limit, and could change the state that later tests see.
   [resolve(ROOT, 'test/support/gap-checks.ts')]: 'export const checkGaps = () => {}; export const findGapFault = () => {}; export const noteFailure = () => {};',
+  [resolve(ROOT, 'src/recording/replicas/frames.ts')]: 'export const failureFrames = () => [];',
   // Replays name paths and hashes; those that need a file are left out of the message afterwards.
   [resolve(ROOT, 'src/platform/fs/root.ts')]: "export const ROOT = '';",
   [resolve(ROOT, 'src/platform/fs/replace-file.ts')]: 'export const replaceFile = () => {};',

@@ -1,6 +1,7 @@
 /** Says where the learner is in a step, what to show there, and what comes next. Both editions present it. */
+import { applicationIn, APPLICATIONS, COUNTER, type Application } from '../../course/content/applications.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
-import { ALL_STEPS, dependenciesOf, nextStep, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, kindOf, nextStep, type Step } from '../../course/content/steps.ts';
 import type { OpenGap } from '../../course/source/partial-step.ts';
 import type { Walkthrough } from '../../recording/walkthrough.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
@@ -20,6 +21,10 @@ export interface Visit {
   /** The step's experiments, and for how many of them the learner has made a prediction. */
   readonly experiments?: readonly Experiment[] | undefined;
   readonly experimentsTried?: number | undefined;
+  /** In step 10, the unwritten application that the learner has moved on to. */
+  readonly introduced?: Application | undefined;
+  /** In step 10, the application that was edited last. */
+  readonly edited?: Application | undefined;
   /** The experiment that the learner has open. */
   readonly experiment?: Experiment | undefined;
 }
@@ -29,6 +34,8 @@ export interface NextActions {
   readonly untried: Experiment | undefined;
   /** Undefined after the last required step. */
   readonly nextStep: Step | undefined;
+  /** In step 10, the first application that is still unwritten. */
+  readonly nextApplication?: Application;
 }
 
 export type Phase =
@@ -44,6 +51,8 @@ export type Phase =
   | { readonly kind: 'broken'; readonly test: TestOutcome | undefined }
   /** Shows the failure, with the picture that explains it best. */
   | { readonly kind: 'failing'; readonly test: TestOutcome; readonly evidence: Evidence | undefined }
+  /** One of step 10's applications passes, and the learner has not moved on to the next. Shows its run. */
+  | ({ readonly kind: 'milestone'; readonly application: Application } & NextActions)
   /** Shows the standard run. */
   | ({ readonly kind: 'passed' } & NextActions)
   | ({ readonly kind: 'experiment'; readonly experiment: Experiment } & NextActions);
@@ -60,11 +69,32 @@ export function phaseOf(visit: Visit): Phase {
   const test = firstFailure(outcome);
   if (outcome.trouble !== undefined) return { kind: 'broken', test };
   if (test !== undefined) return failing(test);
-  if (!isDone(outcome)) return { kind: 'writing', gap: outcome.gaps?.open[0] };
+  if (!isDone(outcome)) return milestoneOf(outcome, visit) ?? { kind: 'writing', gap: outcome.gaps?.open[0] };
   const nextActions = { untried: experiments[experimentsTried], nextStep: nextStep(ALL_STEPS[outcome.step - 1]!) };
   return experiment === undefined
     ? { kind: 'passed', ...nextActions }
     : { kind: 'experiment', experiment, ...nextActions };
+}
+
+function milestoneOf({ step, gaps }: StepOutcome, visit: Visit): Phase | undefined {
+  if (!kindOf(ALL_STEPS[step - 1]!).hasApplications || gaps === undefined) return undefined;
+  const { introduced, edited, experiment, experiments = [], experimentsTried = 0 } = visit;
+  const open = gaps.open.map(({ name }) => applicationIn(name));
+  const [nextApplication] = open;
+  const application = [...APPLICATIONS, introduced, edited].findLast((each) => each && !open.includes(each));
+  if (application === undefined || nextApplication === undefined || nextApplication === introduced) return undefined;
+  const untried = application === COUNTER ? experiments[experimentsTried] : undefined;
+  const nextActions = { untried, nextStep: undefined, nextApplication };
+  return experiment === undefined
+    ? { kind: 'milestone', application, ...nextActions }
+    : { kind: 'experiment', experiment, ...nextActions };
+}
+
+/** The application of step 10 that a phase is about, if it singles one out. */
+export function applicationOf(phase: Phase): Application | undefined {
+  if (phase.kind === 'milestone') return phase.application;
+  if (phase.kind === 'writing') return applicationIn(phase.gap?.name);
+  return 'test' in phase ? applicationIn(phase.test?.exercises?.[0]) : undefined;
 }
 
 function failing(test: TestOutcome): Phase {

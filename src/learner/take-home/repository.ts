@@ -2,12 +2,12 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, isAbsolute, join, relative } from 'node:path';
 import { filesIn, readText } from '../../course/content/material.ts';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { APPLICATIONS_STEP, STEPS, type Step } from '../../course/content/steps.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { recordAnimation } from './readme-results.ts';
-import { APPLICATIONS_STEP, stepFiles } from './step-files.ts';
+import { stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 /** `no identity` means that git has no user name or email address to commit with. */

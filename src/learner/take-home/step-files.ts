@@ -6,7 +6,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
 import { filesIn } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf, STEPS, kindOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { importedPaths, replaceImports } from '../../course/source/imports.ts';
@@ -15,9 +15,6 @@ import { importedPaths, replaceImports } from '../../course/source/imports.ts';
 export type Contents = ReadonlyMap<string, string | Uint8Array>;
 
 class ImportError extends Refusal {}
-
-/** The optional step whose applications run on the library. */
-export const APPLICATIONS_STEP: Step = ALL_STEPS.find((step) => kindOf(step).hasApplications)!;
 
 /**
  * The learner's code for the steps in `own`, and the reference for the rest. Files are copied byte for byte, except

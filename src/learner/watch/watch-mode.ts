@@ -7,7 +7,7 @@ import { experimentsOf } from '../../course/content/experiments.ts';
 import { nextTodoLine } from '../../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
 import { questionsOf } from '../../course/content/questions.ts';
-import { ALL_STEPS, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, APPLICATIONS_STEP, fileOf, nextStep, type Step } from '../../course/content/steps.ts';
 import { styledSolution } from '../../course/content/variants.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
@@ -25,6 +25,7 @@ import { TestRunner } from '../../runner/tests/runner.ts';
 import { processIo, type Io } from '../../terminal/io.ts';
 import { neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
+import { OPEN_APPLICATIONS } from '../model/finish.ts';
 import { readBasis, type Basis } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/written-files.ts';
 import { choosingEditor } from '../progress/store.ts';
@@ -222,7 +223,7 @@ class WatchMode implements Host {
 
   /** Runs the learner's nodes as processes, until the learner quits the cluster or saves a file. */
   runCluster(): void {
-    void this.#surface.lend('cluster', async () => {
+    const finished = this.#surface.lend('cluster', async () => {
       this.#io.writeNow('All tests pass. Starting your cluster …\n');
       const args = [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)];
       const child = spawn(process.execPath, args, { stdio: 'inherit', env: { ...process.env, RUMOR_IN_LOOP: '1' } });
@@ -230,8 +231,12 @@ class WatchMode implements Host {
       const [code] = await once(child, 'close');
       this.#cluster = undefined;
       // Its output is gone once watch mode redraws the screen.
-      if (code !== 0 && !child.killed)
+      if (code !== 0 && code !== OPEN_APPLICATIONS && !child.killed)
         this.#session.notify('The cluster exited with an error. Run node rumor cluster to see it.');
+      return code === OPEN_APPLICATIONS;
+    });
+    void finished.then((wantsFix) => {
+      if (wantsFix === true) this.goTo(APPLICATIONS_STEP);
     });
   }
 

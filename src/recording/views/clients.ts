@@ -70,6 +70,15 @@ export function pageVerdict({ clients }: Frame, node: number): PageVerdict {
   return clients.behind?.includes(node) ? 'behind' : 'wrong';
 }
 
+/** What each replica shows, in words. Undefined unless the run has an application. */
+export function pagesIn({ view }: Recording, { clients }: Frame): string[] | undefined {
+  return clients?.shown.map((page) => {
+    if (page === undefined) return 'down';
+    if (view === 'counter') return `${page} ${page === '1' ? 'like' : 'likes'}`;
+    return page.replace(/^\[(.*)\]$|^""$/s, '$1') || 'empty';
+  });
+}
+
 function clientView(
   measures: readonly Measure[],
   describe: (report: ClientReport) => string[],

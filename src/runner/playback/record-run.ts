@@ -6,7 +6,6 @@ import {
   reportedViewOf,
   exportsOf,
   fileOf,
-  STORE_STEP,
   kindOf,
   type Step,
 } from '../../course/content/steps.ts';
@@ -106,10 +105,10 @@ export async function loadRun(
       note: isWritten ? simulatedNote(step) : unwrittenNote(decay),
     };
   }
-  const { folder, note } = storeCode(code);
+  const { folder, step: storeStep, note } = storeCode(code);
   const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;
-  const title = note === undefined ? name : `${name}, on the reference store`;
-  if (isObvious) return { createNode: await loadGuarded(folder, STORE_STEP, nodes), title, note };
+  const title = folder === code ? name : `${name}, on the reference store`;
+  if (isObvious) return { createNode: await loadGuarded(folder, storeStep, nodes), title, note };
   const createNode = await loadGuarded(code, step, nodes);
   const factories = exportsOf(step).map((each) => [each, loadIsolated(join(code, fileOf(step)), undefined, each)]);
   return { createNode, applications: Object.fromEntries(factories), title, note };

@@ -4,6 +4,8 @@ import type { Diagnosis } from '../../course/source/diagnosis.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 import type { CardField } from '../../recording/cards/card.ts';
 import type { FailingEvent } from '../../recording/events/failing-event.ts';
+import type { ReplicaFrame } from '../../recording/replicas/frame.ts';
+import type { TrafficChart } from '../../recording/traffic-chart.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
@@ -72,6 +74,8 @@ export interface FailedInput {
   readonly printedCount: number;
   /** Present if the test drove nodes by hand, or called a function such as `merge`. See `INSPECT_VARIABLE`. */
   readonly inspect?: string;
+  /** For the steps whose nodes we cannot read: step 10's replicas after each event, or step 09's traffic. */
+  readonly picture?: { readonly frames: readonly ReplicaFrame[] } | { readonly traffic: TrafficChart } | undefined;
   readonly event?: FailingEvent | undefined;
   /** The node that acted last comes last. */
   readonly histories?: readonly NodeHistory[];

@@ -1,10 +1,11 @@
 /** The pictures of whole rounds: the grid, the timeline, the list of messages, the bars and the member table. */
-import { beside, line, type Line } from '../../terminal/line.ts';
+import { beside, join, line, type Line } from '../../terminal/line.ts';
 import { chartBlock, rasterBlock, type FrameContext } from '../panels/context.ts';
 import { drawGrid, planGrid } from '../panels/grid.ts';
 import { legendColumn, legendRow } from '../panels/legend.ts';
 import { drawMemberTable } from '../panels/member-table.ts';
 import { filled, messageRows, newsRows } from '../panels/messages.ts';
+import { drawPages } from '../panels/pages.ts';
 import { drawPickBars } from '../panels/pick-bars.ts';
 import type { Body } from './body.ts';
 
@@ -22,6 +23,12 @@ export function tabularBody(context: FrameContext): Body {
     if (options.messages === true) return filled(messageRows(film, frame, size.columns, rows, options.mark), rows);
     if (film.view === 'calls') return drawPickBars(context, rows);
     if (film.cluster !== undefined) return drawMemberTable(context, rows);
+    const pages = options.timeline === true ? undefined : drawPages(context, rows);
+    if (pages !== undefined) {
+      const chartRows = Math.min(rows - pages.length, CHART.maxRows);
+      const chart = chartBlock(context, Math.min(CHART.maxColumns, size.columns - 2), chartRows);
+      return [...pages, ...chart.map((row) => join(line(' '), row))];
+    }
     if (options.timeline !== true) return gridAboveTimeline(context, rows);
     return [...filled(timelineAndChart(context, rows - 1), rows - 1), legendRow(context.glyphs.legend, size.columns)];
   };

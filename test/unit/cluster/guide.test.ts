@@ -60,7 +60,7 @@ test('the guide leads from a crash to the write that survives', () => {
   expect(screen(100, 30).match(/[∎❖◉]"\w" v\d by \d|"\w" v\d by \d[∎❖◉]/g)).toHaveLength(4);
   expect(after({ do: 'heal' })).toContain('until they converge');
   expect(after(undefined, ...hold(B, 0, 1))).toBe(
-    'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost. q continues.',
+    'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost. Press Enter.',
   );
 });
 

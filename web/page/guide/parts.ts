@@ -1,16 +1,24 @@
 /** What the guide shows in each phase of a step. */
 import { renderCard } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
+import {
+  APPLICATIONS,
+  COUNTER,
+  describePass,
+  runOf,
+  type Application,
+} from '../../../src/course/content/applications.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
 import {
   dependenciesOf,
   featuredArguments,
+  kindOf,
   labelOf,
   STORE_STEP,
   type Step,
 } from '../../../src/course/content/steps.ts';
 import { REAL_SYSTEMS_PAGE, takeawaysAfter, type Takeaways } from '../../../src/course/content/takeaways.ts';
-import { exampleOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
+import { applicationOf, exampleOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
 import { exchangesIn, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
@@ -21,7 +29,9 @@ import { renderExperiment, renderFinale } from '../lesson/experiment.ts';
 import { addFigure, renderFigure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
-import { currentPhase, moveOn } from './visit.ts';
+import { currentPhase, moveOn, triedByHand } from './visit.ts';
+import { renderApplicationOpening, renderByHand, renderFrames } from './replicas.ts';
+import { renderTraffic } from './traffic.ts';
 import { catchUp } from '../actions.ts';
 import { showPane } from '../layout.ts';
 import { lessonOf } from '../store.ts';
@@ -46,7 +56,11 @@ export interface Part {
 
 export function partsOf(phase: Phase, material: Material): Part[] {
   const { lesson } = material;
+  const byHand = triedByHand();
+  if (byHand !== undefined) return [...byHandParts(byHand), onwardPart('Go to the code', () => focusEditor())];
   switch (phase.kind) {
+    case 'milestone':
+      return [...rewardParts(phase.application), nextPart(phase)];
     case 'opening':
       return [{ key: 'opening', render: () => renderOpening(lesson) }];
     case 'waiting':
@@ -68,6 +82,15 @@ export function partsOf(phase: Phase, material: Material): Part[] {
 
 function taskParts(phase: Phase, { lesson, report, event }: Material): Part[] {
   const task = { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
+  const picture = phase.kind === 'failing' ? phase.test.input?.picture : undefined;
+  const key = JSON.stringify(picture);
+  if (picture !== undefined && 'traffic' in picture) {
+    return [heading('The level that failed'), { key, render: () => renderTraffic(picture.traffic) }, task];
+  }
+  if (kindOf(lesson).hasApplications) {
+    if (picture === undefined) return [applicationHeading('Your task'), task];
+    return [applicationHeading('Where the test failed'), { key, render: () => renderFrames(picture.frames) }, task];
+  }
   const replay = phase.kind === 'failing' ? replayOfFailure(phase.test) : undefined;
   if (replay !== undefined) {
     const render = (): HTMLElement => renderFigure(replayRun(replay, report!.replays), 'The test judged this run.');
@@ -94,6 +117,48 @@ function heading(text: string, code?: string): Part {
   return { key: `${text}${code}`, render };
 }
 
+function currentApplication(): Application {
+  const phase = currentPhase({ isOpening: false, experiment: undefined });
+  return applicationOf(phase) ?? (phase.kind === 'passed' ? APPLICATIONS.at(-1)! : COUNTER);
+}
+
+function applicationHeading(text: string): Part {
+  function render(): HTMLElement {
+    const row = heading(text).render();
+    row.append(button('Try it by hand', () => moveOn({ byHand: currentApplication() })));
+    return row;
+  }
+  return { key: text, render };
+}
+
+function byHandParts(application: Application): Part[] {
+  const others = APPLICATIONS.filter((each) => each !== application);
+  const render = (): HTMLElement =>
+    titleRow(
+      el('h2', {}, `Try the ${application.name}`),
+      ...others.map((byHand) => button(byHand.name, () => moveOn({ byHand }), 'link')),
+      button('Close', () => moveOn({})),
+    );
+  return [
+    { key: `try ${application.name}`, render },
+    { key: `by hand ${application.name}`, render: () => renderByHand(application) },
+  ];
+}
+
+function rewardParts(application: Application): Part[] {
+  const sentence = describePass(application);
+  const args = runOf(application);
+  return [
+    applicationHeading('Your run'),
+    { key: sentence, render: () => el('p', { class: 'good' }, sentence) },
+    { key: args, render: () => renderStandardRun(args) },
+  ];
+}
+
+export function introduce(application: Application): void {
+  moveOn({ isOpening: true, experiment: undefined, introduced: application });
+}
+
 function titleRow(...content: HTMLElement[]): HTMLElement {
   return el('div', { class: 'row' }, ...content);
 }
@@ -103,8 +168,10 @@ function onwardPart(label: string, run: () => void): Part {
   return { key: label, render: () => el('div', { class: 'onward row' }, button(label, run, 'primary')) };
 }
 
-function nextPart({ untried, nextStep }: NextActions): Part {
+function nextPart({ untried, nextStep, nextApplication }: NextActions): Part {
   if (untried !== undefined) return onwardPart(`Now break it: ${untried.title}`, () => moveOn({ experiment: untried }));
+  if (nextApplication !== undefined)
+    return onwardPart(`On to the ${nextApplication.name}`, () => introduce(nextApplication));
   if (nextStep === undefined) return onwardPart('What next?', () => showPane('result'));
   return onwardPart(`On to step ${nextStep.number}`, () => location.assign(`#${nextStep.number}`));
 }
@@ -112,13 +179,22 @@ function nextPart({ untried, nextStep }: NextActions): Part {
 function goToTask(): void {
   moveOn({ isOpening: false });
   const phase = currentPhase();
-  if (phase.kind === 'waiting' || phase.kind === 'passed' || phase.kind === 'experiment') return;
+  if (phase.kind === 'waiting' || 'untried' in phase) return;
   focusEditor(phase.kind === 'writing' ? phase.gap?.line : undefined);
 }
 
 function renderOpening(lesson: Lesson): HTMLElement {
   const { number, opening, walkthrough } = lesson;
   const name = el('h2', {}, titleOf(lesson));
+  const skip = button('Skip to the task', goToTask, 'link');
+  if (kindOf(lesson).hasApplications) {
+    return el(
+      'div',
+      { class: 'opening' },
+      titleRow(name, skip),
+      renderApplicationOpening(currentApplication(), lesson, goToTask),
+    );
+  }
   const problem = renderExcerpt(opening, lesson);
   if (walkthrough === undefined) {
     const lessonLink = el('a', { href: `#${number}?section=the-idea` }, 'Read the idea first');
@@ -127,7 +203,7 @@ function renderOpening(lesson: Lesson): HTMLElement {
   const href = tourLink(lesson);
   const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
   const scene = renderWalkthrough(walkthrough, { onward: { label: 'Your turn', run: goToTask }, alternative });
-  return el('div', { class: 'opening' }, titleRow(name, button('Skip to the task', goToTask, 'link')), problem, scene);
+  return el('div', { class: 'opening' }, titleRow(name, skip), problem, scene);
 }
 
 export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
@@ -156,10 +232,14 @@ function eventPart(event: FailingEvent): Part {
 
 /** The page cannot start real processes, so the cluster's step ends on the finale. */
 function runParts({ lesson, hasSeenRun: opensAtResult }: Material): Part[] {
+  if (kindOf(lesson).hasApplications) return rewardParts(currentApplication());
   if (lesson.reward === 'cluster') {
     return [heading(FINALE.title), { key: 'run', render: () => renderFinale(opensAtResult) }];
   }
-  return [heading('Your code in a cluster'), { key: 'run', render: () => renderStandardRun(lesson, opensAtResult) }];
+  return [
+    heading('Your code in a cluster'),
+    { key: 'run', render: () => renderStandardRun(featuredArguments(lesson), opensAtResult) },
+  ];
 }
 
 function takeawayParts(lesson: Lesson): Part[] {
@@ -178,8 +258,8 @@ function titleOf({ number, title }: Step): string {
   return `Step ${labelOf(number)}: ${title}`;
 }
 
-function renderStandardRun(step: Step, opensAtResult = false): HTMLElement {
-  const figure = addFigure({ args: featuredArguments(step) }, '', { allowsChanges: true });
+function renderStandardRun(args: string, opensAtResult = false): HTMLElement {
+  const figure = addFigure({ args }, '', { allowsChanges: true });
   figure.openToChanges();
   if (opensAtResult) figure.skipToEnd();
   return figure.element;

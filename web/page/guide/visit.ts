@@ -1,11 +1,19 @@
 /** What has happened since the learner opened the step, as input for the shared model. */
+import type { Application } from '../../../src/course/content/applications.ts';
 import { awaitedStep, phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
 import type { Lesson } from '../../protocol.ts';
 import { emit } from '../events.ts';
 import { isStarter, workOn } from '../store.ts';
 import { writtenSteps } from '../testing.ts';
 
-let visit: Visit = {};
+/** In step 10, the guide may show an application to try by hand, whatever the phase. */
+type PageVisit = Visit & { readonly byHand?: Application | undefined };
+
+let visit: PageVisit = {};
+
+export function triedByHand(): Application | undefined {
+  return visit.byHand;
+}
 
 export function beginVisit(lesson: Lesson): void {
   const isOpening = isStarter(lesson, workOn(lesson).source);
@@ -22,7 +30,7 @@ export function noteInVisit(change: Visit): void {
 }
 
 /** For a change that the learner asked for, which the guide shows at once. */
-export function moveOn(change: Visit): void {
-  noteInVisit(change);
+export function moveOn(change: PageVisit): void {
+  visit = { ...visit, byHand: undefined, ...change };
   emit('movedOn');
 }

@@ -1,9 +1,10 @@
 import { askInstructorShortcut } from '../room/ask-instructor.ts';
 import { hideNewsShortcut, voteShortcut } from '../room/banner.ts';
 import type { Page, Shortcut } from '../session/page.ts';
+import { byHandShortcut } from '../pages/by-hand.ts';
 import { compareShortcut } from '../pages/compare.ts';
 import { counterexampleShortcut } from '../pages/counterexample.ts';
-import { finishShortcut } from '../pages/end.ts';
+import { applicationsShortcut, finishShortcut } from '../pages/end.ts';
 import { experimentShortcut, repeatExperimentShortcut } from '../pages/experiment.ts';
 import { helpShortcut } from '../pages/help.ts';
 import { hintShortcut, notesShortcut } from '../pages/hint.ts';
@@ -27,12 +28,14 @@ const FIRST: readonly Shortcut[] = [
   experimentShortcut,
   finishShortcut,
   actions.next,
+  applicationsShortcut,
   paperShortcut,
   incidentsShortcut,
   scorecardShortcut,
   actions.cluster,
   hintShortcut,
   eventsShortcut,
+  byHandShortcut,
   askInstructorShortcut,
   voteShortcut,
   walkthroughShortcut,

@@ -11,6 +11,7 @@ import { showEvents, type EventUpdate, type RecordedEvents } from '../../../view
 import type { FollowSaves } from '../../../view/playing/follow-saves.ts';
 import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from '../session/page.ts';
+import { showFailingHistory } from '../pages/replicas.ts';
 import { search } from '../work/search.ts';
 import { isPassing, phaseIn, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
 import { failingEventIn, type FailingEvent } from '../../../recording/events/failing-event.ts';
@@ -40,6 +41,8 @@ export const eventsShortcut: Shortcut = {
     const own = shownOwnFailure(state);
     if (hasOwnEvents(own)) return showOwnEvents(session, own!);
     const failure = shownFailure(state);
+    const picture = failure?.input?.picture;
+    if (picture !== undefined && 'frames' in picture) return showFailingHistory(session, picture.frames);
     if (failure !== undefined && hasEvents(failure)) open(session, { record: (signal) => recordTest(session, signal) });
     else showCounterexampleEvents(session, state.findings.counterexample!, failure && NOT_FROM_THE_TEST);
   },
@@ -106,6 +109,7 @@ function hasOwnEvents(test: OwnTest | undefined): boolean {
 function canShowEvents(state: WatchState): boolean {
   if (hasOwnEvents(shownOwnFailure(state))) return true;
   const failure = shownFailure(state);
+  if (failure?.input?.picture !== undefined) return true;
   return state.findings.counterexample !== undefined || (failure !== undefined && hasEvents(failure));
 }
 

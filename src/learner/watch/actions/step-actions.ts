@@ -2,7 +2,9 @@
 import { ALL_STEPS, fileOf, nextStep, type Step } from '../../../course/content/steps.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Prompt, Session, Shortcut } from '../session/page.ts';
-import { isLastStep, isPassing, isUntouched, stepOf } from '../session/state.ts';
+import { isLastStep, isPassing, isUntouched, phaseIn, stepOf, type WatchState } from '../session/state.ts';
+import type { Application } from '../../../course/content/applications.ts';
+import { applicationOpening } from '../pages/replicas.ts';
 import { runToView, viewRun } from './view-run.ts';
 
 export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
@@ -12,14 +14,24 @@ export const next: Shortcut = {
   keys: ['n'],
   help: 'open the next step',
   isAvailable: (state) => !(isLastStep(state) && isPassing(state)),
-  label: (state) => (isPassing(state) ? 'next step' : undefined),
+  label: (state) => (isPassing(state) ? 'next step' : nextApplication(state)?.name),
   needsPass: true,
   run(session) {
+    const application = nextApplication(session.state);
+    if (application !== undefined) {
+      session.dispatch({ type: 'introduced', application });
+      return session.setHome(applicationOpening(application, session, session.state, (page) => session.setHome(page)));
+    }
     const step = isPassing(session.state) ? nextStep(stepOf(session.state)) : undefined;
     if (step === undefined) session.notify(NOT_PASSING);
     else session.host.goTo(step);
   },
 };
+
+function nextApplication(state: WatchState): Application | undefined {
+  const phase = phaseIn(state);
+  return phase.kind === 'milestone' ? phase.nextApplication : undefined;
+}
 
 export const view: Shortcut = {
   keys: ['v'],

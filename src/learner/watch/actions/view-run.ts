@@ -1,15 +1,23 @@
 import { resolve } from 'node:path';
-import { readGaps } from '../../../course/content/gap-state.ts';
-import { exportsOf, featuredScenario, kindOf } from '../../../course/content/steps.ts';
+import { runOf } from '../../../course/content/applications.ts';
+import { featuredScenario, kindOf } from '../../../course/content/steps.ts';
 import { argumentsOf } from '../../../course/scenario/replay.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import type { Recording } from '../../../recording/recording.ts';
 import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
-import { WORKLOADS, type ApplicationName } from '../../../sim/clients/workloads.ts';
 import { BUSY } from '../../../terminal/progress.ts';
 import type { RunToView, Session } from '../session/page.ts';
-import { isPassing, replayOf, shownFailure, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
+import {
+  currentApplication,
+  isPassing,
+  phaseIn,
+  replayOf,
+  shownFailure,
+  shownOwnFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
 
 /** Records a run and opens the viewer on it. If `choose` throws, the learner gets a notice. */
 export function viewRun(
@@ -49,22 +57,25 @@ export function failingRun(replay: string, state: WatchState): RunToView {
   return { ...runForArguments(argumentsOf(replay), state.code), which: 'failing run' };
 }
 
+/** Whether a run belongs below the test result. One of an earlier step would look healthy however wrong this one is. */
+export function showsRun(state: WatchState): boolean {
+  const step = stepOf(state);
+  if (kindOf(step).hasApplications) return ['milestone', 'passed'].includes(phaseIn(state).kind);
+  return step.simulates === undefined && shownFailure(state)?.input?.picture === undefined;
+}
+
 /** The run that watch mode plays after each save. */
 export function standardRun(state: WatchState): RunRequest {
   const step = stepOf(state);
   const run = { step: step.number, code: resolve(ROOT, state.code), scenario: featuredScenario(step), trace: false };
-  if (kindOf(step).hasApplications) return { ...run, app: currentApplication(state) };
+  if (kindOf(step).hasApplications) {
+    const design = phaseIn(state).kind === 'writing' ? 'obvious' : 'own';
+    return runForArguments(runOf(currentApplication(state), design).split(' '), state.code).request;
+  }
+  // Each level has its own faults, so the usual run would look healthy.
+  const replay = kindOf(step).hasLevels ? replayOf(shownFailure(state)) : undefined;
+  if (replay !== undefined) return { ...failingRun(replay, state).request, isUnfinished: true };
   return isPassing(state) ? run : { ...run, isUnfinished: true };
-}
-
-/** The application whose test fails, or else the one edited last, or else the last one written. Each has one gap. */
-function currentApplication(state: WatchState): ApplicationName {
-  const names = Object.keys(WORKLOADS) as ApplicationName[];
-  const { source } = state.saved;
-  const isWritten = readGaps(source, source).map((gap) => gap.state !== 'unwritten');
-  const failing = exportsOf(stepOf(state)).indexOf(shownFailure(state)?.exercises?.[0] ?? '');
-  const candidates = [failing, state.editedGap ?? -1, isWritten.lastIndexOf(true)];
-  return names[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? names[0]!;
 }
 
 function titled(recording: Recording, { which }: RunToView): Recording {

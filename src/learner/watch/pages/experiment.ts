@@ -60,7 +60,7 @@ function experimentsIn({ lesson }: WatchState): readonly Experiment[] {
 
 function untriedExperiment(state: WatchState): Experiment | undefined {
   const phase = phaseIn(state);
-  return phase.kind === 'passed' ? phase.untried : undefined;
+  return 'untried' in phase ? phase.untried : undefined;
 }
 
 function openExperiment(session: Session): void {

@@ -42,7 +42,7 @@ function reviewPage(question: Question): Page {
   return questionPage('From last time', question, (session, letter) => session.show(answerPage(question, letter)));
 }
 
-function questionPage(heading: string, question: Question, onAnswer: Shortcut['run']): Page {
+export function questionPage(heading: string, question: Question, onAnswer: Shortcut['run']): Page {
   return {
     key: KEY,
     bindings: [pageKey(LETTERS, 'answer', onAnswer)],
@@ -69,7 +69,7 @@ export function guessLines(state: WatchState): Line[] {
 }
 
 /** An answer never appears without its question. */
-function answerLines(question: Question, guess: string | undefined): Line[] {
+export function answerLines(question: Question, guess: string | undefined): Line[] {
   const right = labeledAnswer(question, question.right);
   let verdict = `The answer is ${right}.`;
   if (guess === question.right) {

@@ -1,4 +1,6 @@
 /** The page that watch mode returns to: the test result, and below it a run of the learner's code. */
+import { describePass } from '../../../course/content/applications.ts';
+import { kindOf } from '../../../course/content/steps.ts';
 import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { isDone } from '../../../runner/tests/outcome.ts';
 import {
@@ -18,7 +20,16 @@ import { directionsBlock } from '../screen/header.ts';
 import type { Block, Priority, TextBlock } from '../screen/layout.ts';
 import type { Page, Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
-import { isFailing, isPassing, phaseIn, problemsOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import {
+  currentApplication,
+  isFailing,
+  isPassing,
+  phaseIn,
+  problemsOf,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
 import { briefTakeawayLines } from './end.ts';
 import { experimentOfferLines } from './experiment.ts';
 import { ownTestBlocks } from './own-tests.ts';
@@ -34,11 +45,12 @@ export const resultPage: Page = {
   content(state, viewport) {
     const { isRunning, early } = state.tests;
     const phase = phaseIn(state);
-    const text = phase.kind === 'passed' ? passingBlocks(state, phase, viewport) : unfinishedBlocks(state, viewport);
+    const isRewarded = phase.kind === 'passed' || phase.kind === 'milestone';
+    const text = isRewarded ? passingBlocks(state, phase, viewport) : unfinishedBlocks(state, viewport);
     // The result of the previous save must not be mistaken for the new one.
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
-    const picture = isPassing(state) ? pictureBlock(state, viewport, 'essential') : unfinishedPicture(state, viewport);
+    const picture = isRewarded ? pictureBlock(state, viewport, 'essential') : unfinishedPicture(state, viewport);
     const blocks = picture === undefined ? shown : [...shown, picture];
     if (!isFailing(state)) return blocks;
     return blocks.map((block) => (block.priority === 'low' || block === picture ? { ...block, isExtra: true } : block));
@@ -51,12 +63,13 @@ function passingBlocks(state: WatchState, nextActions: NextActions, { columns, c
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
   const isRunOver = player === undefined ? state.findings.simulation !== undefined : isAtEnd(player);
-  const afterRun = compact || !isRunOver ? [] : bonus;
+  const afterRun = compact || !isRunOver || !isPassing(state) ? [] : bonus;
   const advice = isRunOver ? briefTakeawayLines(state) : [];
   return [
     { priority: 'high', lines: warningLines(outcome, { width: columns }), minRows: 1, keepsFirstRow: true },
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
+    { priority: 'essential', lines: applicationLines(state) },
     // In a low window, the picture can spare only one row for the advice. Scrolling shows the rest.
     {
       priority: advice.length > 0 ? 'essential' : 'high',
@@ -70,7 +83,16 @@ function passingBlocks(state: WatchState, nextActions: NextActions, { columns, c
   ];
 }
 
-function nextActionLines(state: WatchState, { untried, nextStep }: NextActions): Line[] {
+/** For a result in which all that is written passes. */
+export function applicationLines(state: WatchState): Line[] {
+  return kindOf(stepOf(state)).hasApplications ? [line(`  ${describePass(currentApplication(state))}`, 'bold')] : [];
+}
+
+export function nextActionLines(state: WatchState, { untried, nextStep, nextApplication }: NextActions): Line[] {
+  if (nextApplication !== undefined) {
+    const experiment = untried === undefined ? '' : `b to ${untried.title}, `;
+    return [line(`  Press ${experiment}y to try it by hand, or n for the ${nextApplication.name}.`, 'good')];
+  }
   if (untried !== undefined) return experimentOfferLines(state);
   const cluster = stepOf(state).reward === 'cluster' ? ', or g to run your cluster' : '';
   return [

@@ -1,12 +1,14 @@
 /** A step's problem and then its mechanism, one event per key press. An untouched step opens with it. */
+import { kindOf } from '../../../course/content/steps.ts';
 import { describeRow, durationOf, partOf, timeOf, type Walkthrough } from '../../../recording/walkthrough.ts';
-import { inline, join, line, widthOf, type Line } from '../../../terminal/line.ts';
+import { inline, join, line } from '../../../terminal/line.ts';
 import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
 import { FLIGHT_MS } from '../../../view/playing/pace.ts';
-import { directionsBlock } from '../screen/header.ts';
+import { directionsBlock, withLesson } from '../screen/header.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { isPassing, isUntouched, lessonPath, phaseIn, type Lesson, type WatchState } from '../session/state.ts';
+import { currentApplication, isPassing, isUntouched, phaseIn, stepOf, type WatchState } from '../session/state.ts';
+import { applicationOpening } from './replicas.ts';
 
 const KEY = 'i';
 
@@ -15,18 +17,21 @@ type Show = (page: Page | undefined) => void;
 export const walkthroughShortcut: Shortcut = {
   keys: [KEY],
   help: 'see how this step works',
-  isAvailable: ({ lesson }) => lesson.walkthrough !== undefined,
+  isAvailable: (state) => state.lesson.walkthrough !== undefined || kindOf(stepOf(state)).hasApplications,
   label: (state) => (isPassing(state) ? undefined : 'how it works'),
-  run: (session) => session.show(firstPage(session.state.lesson, session, (page) => session.show(page))),
+  run: (session) => session.show(firstPage(session.state, session, (page) => session.show(page))),
 };
 
 /** It takes the place of the test result until the learner saves, or has seen enough. */
 export function openingPage(state: WatchState, session: Session): Page | undefined {
   const { kind } = phaseIn(state, { isOpening: isUntouched(state) });
-  return kind === 'opening' ? firstPage(state.lesson, session, (page) => session.setHome(page)) : undefined;
+  return kind === 'opening' ? firstPage(state, session, (page) => session.setHome(page)) : undefined;
 }
 
-function firstPage({ walkthrough, problem }: Lesson, { host }: Session, show: Show): Page | undefined {
+function firstPage(state: WatchState, session: Session, show: Show): Page | undefined {
+  const { walkthrough, problem } = state.lesson;
+  const { host } = session;
+  if (kindOf(stepOf(state)).hasApplications) return applicationOpening(currentApplication(state), session, state, show);
   if (walkthrough !== undefined) return host.plain ? printedPage(walkthrough) : rowPage(walkthrough, 0, show);
   return problem === undefined ? undefined : problemPage(problem, host.plain ? undefined : show);
 }
@@ -88,11 +93,4 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
       ];
     },
   };
-}
-
-/** A compact header does not say where the lesson is. Most rows have room for that beside their title. */
-function withLesson(title: Line, state: WatchState, columns: number): Line[] {
-  const lesson = join(line(' lesson: ', 'dim'), line(lessonPath(state), 'place'));
-  const gap = columns - widthOf(title) - widthOf(lesson) - 1;
-  return gap < 0 ? [title] : [join(title, line(' '.repeat(gap)), lesson)];
 }

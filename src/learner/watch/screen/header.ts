@@ -91,3 +91,10 @@ function firstThatFits(lefts: readonly Line[], rights: readonly Line[], columns:
   }
   return undefined;
 }
+
+/** A compact header does not say where the lesson is. Most rows have room for that beside their title. */
+export function withLesson(title: Line, state: WatchState, columns: number): Line[] {
+  const lesson = join(line(' lesson: ', 'dim'), line(lessonPath(state), 'place'));
+  const gap = columns - widthOf(title) - widthOf(lesson) - 1;
+  return gap < 0 ? [title] : [join(title, line(' '.repeat(gap)), lesson)];
+}

@@ -1,5 +1,6 @@
 /** Plain mode prints what changed instead of redrawing the screen, and repeats nothing. */
 import { verdictLines } from '../../../runner/tests/render-outcome.ts';
+import { isApplication } from '../../../sim/clients/workloads.ts';
 import { line, textOf, type Line } from '../../../terminal/line.ts';
 import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
@@ -10,14 +11,15 @@ import { allLines } from '../../language/problem-lines.ts';
 import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
 import type { Page } from '../session/page.ts';
+import { byHandShortcut } from '../pages/by-hand.ts';
 import { briefTakeawayLines } from '../pages/end.ts';
 import { experimentOfferLines, experimentShortcut } from '../pages/experiment.ts';
 import { ownTestBlocks } from '../pages/own-tests.ts';
 import { guessLines } from '../pages/question.ts';
-import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
+import { applicationLines, nextActionLines, brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
 import type { View } from '../session/session.ts';
 import { shortcutsOn } from '../actions/shortcuts.ts';
-import { isLastStep, isPassing, lessonPath, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { isLastStep, isPassing, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
 import { available, menuOf } from '../../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
@@ -40,7 +42,9 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   addIfChanged(faultLines);
   const recording = findings.simulation?.recording;
   if (recording !== undefined && recording !== earlier?.findings.simulation?.recording) {
-    lines.push(...plainStory(recording).map((text) => line(text)));
+    // An application's run is long, and would push its reward off the screen.
+    const story = plainStory(recording).slice(isApplication(recording.view) ? -1 : 0);
+    lines.push(...story.map((text) => line(text)));
   }
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(missedBugLines);
@@ -65,18 +69,20 @@ function greeting(state: WatchState): Line[] {
   const step = stepOf(state);
   const next = isLastStep(state) ? '' : ' n next step,';
   const walkthrough = state.lesson.walkthrough === undefined ? '' : ' i how it works,';
+  const byHand = byHandShortcut.isAvailable!(state) ? ' y try it,' : '';
   return [
     [],
     line(`Step ${positionOf(step)}: ${step.title}`, 'bold'),
     line(`Lesson: ${lessonPath(state)}`),
     line(`Edit: ${placeOf(state)}`),
-    line(`Save the file to test it. Keys: h hint,${walkthrough} p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
+    line(`Save the file to test it. Keys: h hint,${walkthrough}${byHand} p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
   ];
 }
 
 function resultLines(state: WatchState, columns: number): Line[] {
   const { outcome } = state.tests;
   if (outcome === undefined) return [];
+  const phase = phaseIn(state);
   const done = isLastStep(state)
     ? 'This step is done, and it was the last one. Press n to finish.'
     : 'This step is done. Press n for the next one.';
@@ -84,7 +90,8 @@ function resultLines(state: WatchState, columns: number): Line[] {
   return [
     [],
     ...verdictLines(outcome, { width: columns, keys: true }),
-    ...experimentOfferLines(state),
+    ...('untried' in phase ? applicationLines(state) : []),
+    ...(phase.kind === 'milestone' ? nextActionLines(state, phase) : experimentOfferLines(state)),
     ...(isPassing(state) ? [line(done, 'good')] : []),
     ...briefTakeawayLines(state),
     ...menuOf(offers, state).map((entry) => line(`Another key: ${entry}.`)),

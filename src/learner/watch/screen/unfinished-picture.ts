@@ -1,4 +1,8 @@
 /** The picture below a task or a failure: a close-up of the gap or of the failing event, and the learner's spread. */
+import { kindOf } from '../../../course/content/steps.ts';
+import type { FailedInput } from '../../../runner/tests/outcome.ts';
+import { drawReplicas, MIN_REPLICA_ROWS } from '../../../view/close-up/replicas.ts';
+import { drawTraffic } from '../../../view/close-up/traffic.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { drawEvent } from '../../../view/close-up/event.ts';
@@ -9,12 +13,13 @@ import type { PictureBlock } from './layout.ts';
 import type { Viewport } from '../session/page.ts';
 import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
 import { hasFailingEvent } from '../actions/show-events.ts';
-import { currentGap, isFailing, shownFailure, type WatchState } from '../session/state.ts';
+import { currentGap, isFailing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
 import { exampleOf } from '../../model/phase.ts';
 
 /** With their headings. */
 const EVENT_ROWS = 7;
 const GAP_ROWS = 9;
+const TRAFFIC_ROWS = { least: 7, wanted: 16 };
 
 interface CloseUp {
   readonly heading: string;
@@ -24,6 +29,9 @@ interface CloseUp {
 
 /** It gets only the rows that the task or the failure leaves. */
 export function unfinishedPicture(state: WatchState, viewport: Viewport): PictureBlock | undefined {
+  const picture = shownFailure(state)?.input?.picture;
+  if (picture !== undefined) return failurePicture(picture, viewport);
+  if (kindOf(stepOf(state)).hasApplications) return undefined;
   const { simulation, players } = state.findings;
   const closeUp = isFailing(state) ? eventCloseUp(state, viewport) : gapCloseUp(state, viewport);
   // A failure keeps rows for the run that is being recorded, so that nothing moves when it arrives.
@@ -40,6 +48,25 @@ export function unfinishedPicture(state: WatchState, viewport: Viewport): Pictur
   };
   const wantedRows = (closeUp?.wantedRows ?? MIN_NETWORK_ROWS) + 1;
   return { priority: 'picture', minRows: 1, wantedRows, run: players?.standard && 'standard', draw };
+}
+
+function failurePicture(picture: NonNullable<FailedInput['picture']>, { columns, unicode }: Viewport): PictureBlock {
+  if ('traffic' in picture) {
+    const draw = (rows: number): Line[] =>
+      drawTraffic(picture.traffic, { columns, rows: Math.min(rows, TRAFFIC_ROWS.wanted) });
+    return { priority: 'picture', minRows: TRAFFIC_ROWS.least, wantedRows: TRAFFIC_ROWS.wanted, draw };
+  }
+  const closeUp: CloseUp = {
+    heading: 'Where this test failed (e shows every event):',
+    wantedRows: GAP_ROWS,
+    draw: (rows) => drawReplicas(picture.frames.at(-1)!, { columns, rows, unicode }),
+  };
+  return {
+    priority: 'picture',
+    minRows: MIN_REPLICA_ROWS,
+    wantedRows: GAP_ROWS,
+    draw: (rows) => drawCloseUp(closeUp, rows),
+  };
 }
 
 /** The heading gets a row only if the close-up has no use for it. */
@@ -78,11 +105,14 @@ function drawSpread(state: WatchState, viewport: Viewport, rows: number): Line[]
   const { usesReference = false } = player.recording;
   const author = usesReference ? 'Your code, with the reference in open gaps' : 'Your code in a whole cluster';
   const caveat = isFailing(state) ? '. The failure may not show here' : '';
-  const heading = wrap(`  ${author}${caveat}:`, columns).map((text) => line(text, 'dim'));
+  const isFailingRun = kindOf(stepOf(state)).hasLevels && replayOf(shownFailure(state)) !== undefined;
+  const heading = wrap(isFailingRun ? '  The run in which this level failed:' : `  ${author}${caveat}:`, columns).map(
+    (text) => line(text, 'dim'),
+  );
   if (rows >= heading.length + MIN_NETWORK_ROWS)
     return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length)];
   const hasHeading = rows > heading.length;
   const shortHeading = usesReference ? 'partly reference' : isFailing(state) ? 'may hide the bug' : undefined;
-  const note = (hasHeading ? undefined : shortHeading) ?? 'v to enlarge';
+  const note = (hasHeading || isFailingRun ? undefined : shortHeading) ?? 'v to enlarge';
   return [...(hasHeading ? heading : []), drawStrip(player.recording, player.round, { columns, unicode, note })];
 }

@@ -39,6 +39,7 @@ export type WatchEvent =
   | { readonly type: 'recorded'; readonly run: RunName; readonly recording: Recording | undefined }
   | { readonly type: 'played'; readonly run: RunName; readonly player: Player }
   | { readonly type: 'located'; readonly gap: string | undefined }
+  | { readonly type: 'introduced'; readonly application: WatchState['introduced'] }
   /** An experiment starts. */
   | { readonly type: 'predicted' }
   | { readonly type: 'progress'; readonly changes: Partial<Progress> };
@@ -99,6 +100,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return withPlayed(state, event.run, event.player);
     case 'located':
       return { ...state, located: { test: hintedTest(state) ?? '', source: saved.source, gap: event.gap } };
+    case 'introduced':
+      return { ...state, introduced: event.application };
     case 'predicted':
       return { ...withPlayer(state, 'experiment', undefined), experimentsTried: (state.experimentsTried ?? 0) + 1 };
     case 'progress':

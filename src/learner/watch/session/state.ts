@@ -1,4 +1,6 @@
 /** What watch mode knows about the learner's code. What is on the screen belongs to the session and its pages. */
+import { APPLICATIONS, COUNTER, type Application } from '../../../course/content/applications.ts';
+import { readGaps } from '../../../course/content/gap-state.ts';
 import type { Experiment } from '../../../course/content/experiments.ts';
 import type { Hint } from '../../../course/content/hints.ts';
 import type { Questions } from '../../../course/content/questions.ts';
@@ -19,7 +21,7 @@ import type { RoomLink } from '../room/help-request.ts';
 import type { Player } from '../../../view/playing/player.ts';
 import type { Walkthrough } from '../../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../../recording/events/failing-event.ts';
-import { phaseOf, type Phase, type Visit } from '../../model/phase.ts';
+import { applicationOf, phaseOf, type Phase, type Visit } from '../../model/phase.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -43,6 +45,7 @@ export interface WatchState {
   readonly editedGap?: number;
   /** How many predictions the learner has made, since the step was opened. */
   readonly experimentsTried?: number;
+  readonly introduced?: Visit['introduced'];
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */
   readonly located?: { readonly test: string; readonly source: string; readonly gap?: string };
 }
@@ -112,8 +115,19 @@ export function lessonPath(state: WatchState): string {
 
 /** The session's pages know whether the opening or an experiment is on the screen, and pass that as `shown`. */
 export function phaseIn(state: WatchState, shown: Pick<Visit, 'isOpening' | 'experiment'> = {}): Phase {
-  const { tests, lesson, experimentsTried } = state;
-  return phaseOf({ ...tests, experiments: lesson.experiments, experimentsTried, ...shown });
+  const { tests, lesson, experimentsTried, introduced } = state;
+  const edited = APPLICATIONS[state.editedGap ?? -1];
+  return phaseOf({ ...tests, experiments: lesson.experiments, experimentsTried, introduced, edited, ...shown });
+}
+
+/** In step 10, the application that the result is about, or else the one edited last, or else the last one written. */
+export function currentApplication(state: WatchState): Application {
+  const { source } = state.saved;
+  const isWritten = readGaps(source, source).map((gap) => gap.state !== 'unwritten');
+  const phase = phaseIn(state);
+  if (phase.kind === 'writing') return applicationOf(phase) ?? COUNTER;
+  const candidates = [APPLICATIONS.indexOf(applicationOf(phase)!), state.editedGap ?? -1, isWritten.lastIndexOf(true)];
+  return APPLICATIONS[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? COUNTER;
 }
 
 /** Whether the result on the screen describes the latest save. */
@@ -185,7 +199,7 @@ export function currentGap(state: WatchState): string | undefined {
 export function untilSolved(start: WatchState): (state: WatchState) => boolean {
   const openGaps = ({ saved }: WatchState): number => gapsOf(saved.source)?.open.length ?? 0;
   const isCorrect = (state: WatchState): boolean =>
-    !state.tests.isRunning && ['writing', 'passed'].includes(phaseIn(state).kind);
+    !state.tests.isRunning && ['writing', 'milestone', 'passed'].includes(phaseIn(state).kind);
   return (state) => !isCorrect(state) || (isCorrect(start) && openGaps(state) >= openGaps(start));
 }
 

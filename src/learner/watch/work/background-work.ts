@@ -22,7 +22,7 @@ import { Recordings } from './recordings.ts';
 import type { WatchEvent } from '../session/reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
 import { isFailing, isPassing, shownFailure, stepOf } from '../session/state.ts';
-import { standardRun } from '../actions/view-run.ts';
+import { showsRun, standardRun } from '../actions/view-run.ts';
 import { hasOwnTests } from '../../../course/source/own-test-files.ts';
 import { hasFailingEvent, recordFailingEvent } from '../actions/show-events.ts';
 
@@ -180,8 +180,7 @@ export class BackgroundWork {
   }
 
   async #simulate(signal: AbortSignal): Promise<void> {
-    if (stepOf(this.#session.state).simulates !== undefined) {
-      // A picture of an earlier step would look healthy however wrong this one is.
+    if (!showsRun(this.#session.state)) {
       this.#dispatch({ type: 'found', findings: { simulation: { recording: undefined, fault: undefined } } }, signal);
       await this.#testsFinished;
       return this.#runner.prepare();

@@ -6,7 +6,7 @@ import { bundleLibrary, loadLibrary } from '../../../../src/authoring/bench/serf
 import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';
-import { APPLICATIONS_STEP } from '../../../../src/learner/take-home/step-files.ts';
+import { APPLICATIONS_STEP } from '../../../../src/course/content/steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Applications, Counter } from '../../../../src/sim/clients/applications.ts';
 import { ApplicationStores, oncePerStore } from '../../../../take-home/application-store.ts';

@@ -8,7 +8,7 @@ import type { Store } from '../../../../src/sim/clients/applications.ts';
 import { Clients } from '../../../../src/sim/clients/clients.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
-import { StoreModel } from '../../../support/store-model.ts';
+import { StoreModel } from '../../../../src/sim/histories/store-model.ts';
 import { solutionFolder } from './members.ts';
 
 /** Two replicas. Nothing is delivered between calls, and `stores` always holds the current processes. */

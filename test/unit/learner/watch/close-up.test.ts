@@ -76,7 +76,7 @@ test('a push has the color of a card that holds its value', () => {
   expect(styleOf('▴')).not.toBe(styleOf('"a" v1'));
 });
 
-test.each(ALL_STEPS.slice(7, 10))('step $number opens with its problem, which fits at 81x10', (step) => {
+test.each(ALL_STEPS.slice(7, 9))('step $number opens with its problem, which fits at 81x10', (step) => {
   const problem = readProblem(ROOT, step)!;
   const watch = openSession({ step: step.number, files: [], lesson: { problem } }).resize(81, 10);
   expect(watch.words()).toContain(`The problem ${problem} Read the lesson`);

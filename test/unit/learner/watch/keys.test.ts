@@ -59,8 +59,9 @@ test('the first pass tells the story, later saves fast-forward, and Space asks f
   expect(afterPlaying(5500)).toContain('Node 17 crashes');
   watch.save().after(tested(GREEN), recorded);
   expect(afterPlaying(100)).toContain('Fast-forwarding');
-  expect(afterPlaying(5000)).toMatch(/know that node 17 is dead[^]*space replay/);
-  watch.after('space');
+  expect(afterPlaying(5000)).toMatch(/know that node 17 is dead[^]*a like counter/);
+  expect(watch.resize(100, 10).screen()).toContain('space replay');
+  watch.resize(81, 10).after('space');
   expect(afterPlaying(5500)).toContain('Node 17 crashes');
   watch.after('space');
   expect(afterPlaying(9000)).toContain('Node 17 crashes');

@@ -111,6 +111,8 @@ describe.each(ALL_STEPS)('step $number', (step) => {
 
   test.each(SIZES)('its questions have all their options at %ix%i', (columns, rows) => {
     const watch = openSession({ ...setup, files: [] }).resize(columns, rows);
+    // Step 10 opens with its replicas.
+    if (step.number === 10) watch.after('return');
     if (columns > 80) expect(watch.screen()).toMatch(/README\.md[^]*\.ts:11|\.ts:11[^]*README\.md/);
     for (const question of [lesson.questions.guess, lesson.questions.last ?? []].flat()) {
       watch.after(question === lesson.questions.guess ? 'p' : 'f');

@@ -1,6 +1,6 @@
 /** A model of a last-writer-wins store. It delivers nothing by itself, so any gap between deliveries is a partition. */
-import type { Update } from '../../src/gossip/types.ts';
-import { storeOn, type Store } from '../../src/sim/clients/applications.ts';
+import type { Update } from '../../gossip/types.ts';
+import { storeOn, type Store } from '../clients/applications.ts';
 
 /** So that `p1` is a prefix of a later process ID, and `p2` sorts after it, from the first restart on. */
 const FIRST_RESTARTED_PROCESS = 11;
@@ -51,6 +51,10 @@ export class StoreModel {
     };
     const keys = (): Iterable<string> => (listsNewestFirst ? [...held.keys()].reverse() : held.keys());
     return storeOn({ read: (key) => held.get(key), write, keys }, node, process);
+  }
+
+  heldBy(node: number): Write[] {
+    return [...(this.#replicas[node]?.values() ?? [])];
   }
 
   /** Whether a replica has received a write, or one that beats it. */

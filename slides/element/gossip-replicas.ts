@@ -1,0 +1,21 @@
+import '../../src/canvas/draw/cards.css';
+import { el } from '../../src/canvas/draw/controls.ts';
+import { renderReplicas } from '../../src/canvas/draw/replicas.ts';
+import { APPLICATIONS, COUNTER, openingFrames } from '../../src/course/content/applications.ts';
+
+/** The opening of one of step 10's applications, one event per key press. It has the styles of a walkthrough. */
+export class GossipReplicas extends HTMLElement {
+  connectedCallback(): void {
+    if (this.childElementCount > 0) return;
+    const application = APPLICATIONS.find(({ name }) => name === this.getAttribute('app')) ?? COUNTER;
+    const rows = openingFrames(application).map((frame, index) =>
+      el(
+        'div',
+        { class: index === 0 ? 'row' : 'row fragment' },
+        renderReplicas(frame),
+        el('p', {}, `${frame.caption} ${frame.verdict}`),
+      ),
+    );
+    this.append(...rows);
+  }
+}

@@ -1,0 +1,93 @@
+/** How each of step 10's applications is introduced, tried by hand and rewarded, in both editions. */
+import type { ReplicaFrame } from '../../recording/replicas/frame.ts';
+import { frameAfter } from '../../recording/replicas/frames.ts';
+import type { Applications } from '../../sim/clients/applications.ts';
+import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
+import type { ApplicationName } from '../../sim/clients/workloads.ts';
+import type { Move } from '../../sim/histories/history.ts';
+import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from '../../sim/histories/rules.ts';
+import { APPLICATIONS_STEP } from './steps.ts';
+
+export interface Application {
+  readonly name: ApplicationName;
+  readonly gap: keyof Applications;
+  /** Describes the obvious design, which `opening` then shows going wrong. */
+  readonly obvious: string;
+  readonly opening: readonly Move[];
+  /** What a user can do on a replica, each with its key in the terminal. */
+  readonly actions: readonly { readonly key: string; readonly label: string; move(this: void, at: number): Move }[];
+  /** The faults of the run that plays once its tests pass. */
+  readonly faults: string;
+  /** Names the standard solution, which the learner's design need not be. */
+  readonly standard: string;
+  frameAfter(code: Applications, moves: readonly Move[]): ReplicaFrame;
+}
+
+export const SYNC: Move = { type: 'sync' };
+/** Each move by hand plays all the earlier ones again. */
+export const MAX_MOVES = 100;
+export const TOO_MANY_MOVES = `The limit is ${MAX_MOVES} events. Undo one, or start over.`;
+const PARTITION = '--partition 4@10-30';
+
+export const APPLICATIONS: readonly Application[] = [
+  {
+    name: 'counter',
+    gap: 'createCounter',
+    obvious: 'The obvious like counter reads a number, and writes back one more.',
+    opening: [like(0), SYNC, like(0), like(1), SYNC],
+    actions: [{ key: 'l', label: 'like', move: like }],
+    faults: '',
+    standard: 'The standard solution is called a G-counter.',
+    frameAfter: (code, moves) => frameAfter(counterRules(code.createCounter), moves),
+  },
+  {
+    name: 'cart',
+    gap: 'createCart',
+    obvious: 'The obvious shopping cart keeps its whole list under one key.',
+    opening: [add(0, 'milk'), SYNC, add(0, 'tea'), remove(1, 'milk'), SYNC],
+    actions: [
+      { key: 'm', label: 'add milk', move: (at) => add(at, 'milk') },
+      { key: 't', label: 'add tea', move: (at) => add(at, 'tea') },
+      { key: 'd', label: 'remove milk', move: (at) => remove(at, 'milk') },
+    ],
+    faults: PARTITION,
+    standard: 'The standard solution is called an observed-remove set.',
+    frameAfter: (code, moves) => frameAfter(cartRules(code.createCart), moves),
+  },
+  {
+    name: 'profile',
+    gap: 'createProfile',
+    obvious: 'The obvious profile page serves whatever text its replica holds.',
+    opening: [edit(0), SYNC, edit(0), view(1, 'owner')],
+    actions: [
+      { key: 'e', label: 'edit', move: edit },
+      { key: 'o', label: 'owner views', move: (at) => view(at, 'owner') },
+      { key: 'f', label: 'friend views', move: (at) => view(at, 'friend') },
+    ],
+    faults: PARTITION,
+    standard: 'The rules that it keeps are called session guarantees.',
+    frameAfter: (code, moves) => frameAfter(profileRules(code.createProfile), moves),
+  },
+];
+
+/** The lesson's guess and its experiment are about this one. */
+export const COUNTER: Application = APPLICATIONS[0]!;
+
+export function applicationIn(gap: string | undefined): Application | undefined {
+  return APPLICATIONS.find((application) => application.gap === gap);
+}
+
+export function openingFrames(application: Application): ReplicaFrame[] {
+  const { opening, obvious } = application;
+  const frames = opening.map((_, index) => application.frameAfter(OBVIOUS_DESIGNS, opening.slice(0, index + 1)));
+  return [{ ...application.frameAfter(OBVIOUS_DESIGNS, []), caption: obvious }, ...frames];
+}
+
+/** The arguments of `play` for its run on eight replicas. */
+export function runOf({ name, faults }: Application, design: 'own' | 'obvious' = 'own'): string {
+  return `${APPLICATIONS_STEP.number} --app ${name} --design ${design} ${faults}`.trim();
+}
+
+export function describePass({ name, standard }: Application): string {
+  return `Your ${name} passes. ${standard}`;
+}

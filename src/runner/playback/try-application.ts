@@ -1,0 +1,36 @@
+/** Plays the learner's own moves on one of step 10's applications. It runs in a child process or a browser worker. */
+import { join } from 'node:path';
+import { loadIsolated } from '../../course/challenge/load-isolated.ts';
+import { applicationIn } from '../../course/content/applications.ts';
+import { APPLICATIONS_STEP, fileOf } from '../../course/content/steps.ts';
+import { readPartialStep } from '../../course/source/partial-step.ts';
+import { withoutWorld } from '../../host/node/forbid-globals.ts';
+import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { faultFrame, type ReplicaFrame } from '../../recording/replicas/frame.ts';
+import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
+import { USE_COUNTERS, type Move } from '../../sim/histories/history.ts';
+import { patienceSeconds } from '../tests/heartbeat.ts';
+
+export interface TryJob {
+  readonly request: { readonly code: string; readonly gap: string; readonly moves: readonly Move[] };
+  readonly progress: never;
+  /** While the gap is unwritten, the obvious design runs instead. */
+  readonly result: { readonly frame: ReplicaFrame; readonly isObvious: boolean };
+}
+
+export async function tryApplication({ code, gap, moves }: TryJob['request']): Promise<TryJob['result']> {
+  const application = applicationIn(gap)!;
+  const isObvious = readPartialStep(ROOT, code, APPLICATIONS_STEP)?.open.some(({ name }) => name === gap) === true;
+  try {
+    const own = isObvious ? {} : { [gap]: loadIsolated(join(code, fileOf(APPLICATIONS_STEP)), undefined, gap) };
+    const play = (): ReplicaFrame => application.frameAfter({ ...OBVIOUS_DESIGNS, ...own }, moves);
+    return { isObvious, frame: withoutWorld(() => stopIfEndless(patienceSeconds() * 1000, play), USE_COUNTERS) };
+  } catch (error) {
+    const verdict =
+      error instanceof EndlessError
+        ? `Your code ${error.message}.`
+        : 'Your file does not load. The test result says why.';
+    return { isObvious, frame: faultFrame(verdict) };
+  }
+}
