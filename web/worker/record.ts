@@ -8,6 +8,7 @@ import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
 import { guarded } from '../../src/runner/jobs/guard.ts';
+import { workloadOf } from '../../src/sim/clients/workloads.ts';
 import { parse, UsageError } from '../../src/terminal/usage.ts';
 import { trialsFile } from '../../src/canvas/model/tour.ts';
 import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../src/course/claims/decision.ts';
@@ -77,11 +78,13 @@ export async function inspect(text: string, view: ViewName, inspection: Inspecti
 export async function measure(text: string, readings: readonly Reading[]): Promise<Figure[]> {
   const { step, request, loadDemo: demo } = planOf(text);
   const { scenario } = request;
-  const { createNode } = await loadRun(step, request, demo);
-  return measureRun({ step, scenario, conditions: readings }, createNode, (work) => {
+  const { createNode, applications } = await loadRun(step, request, demo);
+  const workload = workloadOf(request.app ?? step.topic, applications);
+  const guard = <T>(work: () => T): T => {
     beat('round');
     return guarded({ nodes: scenario.nodes, step: step.number }, work);
-  });
+  };
+  return measureRun({ step, scenario, conditions: readings }, createNode, guard, workload);
 }
 
 /** Until the learner has begun a withheld step, the figures are those that were published. */

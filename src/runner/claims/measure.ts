@@ -9,8 +9,7 @@ import type { RoundProgress } from '../jobs/job.ts';
 import { reportProgress } from '../jobs/serve-job.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { loadRun } from '../playback/record-run.ts';
-import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
-import { isApplication, WORKLOADS } from '../../sim/clients/workloads.ts';
+import { workloadOf } from '../../sim/clients/workloads.ts';
 
 export interface RunToMeasure extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly step: Step;
@@ -51,9 +50,8 @@ async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
   let round = 0;
   try {
-    const { createNode, applications = OBVIOUS_DESIGNS } = await loadRun(run.step, { ...run, code });
-    const view = run.app ?? run.step.topic;
-    const workload = isApplication(view) ? WORKLOADS[view](applications) : undefined;
+    const { createNode, applications } = await loadRun(run.step, { ...run, code });
+    const workload = workloadOf(run.app ?? run.step.topic, applications);
     const guard = <T>(work: () => T): T => {
       reportProgress<ClaimJob>({ type: 'playing', round: round++ });
       return guarded({ nodes, fanout, step: run.step.number }, work);

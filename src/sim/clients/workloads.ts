@@ -2,6 +2,7 @@
 import type { Update } from '../../gossip/types.ts';
 import { checkedApplication, countOf, itemsOf, requestPage } from './applications.ts';
 import type { Applications, Backing, Cart, Counter, Profile, Store } from './applications.ts';
+import { OBVIOUS_DESIGNS } from './obvious.ts';
 
 /** Users stop after this round, so that the replicas can converge. */
 const BUSY_ROUNDS = 40;
@@ -32,6 +33,11 @@ export type ApplicationName = keyof typeof WORKLOADS;
 
 export function isApplication(name: string): name is ApplicationName {
   return Object.hasOwn(WORKLOADS, name);
+}
+
+/** Undefined if `name` is a topic without users. */
+export function workloadOf(name: string, applications: Applications = OBVIOUS_DESIGNS): Workload<unknown> | undefined {
+  return isApplication(name) ? WORKLOADS[name](applications) : undefined;
 }
 
 function counter({ createCounter }: Applications): Workload<Counter> {
