@@ -118,7 +118,7 @@ function messageSentence(film: Recording, frame: Frame): string {
 }
 
 /** What came of it, and what the signs mean. */
-function plainSummary(film: Recording): string[] {
+export function plainSummary(film: Recording): string[] {
   const last = film.frames.at(-1)!;
   const { report = film } = film;
   const topic = topicOf(report);

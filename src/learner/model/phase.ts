@@ -76,8 +76,10 @@ export function phaseOf(visit: Visit): Phase {
     : { kind: 'experiment', experiment, ...nextActions };
 }
 
-function milestoneOf({ step, gaps }: StepOutcome, visit: Visit): Phase | undefined {
+function milestoneOf({ step, gaps, tests }: StepOutcome, visit: Visit): Phase | undefined {
   if (!kindOf(ALL_STEPS[step - 1]!).hasApplications || gaps === undefined) return undefined;
+  // A provisional outcome has only the test that reached a TODO, and proves nothing yet.
+  if (!tests.some(({ passed }) => passed)) return undefined;
   const { introduced, edited, experiment, experiments = [], experimentsTried = 0 } = visit;
   const open = gaps.open.map(({ name }) => applicationIn(name));
   const [nextApplication] = open;

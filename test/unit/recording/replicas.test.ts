@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as reference from '../../../solutions/10-applications/applications.ts';
 import { APPLICATIONS, COUNTER, openingFrames, SYNC } from '../../../src/course/content/applications.ts';
+import { stopIfEndless } from '../../../src/host/watchdog/cpu-limit.ts';
 import type { Applications } from '../../../src/sim/clients/applications.ts';
 import { OBVIOUS_DESIGNS } from '../../../src/sim/clients/obvious.ts';
 import type { Move } from '../../../src/sim/histories/history.ts';
@@ -42,6 +43,8 @@ test('replicas that show the same count may be behind, or agree on a wrong answe
 });
 
 test('a failure ends on the wrong replica, and its reason names no remove that did not happen', () => {
+  // As in a step's tests, the watchdog must start before timers are forbidden.
+  stopIfEndless(1_000, () => undefined);
   const play = () => ensureHistories(cartRules(OBVIOUS_DESIGNS.createCart), 2, [[add(0, 'milk'), add(1, 'tea')]]);
   const wrong = { shows: 'tea', state: 'wrong', entries: [{ text: 'cart = ["tea"]', was: '["milk"]' }] };
   return expect(Promise.resolve().then(play)).rejects.toMatchObject({

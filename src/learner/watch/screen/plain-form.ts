@@ -6,7 +6,7 @@ import { printedFor } from '../../../runner/tests/failed-input.ts';
 import { MOST_LINES, tellPrinted } from '../../../terminal/printable.ts';
 import { BUSY_LINE } from '../../../terminal/progress.ts';
 import { wrapLine } from '../../../terminal/wrap.ts';
-import { plainStory } from '../../../view/plain.ts';
+import { plainStory, plainSummary } from '../../../view/plain.ts';
 import { allLines } from '../../language/problem-lines.ts';
 import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
@@ -43,7 +43,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   const recording = findings.simulation?.recording;
   if (recording !== undefined && recording !== earlier?.findings.simulation?.recording) {
     // An application's run is long, and would push its reward off the screen.
-    const story = plainStory(recording).slice(isApplication(recording.view) ? -1 : 0);
+    const story = isApplication(recording.view) ? plainSummary(recording) : plainStory(recording);
     lines.push(...story.map((text) => line(text)));
   }
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));

@@ -1,6 +1,6 @@
 /** The work that follows a save, in the order that the learner needs it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ALL_STEPS, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS, kindOf, type Step } from '../../../course/content/steps.ts';
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../../course/source/test-names.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
@@ -180,6 +180,9 @@ export class BackgroundWork {
   }
 
   async #simulate(signal: AbortSignal): Promise<void> {
+    // Which application to play depends on all the tests.
+    if (kindOf(stepOf(this.#session.state)).hasApplications) await this.#testsFinished;
+    if (signal.aborted) return;
     if (!showsRun(this.#session.state)) {
       this.#dispatch({ type: 'found', findings: { simulation: { recording: undefined, fault: undefined } } }, signal);
       await this.#testsFinished;

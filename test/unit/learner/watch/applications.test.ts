@@ -12,7 +12,10 @@ test('a passing counter is rewarded, offers its experiment, and leads to the obv
   const open = ['createCart', 'createProfile'].map((name) => ({ name, line: 1, todo: 'TODO', about: '' }));
   const lesson = { experiments: experimentsOf(ROOT, APPLICATIONS_STEP) };
   const watch = openSession({ step: 10, files, lesson }).resize(81, 10);
-  watch.after(tested({ ...GREEN, step: 10, gaps: { gaps: ['createCounter', 'createCart', 'createProfile'], open } }));
+  const outcome = { ...GREEN, step: 10, gaps: { gaps: ['createCounter', 'createCart', 'createProfile'], open } };
+  const waiting = { ...FAILURE, failure: { kind: 'todo', step: 10, text: 'TODO' } } as const;
+  expect(watch.after(tested({ ...outcome, tests: [waiting] })).words()).not.toContain('Your counter passes');
+  watch.after(tested(outcome));
   expect(watch.words()).toContain('Your counter passes. The standard solution is called a G-counter.');
   expect(watch.after('b').words()).toContain('Experiment: crash before gossip');
   expect(watch.after('n').words()).toContain('The obvious shopping cart');
