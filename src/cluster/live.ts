@@ -42,7 +42,7 @@ export interface LiveOptions {
   readonly onOthers: (others: Others) => void;
 }
 
-/** Shows a cluster as it runs, and does to it what keys ask for. Resolves to whether the learner asked for step 10. */
+/** Shows a cluster as it runs, and handles key presses. Resolves to whether the learner asked for step 10. */
 export async function showLive(options: LiveOptions): Promise<boolean> {
   const { cluster, maker, round } = options;
   const io = processIo();

@@ -38,7 +38,9 @@ export function recordMembers(attributes: Attributes, runtime: Runtime): Entry[]
   function schedule(at: number, run: () => void): () => void {
     const task = { at, run };
     queue = [...queue, task].sort((a, b) => a.at - b.at);
-    return () => void (queue = queue.filter((each) => each !== task));
+    return () => {
+      queue = queue.filter((each) => each !== task);
+    };
   }
   function record(event: Entry['event'], action?: () => void, cause?: Entry): void {
     handling = { event, cause, role: undefined, cards: [], sent: [], timers: [] };

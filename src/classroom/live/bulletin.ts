@@ -16,7 +16,7 @@ export interface Bulletin extends Notice {
   readonly run: number;
   /** By the projector's clock. The report echoes it. */
   readonly sentAt: number;
-  /** Sentences about this member's part. The projector words them, because only it knows which names are hidden. */
+  /** Sentences about this member's part. The projector writes them, because only it knows which names are hidden. */
   readonly lines: readonly string[];
   /** The member whose failure to report on. */
   readonly subject?: NodeId;

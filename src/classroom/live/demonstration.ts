@@ -9,7 +9,7 @@ const VOTE_GRACE_MS = 3_000;
 /** A slower report would misdate its events. A laptop sends such reports when it wakes up. */
 const MAX_ROUND_TRIP_MS = 3_000;
 
-/** One run of an act, from its poll to its outcome. It collects the reports and words the bulletins, without I/O. */
+/** One run of an act, from its poll to its outcome. It collects the reports and builds the bulletins, without I/O. */
 export class Demonstration {
   readonly act: ActName;
   readonly run: number;

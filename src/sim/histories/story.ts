@@ -1,4 +1,4 @@
-/** Words the events of a history. */
+/** Describes the events of a history. */
 import type { Conflict, StoreBehavior, Write } from './store-model.ts';
 
 export interface StoryEvent {

@@ -83,7 +83,7 @@ function passingBlocks(state: WatchState, nextActions: NextActions, { columns, c
   ];
 }
 
-/** For a result in which all that is written passes. */
+/** For a result in which every completed gap passes. */
 export function applicationLines(state: WatchState): Line[] {
   return kindOf(stepOf(state)).hasApplications ? [line(`  ${describePass(currentApplication(state))}`, 'bold')] : [];
 }

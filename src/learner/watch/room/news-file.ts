@@ -14,7 +14,7 @@ export interface RoomNews {
 
 interface Files {
   news: RoomNews;
-  /** The time tells a repeated vote from the previous one. */
+  /** The timestamp distinguishes a repeated vote from the previous one. */
   vote: { readonly question: number; readonly answer: number; readonly at: number };
 }
 
