@@ -81,8 +81,11 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.tap('text=about 50');
   await page.reload();
   await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is under 20.');
-  for (const key of ['PageDown', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
-  await reach(page, 11);
+  // A key that arrives before a picture has ended only finishes that picture.
+  for (const [key, screen] of Object.entries({ PageDown: 11, ArrowRight: 12, ArrowLeft: 11 })) {
+    await page.keyboard.press(key);
+    await reach(page, screen);
+  }
   await page.goBack();
   await reach(page, 12);
 
