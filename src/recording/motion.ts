@@ -156,6 +156,7 @@ export class MotionLog {
 
   #start(waiting: Map<number, Flight[]>, event: MessageEvent): Flight | undefined {
     const { from, to, message } = event;
+    const { key, news } = message as { key?: unknown; news?: unknown };
     const flight: Flight = {
       from,
       to,
@@ -167,6 +168,7 @@ export class MotionLog {
       outcome: 'under way',
       loss: undefined,
       news: NO_NEWS,
+      ...(message.type === 'feedback' && key === this.#source.key && { saysNews: Boolean(news) }),
     };
     if (!this.#list(flight)) return undefined;
     const link = this.#linkOf(event);

@@ -126,6 +126,8 @@ export interface Flight {
   /** The index in `recording.values` of the watched value that it carries, or −1. */
   readonly value: number;
   readonly probe: Probe | undefined;
+  /** For feedback about the watched key, whether it says that the push was news. */
+  readonly saysNews?: boolean;
   /** Negative if it was sent in an earlier round. */
   readonly depart: number;
   arrive: number;

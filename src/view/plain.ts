@@ -122,7 +122,8 @@ export function plainSummary(film: Recording): string[] {
   const last = film.frames.at(-1)!;
   const { report = film } = film;
   const topic = topicOf(report);
-  const advice = factsOf(film).needsMoreRounds ? '; raise it with --rounds' : '';
+  const { needsMoreRounds, isCutShort } = factsOf(film);
+  const advice = needsMoreRounds || isCutShort ? '; raise it with --rounds' : '';
   return [
     `end: ${inline(summaryOf(report))}`,
     ...(film.ending === undefined ? [] : [`finished after round ${last.round}: ${ENDINGS[film.ending].sentence}${advice}.`]),

@@ -54,6 +54,7 @@ export function printedPicture(recording: Recording, details: readonly string[] 
     '',
     ...[ending, detail, fault?.sentence].filter((text) => text !== undefined).map(inline),
     ...(factsOf(recording).needsMoreRounds ? ['The update was still spreading. To see more, raise --rounds.'] : []),
+    ...(factsOf(recording).isCutShort ? ['The run reached its round limit. To see more, raise --rounds.'] : []),
     ...details,
   ];
   return [

@@ -1,10 +1,10 @@
 /** The last sentences of a story: how the run ended. A small window may show only the first, so failures lead. */
 import { valueText } from '../../host/node/notation.ts';
-import { isDown, latestHolders, liveNodes, sharesOf } from '../reading.ts';
+import { holdsSince, isDown, latestHolders, liveNodes, sharesOf } from '../reading.ts';
 import type { FalseDeath, Frame, Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
 import { factsOf, type RunFacts } from './facts.ts';
-import { counted, outOf } from './moment.ts';
+import { counted, nameNodes, outOf } from './moment.ts';
 
 const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
   early: 'the timeout had not expired',
@@ -96,7 +96,7 @@ export function membershipEnding(recording: Recording, last: Frame): string {
   const facts = factsOf(recording);
   if (last.total.sent === 0)
     return ['The run stalls: no node sends a message.', ...membershipFailures(recording)].join(' ');
-  const deaths = describeFalseDeaths(facts);
+  const deaths = describeFalseDeaths(recording);
   const detection = [...describeUndetected(facts), ...describeDetected(facts)];
   const data = recording.divergedKeys?.includes(recording.key) === true ? [describeAgreement(recording)] : [];
   const sentences = [...deaths, ...data, ...detection];
@@ -105,25 +105,40 @@ export function membershipEnding(recording: Recording, last: Frame): string {
 }
 
 /** What else went wrong in a run whose picture is about a write. */
-export function membershipFailures(recording: Recording): string[] {
+function membershipFailures(recording: Recording): string[] {
   const facts = factsOf(recording);
-  return recording.hidesCauses === true ? [] : [...describeFalseDeaths(facts), ...describeUndetected(facts)];
+  return recording.hidesCauses === true ? [] : [...describeFalseDeaths(recording), ...describeUndetected(facts)];
 }
 
-function describeFalseDeaths({ falseDeaths, stillDead, mostDoubted, split, isPartitioned }: RunFacts): string[] {
+function describeFalseDeaths(recording: Recording): string[] {
+  const { falseDeaths, stillDead, mostDoubted, split, isPartitioned, isCutShort, healedIn } = factsOf(recording);
   if (split !== undefined) {
-    const state = isPartitioned ? 'is partitioned' : 'stays split';
+    const healed = isCutShort ? 'is still split' : 'stays split';
+    const state = isPartitioned ? 'is partitioned' : healed;
     return [`The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`];
   }
   const peers = counted(mostDoubted?.peers ?? 0, 'peer');
   const bound = mostDoubted?.peers === 1 ? peers : `up to ${peers}`;
+  const hasHealed = healedIn !== undefined && recording.hidesCauses !== true;
+  const when = hasHealed
+    ? `The partition healed in round ${healedIn}, but ${isCutShort ? 'so far' : 'at the end'}`
+    : 'At the end';
   const remaining =
     stillDead === 1
-      ? `At the end, live node ${mostDoubted!.node} is considered dead by ${peers}.`
-      : `At the end, ${stillDead} live nodes are considered dead by ${bound} each.`;
+      ? `${when}, live node ${mostDoubted!.node} is considered dead by ${peers}.`
+      : `${when}, ${stillDead} live nodes are considered dead by ${bound} each.`;
   if (falseDeaths.length === 0) return stillDead === 0 ? [] : [remaining];
   const declared = `${counted(falseDeaths.length, 'live node was', 'live nodes were')} wrongly declared dead`;
-  return stillDead === 0 ? [`${declared}, but no live node is considered dead anymore.`] : [`${declared}.`, remaining];
+  if (stillDead > 0) return [`${declared}.`, remaining];
+  if (!hasHealed) return [`${declared}, but no live node is considered dead anymore.`];
+  const round = Math.max(
+    healedIn,
+    holdsSince(recording, ({ falselyDead }) => falselyDead === 0)!,
+  );
+  return [
+    `${declared}.`,
+    `The partition healed in round ${healedIn}, and from round ${round} on, none was considered dead.`,
+  ];
 }
 
 /** Undefined unless the recording shows what became of a refutation. */
@@ -135,13 +150,14 @@ export function explainFalseDeaths({ falseDeaths }: RunFacts): string | undefine
   return sentences.length === 0 ? undefined : sentences.join(' ');
 }
 
-function describeUndetected({ crashes, live }: RunFacts): string[] {
+function describeUndetected({ crashes, live, isCutShort }: RunFacts): string[] {
   const [worst, ...others] = crashes.filter(({ aware }) => aware < live);
   if (worst === undefined) return [];
+  const share = outOf(worst.aware, live, 'live node');
   const first =
     worst.aware === 0
-      ? `Node ${worst.node} is down, but no live node considers it dead.`
-      : `Only ${outOf(worst.aware, live, 'live node')} found out that node ${worst.node} is dead.`;
+      ? `Node ${worst.node} is down, but no live node considers it dead${isCutShort ? ' yet' : ''}.`
+      : `${isCutShort ? 'So far, only' : 'Only'} ${share} found out that node ${worst.node} is dead.`;
   if (others.length === 0) return [first];
   return [first, `${counted(others.length, 'other crash is', 'other crashes are')} not known to every node either.`];
 }
@@ -150,9 +166,9 @@ function describeDetected({ crashes, live }: RunFacts): string[] {
   if (live === 0) return ['Every node is down.'];
   if (crashes.length === 0 || crashes.some(({ aware }) => aware < live)) return [];
   const round = Math.max(...crashes.map(({ knownIn }) => knownIn!));
-  const others =
-    crashes.length === 1 ? '' : `, and about ${counted(crashes.length - 1, 'other crash', 'other crashes')}`;
-  return [`By round ${round}, all ${live} live nodes know that node ${crashes[0]!.node} is dead${others}.`];
+  const nodes = crashes.map(({ node }) => node).sort((a, b) => a - b);
+  const names = nodes.length > 3 ? `the ${nodes.length} crashed nodes` : nameNodes(nodes);
+  return [`By round ${round}, all ${live} live nodes know that ${names} ${nodes.length === 1 ? 'is' : 'are'} dead.`];
 }
 
 function describeSurvival({ followed: [subject], frames, refutations, hidesCauses }: Recording): string {

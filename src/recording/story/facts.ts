@@ -1,5 +1,6 @@
 /** How a run ended, as data. Its ending is worded from these facts. */
 import type { NodeId } from '../../gossip/types.ts';
+import { ROUND } from '../../host/node/round.ts';
 import { splitIn, type Split } from '../camps.ts';
 import {
   holdsSince,
@@ -37,6 +38,8 @@ export interface RunFacts {
   readonly lostWrite: string | undefined;
   /** The round limit ended the run while the winning write was spreading to nodes that it can reach. */
   readonly needsMoreRounds: boolean;
+  /** The round limit ended a run about membership during the detection of a crash, or the repair of a partition. */
+  readonly isCutShort: boolean;
   /** The nodes that are down, starting with the one that the fewest peers know about. */
   readonly crashes: readonly Crash[];
   readonly falseDeaths: readonly FalseDeath[];
@@ -47,6 +50,8 @@ export interface RunFacts {
   /** Known only if the run recorded each node's beliefs. */
   readonly split: Split | undefined;
   readonly isPartitioned: boolean;
+  /** The first round after the last partition. */
+  readonly healedIn: number | undefined;
 }
 
 export interface Crash {
@@ -69,7 +74,11 @@ function collectFacts(recording: Recording, last: Frame): RunFacts {
   const empty = live.filter((node) => heldBy(last, node) === -1);
   const held = values.map((value, index) => ({ value, count: last.holders[index] ?? 0 }));
   const doubted = recording.subjects.map((node, index) => ({ node, peers: last.opinions[index]?.dead ?? 0 }));
+  const lastCut = frames.findLastIndex(({ round }) => partitionSide(recording, round) !== undefined);
+  const healedIn = lastCut === -1 ? undefined : frames[lastCut + 1]?.round;
   return {
+    healedIn,
+    isCutShort: lastCut < last.round && isCutShort(recording, last, healedIn),
     live: liveNodes(recording, last),
     reached: last.knowing,
     missed: last.susceptible,
@@ -106,6 +115,20 @@ function crashesIn(recording: Recording, last: Frame): Crash[] {
     );
     return { node, aware: awareIn(last), knownIn };
   });
+}
+
+function isCutShort(recording: Recording, last: Frame, healedIn: number | undefined): boolean {
+  const { frames, ending, view, features, scenario } = recording;
+  if (ending !== 'rounds' || view !== 'beliefs' || last.now.sent === 0) return false;
+  const ago = (rounds: number): Frame => frames[Math.max(0, last.round - rounds)]!;
+  const timeout = features.includes('suspicion') ? Math.ceil(scenario.suspicionTimeout / ROUND) : 0;
+  const isDetecting = ({ node, aware, knownIn }: Crash): boolean =>
+    knownIn === undefined &&
+    (!isDown(ago(STALLED_ROUNDS + timeout), node) || aware > opinionOf(recording, ago(STALLED_ROUNDS), node).dead);
+  if (crashesIn(recording, last).some(isDetecting)) return true;
+  if (healedIn === undefined || !features.includes('sync') || last.falsePositives === 0) return false;
+  // False positives rise for a few rounds after a partition heals, and only then fall.
+  return last.round - healedIn <= STALLED_ROUNDS || last.falsePositives < ago(1).falsePositives;
 }
 
 /** Code may lack the rule that replaces a value, so only progress that the run has shown counts. */

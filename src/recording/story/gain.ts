@@ -3,7 +3,7 @@ import { valueText } from '../../host/node/notation.ts';
 import { roundsToAll } from '../../sim/theory.ts';
 import { holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
 import type { Frame, Metric, Recording } from '../recording.ts';
-import { explainFalseDeaths, membershipFailures } from './endings.ts';
+import { explainFalseDeaths } from './endings.ts';
 import { factsOf } from './facts.ts';
 import { counted, outOf } from './moment.ts';
 
@@ -200,16 +200,18 @@ function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): C
 }
 
 function repaired({ recording, mechanism, before, now }: Comparison): Conclusion | undefined {
-  const { live, reachedAllIn, stillDead } = factsOf(recording);
+  const { live, reachedAllIn, stillDead, healedIn } = factsOf(recording);
   if (reachedAllIn === undefined || before >= now || stillDead > 0) return undefined;
-  const failures = membershipFailures(recording);
   return {
     sentence: contrast(
       mechanism,
       `the rumor reached only ${outOf(before, live, 'node')}`,
       `all ${now} nodes had the rumor by round ${reachedAllIn}`,
     ),
-    detail: failures.length === 0 ? undefined : `Meanwhile, ${failures.join(' ')}`,
+    detail:
+      healedIn === undefined
+        ? undefined
+        : `After the partition healed in round ${healedIn}, a sync carried the rumor to the other side.`,
   };
 }
 
@@ -222,7 +224,7 @@ function healed({ recording, last, mechanism, before, now }: Comparison): Conclu
       : `no node considered a live peer dead from round ${round} on`;
   return {
     sentence: contrast(mechanism, `${counted(before, 'false positive')} remained`, result),
-    detail: 'A sync tells a node that it was declared dead, so that it can refute that.',
+    detail: 'After a partition, a sync tells a node that it was declared dead, so that it can refute that.',
     isUnusual: round === undefined,
   };
 }

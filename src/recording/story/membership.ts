@@ -10,6 +10,7 @@ import {
   type Recording,
   type Refutation,
 } from '../recording.ts';
+import { leastKnownCrash } from '../views/beliefs.ts';
 import { isSync } from '../views/messages.ts';
 import {
   causeOf,
@@ -52,12 +53,18 @@ export function membershipMoments(recording: Recording): (Moment | undefined)[] 
     if (!isLocalDoubt(change) || change.value !== DEAD) return false;
     return hasSuspicion ? followed.length > 0 || isFeatured(change) : !isUp(recording, change);
   });
+  // With several crashes, the last picture may be about another one than the first probe.
+  const pictured = leastKnownCrash(recording, recording.frames.at(-1)!);
+  const picturedDeath = findChange(
+    recording,
+    (change) => change.about === pictured && isLocalDoubt(change) && change.value === DEAD && !isUp(recording, change),
+  );
   return [
     // It must not interrupt a probe that fails in the first round.
     hasSuspicion || doubt?.round === 2 ? undefined : routineProbe(recording),
     ...writeMoments(recording),
     ...(doubt === undefined || (hasSuspicion && wasTooSlow(recording, doubt)) ? [] : failedProbe(recording, doubt)),
-    ...[doubt, death, ...(side.length === 0 ? falseDeathsByCause(recording) : [])].map(
+    ...[doubt, death, picturedDeath, ...(side.length === 0 ? falseDeathsByCause(recording) : [])].map(
       (change) => change && verdict(recording, change),
     ),
     ...(hasSuspicion

@@ -78,8 +78,11 @@ function firstCooled(recording: Recording): Moment | undefined {
   const node = cells.findIndex((cell) => (cell & STATE_BITS) === REMOVED);
   const at = motion?.changes.findLast((change) => change.node === node)?.at ?? END_OF_ROUND;
   const rounds = Array.from({ length: round }, (_, index) => index + 1);
-  // A blind variant counts every push, so the redundant ones would not explain it.
-  if (recording.scenario.decay.startsWith('blind') || !rounds.every((each) => hasAllFlights(recording, each))) {
+  // Only the counter variant cools because of a count of replies.
+  const isCounted =
+    recording.scenario.decay === 'feedback-counter' && rounds.every((each) => hasAllFlights(recording, each));
+  const count = isCounted ? redundantStreak(recording, node, rounds, at) : 0;
+  if (count === 0) {
     return moment(
       { round, at },
       `The rumor cools on node ${node}. A node stops spreading a rumor once it has cooled.`,
@@ -89,12 +92,27 @@ function firstCooled(recording: Recording): Moment | undefined {
   const pushesIn = (each: number): Flight[] =>
     flightsIn(recording, each).filter(({ from, value }) => from === node && value !== -1);
   const latest = pushesIn(round).filter((push) => isRedundant(push) && push.arrive <= at);
-  const count = rounds.slice(0, -1).flatMap(pushesIn).filter(isRedundant).length + latest.length;
   const stops = hasAllFlights(recording, round + 1) && pushesIn(round + 1).length === 0;
-  const pushes = counted(count, 'redundant push', 'redundant pushes');
+  const pushes = counted(count, 'redundant push', 'redundant pushes in a row');
   const sentence = `After ${pushes}, the rumor cools on node ${node}${stops ? ', which stops pushing it' : ''}.`;
   const feedback = latest.flatMap((push) => feedbackOn(recording, round, push));
   return moment({ round, at }, sentence, [node], [leg('hot', latest), leg('cooled', feedback)]);
+}
+
+/** How many replies in a row had told `node` that its push was redundant, `at` milliseconds into the last round. */
+function redundantStreak(recording: Recording, node: number, rounds: readonly number[], at: number): number {
+  let streak = 0;
+  for (const round of rounds) {
+    const isLastRound = round === rounds.at(-1);
+    const replies = flightsIn(recording, round).filter(({ to, saysNews }) => to === node && saysNews !== undefined);
+    for (const { saysNews, outcome, arrive } of replies.sort((a, b) => a.arrive - b.arrive)) {
+      if (outcome === 'lost' || outcome === 'under way' || (isLastRound && arrive > at)) continue;
+      streak = saysNews === true ? 0 : streak + 1;
+      // Further replies can arrive in the same instant, after the rumor has cooled.
+      if (isLastRound && arrive === at && streak === recording.scenario.k) return streak;
+    }
+  }
+  return streak;
 }
 
 function mostlyCooled({ frames }: Recording): Moment | undefined {

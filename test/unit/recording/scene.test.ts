@@ -124,7 +124,7 @@ describe('the outcome', () => {
         { type: 'crash', node: 9, at: 6 },
       ],
     });
-    expect(storyOf(recording).ending).toContain(`node ${sceneOf(recording, 20).context.subject} is dead`);
+    expect(storyOf(recording).ending).toContain(`nodes 3 and ${sceneOf(recording, 20).context.subject} are dead`);
   });
 
   test('has no camps if the cluster healed, or if each side also declared its own nodes dead', async () => {

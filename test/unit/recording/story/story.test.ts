@@ -131,3 +131,29 @@ test.each(readIncidents(ROOT))('incident $number names no node and no cause', as
     /node \d|slow|expire|version|restart|writes/i,
   );
 });
+
+test.each(['--nodes 200 --fanout 2 --loss 0.1', '--latency 1500', '--fanout 4'])(
+  'with %s, a rumor is said to cool after k redundant pushes',
+  async (flags) => {
+    for (const seed of [1, 2, 7]) {
+      const recording = await play(`4 --k 2 ${flags} --seed ${seed}`);
+      expect(sentencesOf(recording).join()).toContain('After 2 redundant pushes in a row');
+    }
+  },
+);
+
+test.each([
+  ['5 --rounds 7', /^So far, only 8 of 39/, true],
+  ['6 --kill 3@2 --rounds 6', /considers it dead yet/, true],
+  ['7 --rounds 25', /partition healed in round \d+, but so far/, true],
+  ['6 --partition 20@2-5', /partition healed in round \d+, but at the end/, false],
+  ['5 --kill 3@2 --kill 9@4', /nodes 3 and 9 are dead/, false],
+])('play %s ends on %s', async (args, ending, isCutShort) => {
+  const recording = await play(args);
+  expect(storyOf(recording).ending).toMatch(ending);
+  expect(factsOf(recording).isCutShort).toBe(isCutShort);
+});
+
+test('with two crashes, the story tells the detection of the one in the last picture', async () => {
+  expect(sentencesOf(await play('5 --kill 3@2 --kill 9@4')).join()).toContain('declares node 9 dead');
+});
