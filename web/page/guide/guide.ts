@@ -45,6 +45,7 @@ export function setUpGuide(): void {
     const hadFocus = panel.contains(document.activeElement);
     render();
     enlargeGuide(currentPhase().kind === 'experiment');
+    panel.querySelector<HTMLElement>('.decision input')?.focus({ preventScroll: true });
     if (hadFocus && !panel.contains(document.activeElement)) (primaryButton() ?? panel).focus({ preventScroll: true });
   });
   on('panelShown', () => markTab(false));

@@ -66,6 +66,7 @@ export function partsOf(phase: Phase, material: Material): Part[] {
     case 'waiting':
       return [
         heading(titleOf(lesson)),
+        taskPart(lesson),
         { key: phase.awaited.folder, render: () => renderWaiting(lesson, phase.awaited) },
       ];
     case 'passed':
@@ -76,45 +77,50 @@ export function partsOf(phase: Phase, material: Material): Part[] {
         ...(phase.untried === phase.experiment ? [] : [nextPart(phase)]),
       ];
     default:
-      return [...taskParts(phase, material), onwardPart('Go to the code', goToTask)];
+      // The task comes first in every phase, so that no test result moves it.
+      return [
+        (kindOf(lesson).hasApplications ? applicationHeading : heading)('Your task'),
+        taskPart(lesson),
+        ...evidenceParts(phase, material),
+        onwardPart('Go to the code', goToTask),
+      ];
   }
 }
 
-function taskParts(phase: Phase, { lesson, report, event }: Material): Part[] {
-  const task = { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
+function taskPart(lesson: Lesson): Part {
+  return { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
+}
+
+function evidenceParts(phase: Phase, { lesson, report, event }: Material): Part[] {
   const picture = phase.kind === 'failing' ? phase.test.input?.picture : undefined;
-  const key = JSON.stringify(picture);
-  if (picture !== undefined && 'traffic' in picture) {
-    return [heading('The level that failed'), { key, render: () => renderTraffic(picture.traffic) }, task];
+  if (picture !== undefined) {
+    const key = JSON.stringify(picture);
+    return 'traffic' in picture
+      ? [subheading('The level that failed'), { key, render: () => renderTraffic(picture.traffic) }]
+      : [subheading('Where the test failed'), { key, render: () => renderFrames(picture.frames) }];
   }
-  if (kindOf(lesson).hasApplications) {
-    if (picture === undefined) return [applicationHeading('Your task'), task];
-    return [applicationHeading('Where the test failed'), { key, render: () => renderFrames(picture.frames) }, task];
-  }
+  if (kindOf(lesson).hasApplications) return [];
   const replay = phase.kind === 'failing' ? replayOfFailure(phase.test) : undefined;
   if (replay !== undefined) {
     const render = (): HTMLElement => renderFigure(replayRun(replay, report!.replays), 'The test judged this run.');
-    return [heading('The run in which the test failed'), { key: replay, render }, task];
+    return [subheading('The run in which the test failed'), { key: replay, render }];
   }
   const gap = phase.kind === 'writing' ? phase.gap?.name : report?.gap;
   const index = exampleOf(lesson.walkthrough, gap);
   const failure = phase.kind === 'failing' && event !== undefined ? [eventPart(event)] : [];
-  if (index === undefined) return [heading('Your task'), ...failure, task];
+  if (index === undefined) return failure;
   const example = { key: `example ${index}`, render: () => renderExample(lesson.walkthrough!, index) };
-  if (phase.kind === 'failing') return [heading('An example of ', gap), example, ...failure, task];
-  // The task is on screen before the first test result, and must stay where the learner is reading it.
-  const title = { key: `title ${gap}`, render: () => el('h2', {}, 'An example of ', el('code', {}, gap!)) };
-  return [heading('Your task'), task, title, example];
+  return [...failure, subheading('An example of ', gap), example];
 }
 
-function heading(text: string, code?: string): Part {
+function subheading(text: string, code?: string): Part {
+  return { key: `${text}${code}`, render: () => el('h2', {}, text, code === undefined ? '' : el('code', {}, code)) };
+}
+
+function heading(text: string): Part {
   const reopen = (): void => moveOn({ isOpening: true });
-  const render = (): HTMLElement =>
-    titleRow(
-      el('h2', {}, text, code === undefined ? '' : el('code', {}, code)),
-      button('How it works', reopen, 'link'),
-    );
-  return { key: `${text}${code}`, render };
+  const render = (): HTMLElement => titleRow(el('h2', {}, text), button('How it works', reopen, 'link'));
+  return { key: text, render };
 }
 
 function currentApplication(): Application {
