@@ -50,7 +50,7 @@ test('the page is at most 10 MB with recordings in place of solutions', () => {
 test('the tour plays the recordings of withheld steps, for every setting', async () => {
   const page = await openWith({});
   await page.goto(`${url}#6?watch=slow-7&choice=9000`);
-  await expectText(page, '#tour-verdict', 'You met the goal');
+  await expectText(page, '#tour-verdict', 'This meets the goal');
   await page.goto(`${url}#7?watch=finale-2`);
   await expectText(page, '#tour-result', '97 of 97');
   await page.click('#tour-next');

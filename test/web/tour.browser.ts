@@ -58,14 +58,20 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
   for (let number = 1; ; number++) {
     await reach(page, number);
     expect(await page.evaluate(screenFaults, '#tour .primary'), page.url()).toEqual([]);
-    const sizes = await page.$$eval('#tour canvas', (all) =>
+    const sizes = await page.$$eval('#tour .network canvas', (all) =>
       all.map((each) => Math.min(each.clientWidth, each.clientHeight)),
     );
-    // A decision shares the screen with its marks.
-    const least = (await page.isVisible('.trial-goals')) ? 180 : 280;
+    // A decision shares the screen with its marks, and a chart with its network.
+    const least = (await page.isVisible('.trial-goals, .charted')) ? 180 : 280;
     expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
     story += await page.innerText('#tour-words');
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
+    // The first press answers an attack or a decision that the reader has skipped.
+    if (await page.isVisible('.trial-goals, button:text("Crash a node")')) {
+      await page.tap('#tour-next');
+      await expect.poll(() => page.innerText('#tour-outcome')).toMatch(/meets the goals|still reached/);
+      await reach(page, number);
+    }
     await page.tap('#tour-next');
   }
   expect(story).toMatch(/doubles[^]*eventual consistency[^]*80 of 97[^]*97 of 97[^]*consensus/);
@@ -92,12 +98,11 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.goto(`${url}#4?watch=stop-5`);
   await reach(page, 23);
   expect(await page.innerText('#tour-outcome')).toBe('');
-  await page.locator('#tour-slider').press('PageUp');
+  await page.keyboard.press('ArrowRight');
   await expectText(page, '#tour-verdict', 'Too soon');
-  await page.tap('text=See a failure');
-  await expectText(page, '#tour-result', 'This run missed');
+  await expectText(page, '#tour figure', 'too many');
   await page.locator('#tour-slider').fill('3');
-  await expectText(page, '#tour-verdict', 'You met the goal');
+  await expectText(page, '#tour-verdict', 'This meets the goal');
   await page.reload();
   await expectText(page, '#tour-value', '4 in a row');
   await axeIn(page);
@@ -141,7 +146,7 @@ test("a lesson's decision runs the learner's code, and says where that fails", a
   const slider = page.locator('#lesson .decision input');
   await slider.scrollIntoViewIfNeeded();
   await slider.fill('3');
-  await expectText(page, '.decision > [role=status]', 'You met the goals');
+  await expectText(page, '.decision > [role=status]', 'This meets the goals');
   await slider.fill('4');
   await expect.poll(() => page.innerText('.decision > [role=status]')).toMatch(/Run 1 failed: .*five.*rumor-decay.ts:/);
 });
@@ -211,6 +216,7 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   await reach(page, 19);
   await page.goto(`${url}#4?watch=stop-5`);
   await page.tap('#tour-write');
+  await expectText(page, '#guide', 'Fill in four gaps');
   await page.tap('#guide button:text("Catch up")');
   await page.tap('text=Use the solutions');
   await page.tap('text=Go to the code');

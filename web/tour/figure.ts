@@ -1,32 +1,45 @@
-/** A network with its legend, which plays one screen's part of a run. */
+/** A network with its legend and chart, which plays one screen's part of a run. */
 import { el, setText } from '../../src/canvas/draw/controls.ts';
-import { Legend } from '../../src/canvas/draw/legend.ts';
+import { curveItem, Legend } from '../../src/canvas/draw/legend.ts';
 import { listenToTaps } from '../../src/canvas/draw/pointer.ts';
 import { Surface } from '../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../src/canvas/draw/ticker.ts';
 import { NUMBERED } from '../../src/canvas/draw/viewport.ts';
 import { places } from '../../src/canvas/model/place.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
-import { clipOf, type Clip } from '../../src/canvas/model/tour-clip.ts';
+import { clipOf, resultOf, scriptAttack, type Clip } from '../../src/canvas/model/tour-clip.ts';
 import type { Attributes, Screen } from '../../src/canvas/model/tour.ts';
 import { prefersStillness } from '../page/dom.ts';
+import { TourChart } from './chart.ts';
 import { TourPicture } from './picture.ts';
 
 /** Slow enough to crash a node or two in each round. */
 const ATTACK_SECONDS_PER_ROUND = 1.5;
 
-interface Shown {
+interface Subject {
   readonly screen: Screen;
+  readonly figure: Attributes;
   readonly run: Run;
+  readonly baseline?: Run | undefined;
+  /** It stays on its first frame. */
+  readonly isHeld: boolean;
+  /** Called whenever the picture starts or stops. */
+  readonly onChange: () => void;
+}
+
+interface Shown extends Subject {
   readonly clip: Clip;
   readonly picture: TourPicture;
-  readonly onChange: () => void;
+  /** Who has crashed nodes. */
+  readonly attacker?: 'reader' | 'script';
 }
 
 export class TourFigure {
   readonly element: HTMLElement;
   readonly #surface = new Surface();
   readonly #legend = new Legend();
+  readonly #chart = new TourChart();
+  readonly #key = el('ul', { class: 'legend lines' });
   readonly #title = el('strong');
   readonly #round = el('span', { class: 'dim' });
   readonly #ticker = new Ticker((seconds) => this.#advance(seconds));
@@ -35,16 +48,20 @@ export class TourFigure {
   constructor() {
     const { canvas } = this.#surface;
     const network = el('div', { class: 'network' }, canvas, this.#round);
-    this.element = el('figure', {}, this.#title, network, this.#legend.list);
+    const chart = el('div', { class: 'spread' }, this.#chart.surface.canvas);
+    this.element = el('figure', {}, this.#title, network, this.#legend.list, chart, this.#key);
     listenToTaps(
       canvas,
       () => places(this.#shown?.run.places.length ?? 0),
       (node) => (this.#shown?.screen.attributes.tap === 'crash' ? this.crash(node) : this.#startAt(node)),
     );
-    new ResizeObserver(() => {
+    const observer = new ResizeObserver(() => {
       this.#surface.measureAgain();
+      this.#chart.surface.measureAgain();
       this.#paint();
-    }).observe(network);
+    });
+    observer.observe(network);
+    observer.observe(chart);
   }
 
   get isPlaying(): boolean {
@@ -52,48 +69,70 @@ export class TourFigure {
   }
 
   /** Undefined unless the picture rests at the end of its part. */
-  get finishedRun(): Run | undefined {
-    const { run, clip } = this.#shown ?? {};
-    return run !== undefined && run.head.position >= Math.min(clip!.end, run.end) ? run : undefined;
+  get result(): string | undefined {
+    if (this.#shown === undefined) return undefined;
+    const { screen, run, clip, attacker } = this.#shown;
+    return run.head.position < Math.min(clip.end, run.end) ? undefined : resultOf(screen, run, attacker === 'script');
   }
 
-  /** `onChange` is called whenever the picture starts or stops. */
-  show(screen: Screen, figure: Attributes, run: Run, onChange: () => void): void {
+  get awaitsAttack(): boolean {
+    return this.#shown?.screen.attributes.tap === 'crash' && this.#shown.attacker === undefined;
+  }
+
+  show(subject: Subject): void {
+    const { screen, figure, run, isHeld, onChange } = subject;
     const clip = clipOf(screen, run);
-    this.#shown = { screen, run, clip, onChange, picture: new TourPicture(run, figure, clip) };
-    this.#title.textContent = screen.figures.length > 1 ? (figure.title ?? '') : '';
+    this.#shown = { ...subject, clip, picture: new TourPicture(screen, run, figure, clip) };
+    this.#title.textContent = figure.title ?? '';
+    this.element.classList.toggle('charted', 'chart' in screen.attributes);
     this.#round.hidden = 'untimed' in screen.attributes || screen.figures.length > 1;
     this.#surface.canvas.ariaLabel = `A network of ${run.places.length} nodes`;
     this.element.classList.toggle('tappable', 'tap' in screen.attributes);
     this.element.classList.toggle('numbered', run.places.length <= NUMBERED);
-    if (screen.attributes.tap !== 'crash') return this.#moveTo(prefersStillness() ? clip.end : clip.start);
-    // The rumor waits for the reader's first move.
+    if (!isHeld) return this.#moveTo(prefersStillness() ? clip.end : clip.start);
     run.seek(clip.start);
     this.#paint();
     onChange();
   }
 
   finish(): void {
-    if (this.#shown !== undefined) this.#moveTo(this.#shown.clip.end);
+    if (this.isPlaying) this.#moveTo(this.#shown!.clip.end);
+  }
+
+  /** Shows the answer to a reader who has not attacked. */
+  attack(): void {
+    const { screen, run } = this.#shown!;
+    scriptAttack(screen, run);
+    const clip = clipOf(screen, run);
+    this.#shown = { ...this.#shown!, clip, attacker: 'script' };
+    this.#moveTo(prefersStillness() ? clip.end : clip.start);
   }
 
   /** Crashes a node, or else the first that has heard, and plays on until all the others have. */
   crash(wanted?: number): void {
     if (this.#shown === undefined) return;
     const { screen, run, picture } = this.#shown;
+    if (this.#shown.attacker === 'script') {
+      run.restart();
+      run.seek(screen.from);
+    }
     const { position } = run.head;
     const node = wanted ?? picture.looksAt(position).findIndex(({ role }) => role === 'hot');
     if (node === -1 || picture.tapped.has(node)) return;
     picture.tapped.add(node);
     run.kill(node);
     const clip = clipOf({ ...screen, from: run.now.round }, run);
-    this.#shown = { ...this.#shown, clip: { ...clip, seconds: (clip.end - clip.start) * ATTACK_SECONDS_PER_ROUND } };
+    this.#shown = {
+      ...this.#shown,
+      attacker: 'reader',
+      clip: { ...clip, seconds: (clip.end - clip.start) * ATTACK_SECONDS_PER_ROUND },
+    };
     this.#moveTo(position);
   }
 
   /** The reader asks for this, so it moves even if they prefer reduced motion. */
   replay(): void {
-    if (this.#shown !== undefined) this.#moveTo(this.#shown.clip.start);
+    if (this.#shown?.isHeld === false) this.#moveTo(this.#shown.clip.start);
   }
 
   clear(): void {
@@ -129,10 +168,14 @@ export class TourFigure {
 
   #paint(): void {
     if (this.#shown === undefined) return;
-    const { screen, run, clip, picture } = this.#shown;
-    const { position, playing } = run.head;
-    picture.cue = { hidesMessages: !playing && clip.featured.size === 0 && !('lines' in screen.attributes) };
-    this.#surface.paint((context, width, height) => picture.paintNetwork(context, width, height, position, undefined));
+    const { screen, run, baseline, picture } = this.#shown;
+    const { position } = run.head;
+    this.#surface.paint((context, width, height) => picture.paint(context, width, height));
+    const curves = 'chart' in screen.attributes ? this.#chart.paint(screen, run, baseline, picture.legend) : [];
+    const traces = [...new Set(picture.traces().values())].map(({ word, color }) =>
+      el('li', {}, el('span', { style: `color: ${color}` }, '•'), `inner dot: overwrote “${word}”`),
+    );
+    this.#key.replaceChildren(...[...picture.lineKey(), ...curves].map(curveItem), ...traces);
     // A state is listed only while a node is in it, so none appears before its screen.
     const states = [...picture.legend.values()];
     this.#legend.show({ all: states, rare: states }, picture.looksAt(position));

@@ -1,11 +1,17 @@
 /** The deck's picture, reduced to what one screen of the tour is about. */
+import type { Line } from '../../src/canvas/draw/curves.ts';
 import { lookOf, type Look } from '../../src/canvas/draw/looks.ts';
-import type { MovingFlight } from '../../src/canvas/draw/messages.ts';
+import { reachOf, type MovingFlight } from '../../src/canvas/draw/messages.ts';
 import { Picture } from '../../src/canvas/draw/picture.ts';
+import { GROUND, INK, MUTED, VERMILLION } from '../../src/canvas/draw/palette.ts';
+import { paintShape } from '../../src/canvas/draw/shapes.ts';
+import { toScreen, viewOf, type Viewport } from '../../src/canvas/draw/viewport.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
 import type { Clip } from '../../src/canvas/model/tour-clip.ts';
-import { pairsIn, type Attributes } from '../../src/canvas/model/tour.ts';
+import { pairsIn, type Attributes, type Screen } from '../../src/canvas/model/tour.ts';
+import { valueIn } from '../../src/recording/reading.ts';
 import { BELIEF_CODES, type Flight } from '../../src/recording/recording.ts';
+import { flightsIn } from '../../src/recording/story/moment.ts';
 import { bright, bringsWatchedKey, isSync } from '../../src/recording/views/messages.ts';
 import type { Role } from '../../src/recording/views/roles.ts';
 import type { SceneMessage } from '../../src/recording/views/view.ts';
@@ -18,12 +24,17 @@ export class TourPicture extends Picture {
   readonly legend = new Map<Role | undefined, Look>();
   /** The nodes that the reader has crashed. They are drawn so at once, and stop when the next round begins. */
   readonly tapped = new Set<number>();
+  readonly #screen: Screen;
+  /** The kinds of message that stay in view, with their words. */
+  readonly #lines: ReadonlyMap<string | undefined, string>;
   readonly #run: Run;
   readonly #clip: Clip;
   readonly #looks = new WeakMap<readonly Look[], readonly Look[]>();
 
-  constructor(run: Run, figure: Attributes, clip: Clip) {
+  constructor(screen: Screen, run: Run, figure: Attributes, clip: Clip) {
     super(run);
+    this.#screen = screen;
+    this.#lines = new Map(pairsIn(screen.attributes.lines));
     this.#run = run;
     this.#clip = clip;
     this.hasMarks = false;
@@ -64,13 +75,109 @@ export class TourPicture extends Picture {
 
   override flightsAt(position: number): MovingFlight[] {
     const flights = super.flightsAt(position);
-    if (this.#clip.featured.size === 0) return flights;
+    if (this.#clip.featured.size === 0) {
+      const { head, now } = this.#run;
+      if (!head.playing) return this.#linesUpTo(now.round);
+      return 'keep' in this.#screen.attributes ? [...this.#linesUpTo(now.round - 1), ...flights] : flights;
+    }
     return flights.map((moving) => ({
       ...moving,
       isLabeled: moving.label !== '' && moving.progress > 0,
       hasArrow: true,
       isTwoWay: flights.some(({ flight }) => flight.from === moving.flight.to && flight.to === moving.flight.from),
     }));
+  }
+
+  /** What each kind of line in the picture at rest means. */
+  lineKey(): Pick<Line, 'name' | 'color' | 'dash'>[] {
+    const examples = new Map(this.#linesUpTo(Math.ceil(this.#clip.end)).map((line) => [line.label, line]));
+    return [...examples].map(([name, line]) => ({ name, color: lookOf(line).color, dash: line.reach < 1 ? [1] : [] }));
+  }
+
+  /** For each node whose value was replaced, the look of its first value. */
+  traces(): Map<number, Look> {
+    const { film, frame } = this.#run;
+    const traces = new Map<number, Look>();
+    if (film!.view !== 'values') return traces;
+    const history = film!.frames.slice(0, Math.floor(this.#run.head.position) + 1);
+    for (const node of frame!.cells.keys()) {
+      const held = history.map(({ cells }) => valueIn(cells[node]!)).filter((value) => value !== -1);
+      if (held[0] !== held.at(-1)) traces.set(node, this.legend.get(held[0])!);
+    }
+    return traces;
+  }
+
+  paint(context: CanvasRenderingContext2D, width: number, height: number): void {
+    const { places, head, frame } = this.#run;
+    const view = viewOf(width, height, places.length);
+    const mark = (node: number, look: Pick<Look, 'shape' | 'color'>, size: number): void => {
+      const { x, y } = toScreen(view, places[node]!);
+      paintShape(context, look, x, y, view.radius * size);
+    };
+    this.paintNetwork(context, width, height, head.position, undefined);
+    for (const [node, look] of this.traces()) {
+      mark(node, { ...look, color: GROUND }, 0.6);
+      mark(node, look, 0.42);
+    }
+    // The few nodes that a rumor has missed would be hard to find among the others.
+    if (this.#screen.decision && frame!.removed > 0 && frame!.spreading === 0 && this.about === undefined) {
+      for (const [node, { role }] of this.looksAt(head.position).entries()) {
+        if (role === 'empty') mark(node, { shape: 'ring', color: INK }, 1.8);
+      }
+    }
+    this.#paintCable(context, view);
+  }
+
+  /** Names the partition, and keeps its line in view after it has healed. */
+  #paintCable(context: CanvasRenderingContext2D, view: Viewport): void {
+    const { cutLine, now, head } = this.#run;
+    if (cutLine === undefined) return;
+    const isBroken = this.#run.isCut(head.playing ? now.round : now.round + 1);
+    const [from, to] = cutLine.map((end) => toScreen(view, end));
+    const label = [isBroken ? 'cable broken' : 'cable fixed', view.centerX, view.centerY + view.scale * 0.7] as const;
+    context.save();
+    context.strokeStyle = MUTED;
+    context.lineWidth = 1;
+    context.setLineDash([3, 6]);
+    if (!isBroken) context.stroke(new Path2D(`M ${from!.x} ${from!.y} L ${to!.x} ${to!.y}`));
+    context.setLineDash([]);
+    context.font = `bold ${Math.max(13, view.scale / 12)}px system-ui, sans-serif`;
+    context.textAlign = 'center';
+    context.strokeStyle = GROUND;
+    context.lineJoin = 'round';
+    context.lineWidth = 10;
+    context.strokeText(...label);
+    context.fillStyle = isBroken ? VERMILLION : MUTED;
+    context.fillText(...label);
+    context.restore();
+  }
+
+  #linesUpTo(last: number): MovingFlight[] {
+    const { source, places, cutLine } = this.#run;
+    if (this.#lines.size === 0 || last < 1) return [];
+    source!.record(last);
+    const rounds = 'keep' in this.#screen.attributes ? Array.from({ length: last }, (_, index) => index + 1) : [last];
+    return rounds
+      .flatMap((round) => flightsIn(source!.recording, round))
+      .flatMap((flight) => {
+        const kind = this.#kindOf(flight);
+        const label = this.#lines.get(kind);
+        if (label === undefined) return [];
+        const role = kind === 'wasted' || kind === 'lost' ? 'message' : this.#roleOf(flight);
+        const reach = reachOf(flight, places, cutLine);
+        return { ...bright({ label, role }, flight), flight, reach, progress: 1, hasArrow: true, isSelected: false };
+      });
+  }
+
+  #kindOf(flight: Flight): 'news' | 'denial' | 'repair' | 'lost' | 'wasted' | undefined {
+    if (this.about !== undefined) {
+      const news = flight.news.findLast(({ about }) => about === this.about);
+      if (news === undefined || flight.to === this.about) return undefined;
+      return news.belief === BELIEF_CODES.alive ? 'denial' : 'news';
+    }
+    if (bringsWatchedKey(flight)) return isSync(flight) ? 'repair' : 'news';
+    if (flight.value === -1) return undefined;
+    return flight.outcome === 'lost' ? 'lost' : 'wasted';
   }
 
   #matters(flight: Flight): boolean {

@@ -1,7 +1,7 @@
 /** Shows the screen of the tour that the address names, so that reloads, links and Back all work. */
 import { decisions, markdown } from 'generated:tour';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
-import { judgeGuess, resultOf } from '../../src/canvas/model/tour-clip.ts';
+import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
 import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
 import type { Verdict } from '../../src/course/claims/decision.ts';
 import { byId } from '../page/dom.ts';
@@ -26,8 +26,6 @@ interface Showing {
   readonly choice: string | undefined;
   /** The value of the slider, if there is one. */
   readonly value: string | undefined;
-  /** The failed run of a decision that the reader asked for. */
-  readonly seed?: number | undefined;
   status: 'loading' | 'loaded' | 'failed';
   /** Next has been pressed once, to get to the result. */
   isHurried?: boolean;
@@ -43,10 +41,7 @@ export function setUpTour(): void {
   byId('tour-back').onclick = () => (currentScreen() === SCREENS[0] ? location.assign('#home') : move(-1));
   byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : goOn());
   byId('tour-replay').onclick = replay;
-  slider.oninput = () => {
-    const { screen } = shown!;
-    location.replace(linkTo(screen, screen.options[slider.valueAsNumber]!.value));
-  };
+  slider.oninput = choose;
   addEventListener('click', ({ target }) => {
     if (!(target as Element).closest('summary')) menu.open = false;
   });
@@ -57,8 +52,16 @@ export function setUpTour(): void {
       menu.open = false;
       menu.querySelector('summary')!.focus();
     }
-    if (KEYS[key] === undefined || target === slider) return;
+    if (key === 'Enter' && target === slider) {
+      event.preventDefault();
+      return goOn();
+    }
+    if (KEYS[key] === undefined) return;
     event.preventDefault();
+    if (target === slider && movesSlider(event)) {
+      slider.stepUp(KEYS[key]);
+      return choose();
+    }
     if (menu.open) return moveInMenu(KEYS[key]);
     byId('tour-next').focus({ preventScroll: true });
     if (KEYS[key] > 0) goOn();
@@ -66,15 +69,30 @@ export function setUpTour(): void {
   });
 }
 
+function choose(): void {
+  const { screen } = shown!;
+  location.replace(linkTo(screen, screen.options[slider.valueAsNumber]!.value));
+}
+
+/** A clicker must get past a slider, so only arrows move it, and only until it is at its end. */
+function movesSlider({ key, repeat }: KeyboardEvent): boolean {
+  const end = KEYS[key]! > 0 ? slider.max : '0';
+  return key.startsWith('Arrow') && (repeat || slider.value !== end);
+}
+
 function moveInMenu(by: number): void {
   const items = [...menu.querySelectorAll<HTMLElement>('summary, a')];
   items.at((items.indexOf(document.activeElement as HTMLElement) + by) % items.length)!.focus();
 }
 
-/** The first press finishes a running picture, so that no reader misses its result. */
+/** The first press answers a skipped question or finishes a running picture, so that no reader misses a result. */
 function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
+  if (figures[0]!.awaitsAttack) return figures[0]!.attack();
+  if (shown?.screen.decision && shown.choice === undefined) {
+    return location.replace(linkTo(shown.screen, shown.screen.decision.answer));
+  }
   const { state } = byId('tour').dataset;
   if (shown === undefined || shown.screen.guesses.length > 0 || state === 'ended' || state === 'failed') return move(1);
   // A slow download or phone must not hold the reader up.
@@ -85,15 +103,8 @@ function goOn(): void {
 
 function replay(): void {
   const { screen, choice, value } = shown!;
-  const seed = failedSeed(shown!);
-  if (seed === undefined && screen.attributes.tap !== 'crash') return figures[0]!.replay();
-  void play({ screen, choice, value, seed, status: 'loading' });
-}
-
-/** A student edition has the recording of only one failed run for each value. */
-function failedSeed({ screen: { decision }, value }: Showing): number | undefined {
-  const trials = decision && trialsOf(decision).trials;
-  return trials?.pendingSeeds(value!).length === 0 ? trials.failedSeeds(value!)[0] : undefined;
+  if (screen.attributes.tap === 'crash') void play({ screen, choice, value, status: 'loading' });
+  else figures[0]!.replay();
 }
 
 export function currentScreen(): Screen | undefined {
@@ -169,14 +180,15 @@ function showText(screen: Screen): void {
   byId('tour-next').textContent = isLast(screen) ? 'Write it yourself' : onward;
   // In a frame, focusing would take the keyboard from the page around it.
   const ownsKeyboard = window === window.top || document.hasFocus();
-  if (ownsKeyboard && document.activeElement !== byId('tour-back')) byId('tour-next').focus({ preventScroll: true });
+  const control = decision ? slider : byId('tour-next');
+  if (ownsKeyboard && document.activeElement !== byId('tour-back')) control.focus({ preventScroll: true });
 }
 
 /** Returns the slider's value, or undefined on a screen without one. */
-function showSlider({ options }: Screen, choice: string | undefined): string | undefined {
+function showSlider({ options, attributes }: Screen, choice: string | undefined): string | undefined {
   const index = Math.max(
     0,
-    options.findIndex(({ value }) => value === choice),
+    options.findIndex(({ value }) => value === (choice ?? attributes.start)),
   );
   const { value, label = '' } = options[index] ?? {};
   slider.max = String(options.length - 1);
@@ -187,46 +199,51 @@ function showSlider({ options }: Screen, choice: string | undefined): string | u
 }
 
 async function play(showing: Showing): Promise<void> {
-  const { screen, value, seed } = showing;
+  const { screen, value } = showing;
   shown = showing;
   for (const figure of figures) figure.clear();
   showOutcome();
-  const playFigures = async (): Promise<void> => {
-    const runs = await Promise.all(
-      screen.figures.map((figure) => runFor(settingsOf(screen, figure, value, seed), figure.code)),
-    );
-    if (showing !== shown) return;
-    showing.status = 'loaded';
-    for (const [index, run] of runs.entries()) {
-      figures[index]!.show(screen, screen.figures[index]!, run, showOutcome);
-      if (showing.isHurried) figures[index]!.finish();
-    }
-  };
+  const view = screen.decision && trialsOf(screen.decision);
   try {
-    await Promise.all([playFigures(), screen.decision && trialsOf(screen.decision).run(value!)]);
+    const isHeld = view !== undefined || screen.attributes.tap === 'crash';
+    const [isJudged] = await Promise.all([view?.run(value!), showFigures(showing, isHeld)]);
+    // Which run is typical of a value is known only after all its runs.
+    if (isJudged === true) await showFigures(showing, false, view!.trials.examples(value!)[0]);
   } catch {
     showing.status = 'failed';
   }
   if (showing === shown) showOutcome();
 }
 
+async function showFigures(showing: Showing, isHeld: boolean, seed?: number): Promise<void> {
+  const { screen, value } = showing;
+  const [baseline, ...runs] = await Promise.all([
+    screen.baseline && runFor(settingsOf(screen, screen.baseline), undefined),
+    ...screen.figures.map((figure) => runFor(settingsOf(screen, figure, value, seed), figure.code)),
+  ]);
+  if (showing !== shown) return;
+  showing.status = 'loaded';
+  const caption = seed === undefined ? {} : { title: trialsOf(screen.decision!).trials.describeRun(value!, seed) };
+  for (const [index, run] of runs.entries()) {
+    const figure = { ...screen.figures[index], ...caption };
+    figures[index]!.show({ screen, figure, run, baseline, isHeld, onChange: showOutcome });
+    if (showing.isHurried) figures[index]!.finish();
+  }
+}
+
 function showOutcome(): void {
-  const { screen, value, seed, status } = shown!;
-  const { finishedRun, isPlaying } = figures[0]!;
-  const isCounting = screen.decision !== undefined && trialsOf(screen.decision).trials.pendingSeeds(value!).length > 0;
-  // The marks are a decision's result. One run has its own only when the reader asks why it failed.
-  const hasResult = finishedRun !== undefined && (screen.decision === undefined || seed !== undefined);
-  const result = hasResult ? resultOf(screen, finishedRun) : '';
-  const verdict = seed === undefined ? verdictOn(shown!, hasResult) : undefined;
+  const { screen, status } = shown!;
+  const { result, isPlaying } = figures[0]!;
+  const isCounting = screen.decision !== undefined && result === undefined;
+  const verdict = verdictOn(shown!, result !== undefined);
   const activity = isPlaying || isCounting ? 'playing' : 'ended';
   byId('tour').dataset.state = status === 'loaded' ? activity : status;
   setText(
     byId('tour-result'),
-    status === 'failed' ? 'This picture did not load. Reload the page to try again.' : result,
+    status === 'failed' ? 'This picture did not load. Reload the page to try again.' : (result ?? ''),
   );
   setText(byId('tour-verdict'), verdict?.text ?? '');
   byId('tour-verdict').className = verdict?.isRight === true ? 'good' : 'bad';
-  byId('tour-replay').textContent = failedSeed(shown!) === undefined ? 'Replay' : 'See a failure';
 }
 
 /** Undefined until the reader has guessed, or moved the slider. */

@@ -11,6 +11,8 @@ export interface Curve {
   readonly top?: number | undefined;
   /** False if a legend elsewhere names the lines. */
   readonly hasKey?: boolean;
+  /** Writes the first line's count above each round. */
+  readonly isLabeled?: boolean;
 }
 
 /** The room around the lines. */
@@ -48,12 +50,12 @@ export function paintCurve(ctx: CanvasRenderingContext2D, width: number, height:
   ctx.font = FONT;
   const { lines, rounds, top, position } = curve;
   const key = curve.hasKey === false ? [] : placeKey(ctx, width, lines);
-  const head = 14 + KEY * (1 + (key.at(-1)?.y ?? -1));
+  const head = (curve.isLabeled === true ? KEY : 14) + KEY * (1 + (key.at(-1)?.y ?? -1));
   const scale: Scale = {
     x: (round) => LEFT + (round / rounds) * (width - LEFT - RIGHT),
     y: (share) => head + (1 - share) * (height - head - BOTTOM),
   };
-  const shows = [rounds, top, ...lines.flatMap(({ name, color, shares, grows }) => [name, color, ...(grows ? [] : shares)])];
+  const shows = [rounds, top, head, ...lines.flatMap(({ name, color, shares, grows }) => [name, color, ...(grows ? [] : shares)])];
   still.put(ctx, width, height, shows, (kept) => {
     kept.font = FONT;
     paintAxes(kept, width, curve, scale);
@@ -65,6 +67,13 @@ export function paintCurve(ctx: CanvasRenderingContext2D, width: number, height:
     if (line.grows) strokeLine(ctx, line, upTo(line.shares, position), (_, round) => scale.x(Math.min(round, position)), scale.y);
   }
   ctx.setLineDash([]);
+  if (curve.isLabeled !== true) return;
+  ctx.fillStyle = INK;
+  ctx.textAlign = 'right';
+  ctx.textBaseline = 'bottom';
+  for (const [round, share] of lines[0]!.shares.slice(0, Math.floor(position) + 1).entries()) {
+    ctx.fillText(String(Math.round(share * (top ?? 100))), scale.x(round) + (round === 0 ? 18 : 6), scale.y(share) - 5);
+  }
 }
 
 function strokeLine(ctx: CanvasRenderingContext2D, { color, width, dash }: Line, shares: readonly number[], x: (share: number, round: number) => number, y: Scale['y']): void {

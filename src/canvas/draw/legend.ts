@@ -83,7 +83,7 @@ function messageLooks(messages: readonly SceneMessage[]): Look[] {
   return messages.some(({ flight }) => flight.outcome === 'lost') ? [...looks, LOST] : looks;
 }
 
-function curveItem({ name, color, dash }: Line): HTMLElement {
+export function curveItem({ name, color, dash }: Pick<Line, 'name' | 'color' | 'dash'>): HTMLElement {
   const stroke = el('i', { style: `border-top: 2px ${dash.length === 0 ? 'solid' : 'dashed'} ${color}` });
   return el('li', { class: 'curve' }, stroke, name);
 }

@@ -12,6 +12,8 @@ export class TrialsView {
   /** One row for each value that has been tried. */
   readonly history = el('table', { class: 'trial-history' });
   readonly #measure: MeasureTrial;
+  #current: string | undefined;
+  #previous: string | undefined;
   #running = new AbortController();
   #lastRun: Promise<unknown> = Promise.resolve();
 
@@ -50,12 +52,14 @@ export class TrialsView {
 
   draw(current: string): void {
     const { trials } = this;
+    if (this.#current !== current && trials.verdict(this.#current ?? '') !== undefined) this.#previous = this.#current;
+    this.#current = current;
     const describe = (row: GoalRow): HTMLElement =>
       el(
         'div',
         {},
-        `${row.sentence}.`,
-        el('div', {}, marksOf(row), el('span', { class: 'needed' }, `Goal: ${row.goal.needed}`)),
+        el('div', {}, el('b', {}, row.goal.label), el('span', { class: 'average' }, `average ${row.average}`)),
+        el('div', {}, marksOf(row), el('span', { class: classOf(row.isMet) }, row.tally)),
       );
     const cellOf = (row: GoalRow): HTMLElement =>
       el(
@@ -64,16 +68,19 @@ export class TrialsView {
         marksOf(row),
         el('b', { class: classOf(row.isMet) }, row.isMet === undefined ? '…' : String(row.count)),
       );
-    const headings = trials.decision.goals.map(({ label }) => el('th', { scope: 'col' }, label));
+    const headings = trials.decision.goals.flatMap(({ label }) => [
+      el('th', { scope: 'col' }, label),
+      el('th', { scope: 'col', class: 'average' }, 'average'),
+    ]);
     const rows = trials.tried.map(({ value, label }) =>
       el(
         'tr',
         trials.verdict(value)?.isRight === true ? { class: 'winner' } : {},
         el('th', { scope: 'row' }, label),
-        ...trials.rows(value).map(cellOf),
+        ...trials.rows(value).flatMap((row) => [cellOf(row), el('td', { class: 'average' }, el('b', {}, row.average))]),
       ),
     );
-    this.goals.replaceChildren(...trials.rows(current).map(describe));
+    this.goals.replaceChildren(...trials.rows(current, this.#previous).map(describe));
     this.history.replaceChildren(el('tr', {}, el('td'), ...headings), ...rows);
     this.history.classList.toggle('single', rows.length < 2);
   }

@@ -1,8 +1,9 @@
 /** The part of a run that a screen of the tour plays, and what the reader is told about it. */
 import type { Verdict } from '../../course/claims/decision.ts';
-import { holdsSince, liveNodes, opinionOf } from '../../recording/reading.ts';
+import { liveNodes } from '../../recording/reading.ts';
 import type { Flight, Frame, Recording } from '../../recording/recording.ts';
 import { counted, flightsIn } from '../../recording/story/moment.ts';
+import { contextOf, rolesAfter } from '../../recording/views/scene.ts';
 import { warpOf } from '../../recording/warp.ts';
 import type { Run } from './run.ts';
 import type { Screen } from './tour.ts';
@@ -10,6 +11,7 @@ import type { Screen } from './tour.ts';
 const SECONDS = { message: 1.3, round: 1.2, shortest: 2.5, longest: 5 };
 /** A message has taken effect this far after its arrival, as a share of a round. */
 const INSTANT = 1e-4;
+const CRASHES_PER_ROUND = 3;
 
 export interface Clip {
   /** Positions of the playhead. */
@@ -55,29 +57,39 @@ function roundOfLastNews({ source }: Run, from: number): number {
   return Math.min(round, source!.record(round));
 }
 
-/** What a screen's result can name. */
-const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => number | string>> = {
+/** The attack for a reader who makes none: it crashes a few of the nodes that have heard, in every round. */
+export function scriptAttack({ from }: Screen, run: Run): void {
+  for (run.seek(from); run.frame!.susceptible > 0 && run.now.round < run.end; run.step(1)) {
+    const hot = rolesAfter(contextOf(run.film!, run.frame!)).flatMap((role, node) => (role === 'hot' ? node : []));
+    for (const node of hot.slice(0, CRASHES_PER_ROUND)) run.kill(node);
+  }
+}
+
+/** What a screen's result or chart can name. */
+const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => number>> = {
   round: ({ round }) => round,
   heard: ({ knowing }) => knowing,
   missed: ({ susceptible }) => susceptible,
   live: (frame, recording) => liveNodes(recording, frame),
   crashed: ({ crashed }) => crashed,
   messages: ({ total }) => total.sent + total.others,
-  mistakes: ({ everFalselyDead }) => everFalselyDead,
-  growth: ({ round }, { frames }) => [1, ...frames.slice(1, round + 1).map(({ knowing }) => knowing)].join(' → '),
-  noticed(_, recording) {
-    const isKnown = (frame: Frame): boolean =>
-      opinionOf(recording, frame, recording.followed[0]!).dead === liveNodes(recording, frame);
-    return holdsSince(recording, isKnown) ?? `${recording.frames.length} or later`;
-  },
+  rate: ({ now }) => now.sent,
+  wasted: ({ total }) => total.duplicates,
+  fanout: (_, { scenario }) => scenario.fanout,
 };
 
-/** `{missed}` becomes a figure of the round on screen, and `{missed node}` adds its noun. */
-export function resultOf({ result }: Screen, { frame, film }: Run): string {
-  return result.replaceAll(/\{(\w+)(?: (\w+))?\}/g, (_, name: string, noun?: string) => {
-    const figure = FIGURES[name]!(frame!, film!);
-    return noun === undefined ? String(figure) : counted(Number(figure), noun);
+/** `{missed}` becomes a figure of the frame, and `{missed node}` adds its noun. */
+export function fillIn(text: string, frame: Frame, recording: Recording): string {
+  return text.replaceAll(/\{(\w+)(?: (\w+))?\}/g, (_, name: string, noun?: string) => {
+    const figure = FIGURES[name]!(frame, recording);
+    return noun === undefined ? String(figure) : counted(figure, noun);
   });
+}
+
+export function resultOf({ results }: Screen, { frame, film }: Run, isScripted = false): string {
+  const [usual = '', stopped = usual, scripted = usual] = results;
+  const own = frame!.knowing === 0 ? stopped : usual;
+  return fillIn(isScripted ? scripted : own, frame!, film!);
 }
 
 /** Undefined if the reader skipped the question. */

@@ -44,6 +44,8 @@ export interface Screen {
   readonly attributes: Attributes;
   /** The attributes of its `<gossip-sim>`, or of the two that it compares. */
   readonly figures: readonly Attributes[];
+  /** The attributes of the run that its chart draws faintly. */
+  readonly baseline: Attributes | undefined;
   /** It plays from the end of one round to the end of another, or until all nodes have heard. */
   readonly from: number;
   readonly to: number | 'all';
@@ -53,7 +55,7 @@ export interface Screen {
   readonly options: readonly Option[];
   readonly text: string;
   /** Shown once the run has played, with the run's figures in place of its placeholders. */
-  readonly result: string;
+  readonly results: readonly string[];
   /** The next screen judges the reader's choice. */
   readonly guesses: readonly { readonly text: string; readonly isRight: boolean }[];
 }
@@ -93,13 +95,15 @@ function parseChapter(markdown: string, decisions: Decisions): Screen[] {
       name: previous === undefined ? id : `${id}-${screens.length + 1}`,
       attributes,
       figures: figures.slice('compare' in attributes ? -2 : -1),
+      baseline:
+        'versus' in attributes ? { ...figures.at(-1), ...Object.fromEntries(pairsIn(attributes.versus)) } : undefined,
       from: Number(attributes.from ?? (continues ? previous?.to : 0)),
       to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
       messages: pairsIn(attributes.messages).map(parseMessage),
       decision,
       options: decision?.options ?? pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
       text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
-      result: lines.find((line) => line.startsWith('> '))?.slice(2) ?? '',
+      results: lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2)),
       guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),
     });
   }
@@ -153,7 +157,7 @@ export function settingsOf(
 export function runsIn(screens: readonly Screen[]): Settings[] {
   return screens.flatMap((screen) => {
     const values = [undefined, ...screen.options.map(({ value }) => value)];
-    return screen.figures
+    return [...screen.figures, ...(screen.baseline ? [screen.baseline] : [])]
       .filter(({ code }) => code === undefined)
       .flatMap((figure) => values.map((value) => settingsOf(screen, figure, value)));
   });

@@ -69,7 +69,7 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   return demos;
 }
 
-/** Adds the figures of each value to `demos`. Returns the failed runs that the tour can replay. */
+/** Adds the figures of each value to `demos`. Returns the runs that the tour pictures. */
 async function recordTrials(
   step: Step,
   decision: Decision,
@@ -84,12 +84,7 @@ async function recordTrials(
     demos.set(trialsFile(decision, value), packed);
     for (const figures of JSON.parse(gunzipSync(packed).toString())) trials.add(value, figures);
   }
-  return decision.options.flatMap(({ value }) =>
-    trials
-      .failedSeeds(value)
-      .slice(0, 1)
-      .map((seed) => trialSettings(decision, value, seed)),
-  );
+  return decision.options.map(({ value }) => trialSettings(decision, value, trials.examples(value)[0]!));
 }
 
 /** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */

@@ -1,9 +1,18 @@
 /** A decision is an experiment in which the learner picks a setting, and twenty runs judge it. */
+import { counted } from '../../recording/story/moment.ts';
 import { isMet, type Condition } from './claims.ts';
-import type { Figure } from './measures.ts';
+import type { Figure, Measure } from './measures.ts';
 
 /** Each value runs on these seeds. */
 export const SEEDS: readonly number[] = Array.from({ length: 20 }, (_, index) => index + 1);
+
+/** What a run did, for the measures that the lessons' goals use. */
+const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
+  missed: (amount) => `missed ${counted(amount, 'node')}`,
+  sent: (amount) => `took ${counted(amount, 'message')}`,
+  falseDeaths: (amount) => `made ${counted(amount, 'mistake')}`,
+  allAware: (amount) => `took ${counted(amount, 'round')} until all knew`,
+};
 
 export interface Decision {
   readonly title: string;
@@ -40,8 +49,10 @@ export interface GoalRow {
   readonly count: number;
   /** Undefined until all runs have finished. */
   readonly isMet: boolean | undefined;
-  /** For example, `No mistake in 14 of 20 runs`. */
-  readonly sentence: string;
+  /** For example, `met in 14 runs, needs 17`. */
+  readonly tally: string;
+  /** The mean of the runs' figures, such as `2.4`, or `2.4 (was 7)` after another value. */
+  readonly average: string;
 }
 
 export interface Verdict {
@@ -81,13 +92,17 @@ export class Trials {
     this.#figures.set(value, [...(this.#figures.get(value) ?? []), figures]);
   }
 
-  rows(value: string): GoalRow[] {
+  /** `previous` is the value to compare the averages with. */
+  rows(value: string, previous = value): GoalRow[] {
     const runs = this.#figures.get(value) ?? [];
     return this.decision.goals.map((goal, index) => {
       const marks = runs.map((figures) => isMet(goal.condition, figures[index]!));
       const count = marks.filter(Boolean).length;
-      const sentence = `${goal.label} in ${count} of ${runs.length} ${runs.length === 1 ? 'run' : 'runs'}`;
-      return { goal, marks, count, sentence, isMet: runs.length < SEEDS.length ? undefined : count >= goal.needed };
+      const isComplete = runs.length === SEEDS.length;
+      const hasPrevious = isComplete && previous !== value && this.pendingSeeds(previous).length === 0;
+      const average = this.#average(value, index) + (hasPrevious ? ` (was ${this.#average(previous, index)})` : '');
+      const tally = `met in ${counted(count, 'run')}, needs ${goal.needed}`;
+      return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
   }
 
@@ -95,14 +110,54 @@ export class Trials {
   verdict(value: string): Verdict | undefined {
     if (this.pendingSeeds(value).length > 0) return undefined;
     const missed = this.rows(value).filter((row) => !row.isMet);
-    if (missed.length === 0) return { isRight: true, text: `You met the goals. ${this.decision.lesson}` };
+    if (missed.length === 0) return { isRight: true, text: `This meets the goals. ${this.decision.lesson}` };
     // Code that passes its tests may miss both goals, and their advice points in opposite directions.
     return { isRight: false, text: missed.length === 1 ? missed[0]!.goal.advice : 'This value misses several goals.' };
   }
 
-  /** The runs that failed the goal with the most failures. */
-  failedSeeds(value: string): number[] {
-    const [worst] = this.rows(value).sort((a, b) => a.count - b.count);
-    return SEEDS.filter((_, index) => worst!.marks[index] === false);
+  /** The seeds of the runs that lost if the value loses, and else of those that won. The median run comes first. */
+  examples(value: string): number[] {
+    const rows = this.rows(value);
+    const missed = rows.findIndex((row) => row.isMet === false);
+    const figureOf = (seed: number): number => Number(this.#run(value, seed)[Math.max(0, missed)]) || 0;
+    const seeds = SEEDS.filter((_, index) =>
+      missed === -1 ? rows.every(({ marks }) => marks[index]) : !rows[missed]!.marks[index],
+    ).sort((a, b) => figureOf(a) - figureOf(b));
+    const middle = Math.floor(seeds.length / 2);
+    return seeds.length === 0 ? [...SEEDS] : [...seeds.slice(middle), ...seeds.slice(0, middle)];
   }
+
+  /** Says by how much a run lost, or else what it achieved. It is empty until the run has finished. */
+  describeRun(value: string, seed: number): string {
+    const results = this.#run(value, seed).map((figure, index) => ({ figure, goal: this.decision.goals[index]! }));
+    const lost = results.filter(({ figure, goal }) => !isMet(goal.condition, figure));
+    const phrases = (lost.length > 0 ? lost : results).map(({ figure, goal: { condition, label } }) => {
+      const phrase = typeof figure === 'number' ? PHRASES[condition.measure]?.(figure) : undefined;
+      if (phrase === undefined) return `${lost.length > 0 ? 'missed' : 'met'} the goal “${label}” (${figure})`;
+      const limit = Number(condition.expected.split('..').at(-1));
+      return limit > 0 && Number(figure) > limit
+        ? `${phrase}, ${formatAmount(Number(figure) - limit)} too many`
+        : phrase;
+    });
+    return phrases.length === 0 ? '' : `This run ${phrases.join(' and ')}.`;
+  }
+
+  #run(value: string, seed: number): readonly Figure[] {
+    return this.#figures.get(value)?.[SEEDS.indexOf(seed)] ?? [];
+  }
+
+  /** A median would be 0 for most values, and hide that failures keep getting rarer. */
+  #average(value: string, goal: number): string {
+    if (this.pendingSeeds(value).length > 0) return '…';
+    const mean = SEEDS.reduce((sum, seed) => sum + Number(this.#run(value, seed)[goal]), 0) / SEEDS.length;
+    return Number.isNaN(mean) ? 'unknown' : formatAmount(mean);
+  }
+}
+
+export function describeRow({ goal, tally, average }: GoalRow): string {
+  return `${goal.label}: ${tally}. Average: ${average}.`;
+}
+
+function formatAmount(amount: number): string {
+  return amount.toLocaleString('en-US', amount < 10 ? { maximumSignificantDigits: 2 } : { maximumFractionDigits: 0 });
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Run } from '../../../src/canvas/model/run.ts';
-import { clipOf, judgeGuess, resultOf } from '../../../src/canvas/model/tour-clip.ts';
+import { clipOf, judgeGuess, resultOf, scriptAttack } from '../../../src/canvas/model/tour-clip.ts';
 import {
   findScreen,
   pairsIn,
@@ -11,7 +11,7 @@ import {
   type Screen,
 } from '../../../src/canvas/model/tour.ts';
 import { scenarioOf } from '../../../src/canvas/model/settings.ts';
-import { trialArguments } from '../../../src/course/claims/decision.ts';
+import { describeRow, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import { readText } from '../../../src/course/content/material.ts';
@@ -45,7 +45,7 @@ test.each(screens)('screen $name has the messages that it names, and a word for 
 test.each([
   ['rumor-2', '4 nodes will never'],
   ['rumor-5', 'All 7'],
-  ['fast', '1 → 2 → 4 → 8 → 16'],
+  ['fast', 'After 4 rounds, 16 nodes'],
   ['fast-2', '10 rounds'],
   ['finale', '80 of 97'],
   ['finale-2', '97 of 97'],
@@ -63,12 +63,34 @@ test.each(['stop-5', 'slow-7'])("screen %s plays the same runs as its lesson's d
 test('crashing three nodes that have heard in every round does not stop the rumor', () => {
   const screen = named('rumor-6');
   const { run } = play(screen);
-  for (run.seek(screen.from); run.frame!.susceptible > 0; run.step(1)) {
-    const hot = rolesAfter(contextOf(run.film!, run.frame!)).flatMap((role, node) => (role === 'hot' ? node : []));
-    expect(hot.length).toBeGreaterThan(3);
-    for (const node of hot.slice(0, 3)) run.kill(node);
+  scriptAttack(screen, run);
+  expect(resultOf(screen, run, true)).toMatch(/27 in all.*reached the other 73/);
+  expect(run.frame!.crashed).toBe(3 * (run.now.round - screen.from));
+});
+
+test('a reader who stops the rumor is told what that took', () => {
+  const screen = named('rumor-6');
+  const { run } = play({ ...screen, to: screen.from });
+  for (const [node, role] of rolesAfter(contextOf(run.film!, run.frame!)).entries()) if (role === 'hot') run.kill(node);
+  run.step(1);
+  expect(resultOf(screen, run)).toMatch(/^You stopped it.*14 crashes/);
+});
+
+test('a decision pictures the median run that lost, or else one that won', () => {
+  const trials = new Trials(named('stop-5').decision!);
+  for (const seed of SEEDS) {
+    trials.add('3', [Math.max(0, seed - 13), 1800]);
+    trials.add('4', [seed === 1 ? 5 : 0, 2200]);
+    trials.add('5', [0, 2600]);
   }
-  expect(run.frame!.crashed).toBeGreaterThan(9);
+  expect(['3', '4', '5'].map((value) => trials.describeRun(value, trials.examples(value)[0]!))).toEqual([
+    'This run missed 5 nodes, 3 too many.',
+    'This run missed 0 nodes and took 2,200 messages.',
+    'This run took 2,600 messages, 100 too many.',
+  ]);
+  expect(describeRow(trials.rows('4', '3')[0]!)).toBe(
+    'At most 2 nodes missed: met in 19 runs, needs 17. Average: 0.25 (was 1.4).',
+  );
 });
 
 test.each([

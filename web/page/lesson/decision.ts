@@ -91,7 +91,8 @@ class DecisionPanel {
       if (error instanceof CancelledError) return;
       const seed = view.trials.pendingSeeds(value)[0]!;
       const message = await this.#explain(error, seed);
-      if (view === this.#view && value === this.#value) this.#say(`Run ${seed} failed: ${message}`, 'bad', [seed]);
+      if (view === this.#view && value === this.#value)
+        this.#say(`Run ${seed} failed: ${message}`, 'bad', [seed], true);
     }
   }
 
@@ -119,30 +120,30 @@ class DecisionPanel {
   #conclude(): void {
     const { trials } = this.#view;
     const verdict = this.#isTouched ? trials.verdict(this.#value) : undefined;
-    const failed = trials.failedSeeds(this.#value);
+    const seeds = trials.examples(this.#value);
+    const hasLost = trials.verdict(this.#value)?.isRight === false;
     const lesson = lessons[Number(this.#decision.run[0]) - 1]!;
     const isReference = isStarter(lesson, workOn(lesson).source);
     const code = isReference ? 'the reference solution' : 'your code';
     const instructions = `Each mark is one run of ${code}. Move the slider.`;
     // A withheld solution has published results, but no code to replay.
     this.#replay.hidden = isReference && lesson.solution === undefined;
-    if (verdict === undefined) this.#say(instructions, 'dim', failed);
-    else this.#say(verdict.text, verdict.isRight ? 'good' : 'bad', failed);
+    if (verdict === undefined) this.#say(instructions, 'dim', seeds, hasLost);
+    else this.#say(verdict.text, verdict.isRight ? 'good' : 'bad', seeds, hasLost);
   }
 
-  #say(text: string, style: string, failedSeeds: readonly number[]): void {
+  #say(text: string, style: string, seeds: readonly number[], hasLost: boolean): void {
     this.#verdict.textContent = text;
     this.#verdict.className = style;
-    this.#seeds = failedSeeds.length > 0 ? failedSeeds : SEEDS;
-    this.#replay.textContent = failedSeeds.length > 0 ? 'Watch a failed run' : 'Watch a run';
+    this.#seeds = seeds;
+    this.#replay.textContent = hasLost ? 'Watch a failed run' : 'Watch a run';
   }
 
   #showRun(): void {
     const [seed = SEEDS[0]!, ...rest] = this.#seeds;
     this.#seeds = [...rest, seed];
-    this.#figure.replaceChildren(
-      renderFigure({ args: this.#argumentsFor(seed) }, `Run ${seed}, with ${this.#label.textContent}.`),
-    );
+    const caption = `Run ${seed}, with ${this.#label.textContent}. ${this.#view.trials.describeRun(this.#value, seed)}`;
+    this.#figure.replaceChildren(renderFigure({ args: this.#argumentsFor(seed) }, caption));
     this.#figure.scrollIntoView({ block: 'nearest' });
   }
 

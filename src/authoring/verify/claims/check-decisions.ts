@@ -1,5 +1,5 @@
 /** Checks that a lesson's answer to a decision meets the goals, and that the values on both sides of it do not. */
-import { conditionsOf, SEEDS, trialArguments, Trials } from '../../../course/claims/decision.ts';
+import { conditionsOf, describeRow, SEEDS, trialArguments, Trials } from '../../../course/claims/decision.ts';
 import { experimentsOf, isDecision } from '../../../course/content/experiments.ts';
 import type { Step } from '../../../course/content/steps.ts';
 import { runForArguments } from '../../../course/scenario/wanted-run.ts';
@@ -21,8 +21,8 @@ export async function checkDecisions(root: string, step: Step, code: string): Pr
       for (const each of await measureRuns(code, runs)) if ('figures' in each) trials.add(value, each.figures);
       const shouldWin = value === decision.answer;
       if (trials.verdict(value)?.isRight === shouldWin) continue;
-      const results = trials.rows(value).map(({ sentence }) => sentence);
-      problems.push(`has a decision in which ${label} should ${shouldWin ? 'win' : 'lose'}: ${results.join('; ')}`);
+      const results = trials.rows(value).map(describeRow);
+      problems.push(`has a decision in which ${label} should ${shouldWin ? 'win' : 'lose'}: ${results.join(' ')}`);
     }
   }
   return problems.map((problem) => ({ where: `steps/${step.folder}/README.md`, problem }));

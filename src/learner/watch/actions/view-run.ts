@@ -78,6 +78,6 @@ export function standardRun(state: WatchState): RunRequest {
   return isPassing(state) ? run : { ...run, isUnfinished: true };
 }
 
-function titled(recording: Recording, { which }: RunToView): Recording {
-  return { ...recording, title: `${recording.title}, ${which}` };
+function titled(recording: Recording, { which, title }: RunToView): Recording {
+  return { ...recording, title: title || `${recording.title}, ${which}` };
 }

@@ -1,6 +1,7 @@
 /** An experiment in which the learner picks a value, and sees twenty runs of their code judge it. */
 import {
   conditionsOf,
+  describeRow,
   SEEDS,
   trialArguments,
   Trials,
@@ -14,8 +15,8 @@ import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 
 const MARKS = { unicode: { met: '◉', failed: '✘' }, ascii: { met: 'o', failed: 'x' } };
-/** The marks of one goal, their count, and a gap. */
-const GOAL_COLUMNS = SEEDS.length + 6;
+/** The marks of one goal, their count, their average, and a gap. */
+const GOAL_COLUMNS = SEEDS.length + 13;
 
 /** What all experiments have in common. */
 interface ExperimentParts {
@@ -30,6 +31,7 @@ export class DecisionPages {
   readonly #parts: ExperimentParts;
   readonly #trials: Trials;
   #index = 0;
+  #previous: string | undefined;
   #isTouched = false;
   #isWon = false;
   #replays = 0;
@@ -47,6 +49,7 @@ export class DecisionPages {
 
   #select(index: number): void {
     if (this.#decision.options[index] === undefined) return;
+    if (this.#trials.verdict(this.#value) !== undefined) this.#previous = this.#value;
     this.#index = index;
     this.#isTouched = true;
     this.#replays = 0;
@@ -106,7 +109,8 @@ export class DecisionPages {
   }
 
   #view(seed: number): void {
-    viewRun(this.#session, () => ({ request: this.#request(seed), spot: {}, which: 'experiment' }));
+    const title = this.#trials.describeRun(this.#value, seed).replace(/\.$/, '');
+    viewRun(this.#session, () => ({ request: this.#request(seed), spot: {}, which: 'experiment', title }));
   }
 
   /** Plain mode may read whole lines, which cannot contain arrow keys. */
@@ -121,10 +125,10 @@ export class DecisionPages {
   }
 
   #page(): Page {
-    const failed = (): number[] => this.#trials.failedSeeds(this.#value);
+    const seeds = (): number[] => this.#trials.examples(this.#value);
     const replay: Shortcut = {
-      ...pageKey(['v'], 'view a run', () => this.#view(failed()[this.#replays++ % failed().length] ?? SEEDS[0]!)),
-      label: () => (failed().length > 0 ? 'view a failed run' : 'view a run'),
+      ...pageKey(['v'], 'view a run', () => this.#view(seeds()[this.#replays++ % seeds().length]!)),
+      label: () => (this.#trials.verdict(this.#value)?.isRight === false ? 'view a failed run' : 'view a run'),
     };
     return this.#parts.page([this.#valueKeys(), replay], (_, viewport) =>
       viewport.plain ? [textBlock(this.#plainLines())] : this.#blocks(viewport),
@@ -133,7 +137,7 @@ export class DecisionPages {
 
   #blocks({ unicode, compact, columns }: Viewport): Block[] {
     const gap: Line[] = compact ? [] : [[]];
-    const rows = this.#trials.rows(this.#value).map((row) => join(line('  '), marksOf(row, unicode), describeRow(row)));
+    const rows = goalTable(this.#trials.rows(this.#value, this.#previous), unicode);
     return [
       { priority: 'high', lines: [line(`  ${this.#decision.prompt}`, 'good'), ...gap], minRows: 1 },
       textBlock([this.#optionLine(), ...rows, ...gap, ...this.#verdictLines()]),
@@ -145,7 +149,11 @@ export class DecisionPages {
     const { prompt, options } = this.#decision;
     const { label } = options[this.#index]!;
     if (this.#trials.pendingSeeds(this.#value).length === 0) {
-      return [line(`  With ${label}:`), ...this.#trials.rows(this.#value).map(describeRow), ...this.#verdictLines()];
+      return [
+        line(`  With ${label}:`),
+        ...this.#trials.rows(this.#value).map((row) => line(`  ${describeRow(row)}`)),
+        ...this.#verdictLines(),
+      ];
     }
     return [...(this.#isTouched ? [] : [line(`  ${prompt}`)]), line(`  Trying ${label}, in ${SEEDS.length} runs.`)];
   }
@@ -173,11 +181,12 @@ export class DecisionPages {
     const cellOf = (row: GoalRow): Line =>
       join(
         marksOf(row, unicode),
-        line(` ${row.isMet === undefined ? '' : row.count}`.padEnd(GOAL_COLUMNS - SEEDS.length), styleOf(row.isMet)),
+        line(String(row.isMet === undefined ? '' : row.count).padStart(3), styleOf(row.isMet)),
+        line(`${row.average.padStart(8)}  `),
       );
     return [
       [],
-      line(' '.repeat(width) + goals.map(({ label }) => label.padEnd(GOAL_COLUMNS)).join(''), 'dim'),
+      line(' '.repeat(width) + goals.map(({ label }) => `${label.padEnd(SEEDS.length + 3)} average  `).join(''), 'dim'),
       ...this.#trials.tried.map(({ value, label }) =>
         join(line(`  ${label}`.padEnd(width)), ...this.#trials.rows(value).map(cellOf)),
       ),
@@ -191,8 +200,17 @@ function marksOf({ marks }: GoalRow, unicode: boolean): Line {
   return join(...marks.map((isMet) => line(isMet ? met : failed, styleOf(isMet))), pending);
 }
 
-function describeRow({ sentence, goal }: GoalRow): Line {
-  return join(line(`  ${sentence}.`, 'bold'), line(` Goal: ${goal.needed}.`));
+function goalTable(rows: readonly GoalRow[], unicode: boolean): Line[] {
+  const width = Math.max(...rows.map(({ goal }) => goal.label.length)) + 4;
+  const lines = rows.map((row) =>
+    join(
+      line(`  ${row.goal.label}`.padEnd(width), 'bold'),
+      marksOf(row, unicode),
+      line(`${String(row.count).padStart(3)}, needs ${String(row.goal.needed).padEnd(4)}`, styleOf(row.isMet)),
+      line(row.average),
+    ),
+  );
+  return [line(`${'  Goal'.padEnd(width)}${'Runs that met it'.padEnd(SEEDS.length + 15)}Average`, 'dim'), ...lines];
 }
 
 function styleOf(isMet: boolean | undefined): Style {

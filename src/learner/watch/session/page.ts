@@ -119,6 +119,8 @@ export interface RunToView {
   readonly spot: Spot;
   /** Which run it is, for the title. */
   readonly which: 'failing run' | 'standard run' | 'experiment' | 'incident' | 'remedy' | 'reference solution';
+  /** Replaces the run's usual title. */
+  readonly title?: string;
 }
 
 /** What a session needs from the outside world. */

@@ -156,11 +156,11 @@ describe('a decision', () => {
   test('has no verdict at first, cancels the values that are passed, and can be won and lost', async () => {
     const watch = openDecision();
     await watch.finish();
-    expect(watch.words()).toMatch(/✘{20} At most 2 nodes missed in 0 of 20 runs.*Each mark is one run/);
+    expect(watch.words()).toMatch(/At most 2 nodes missed ✘{20} 0, needs 17 35.*Each mark is one run/);
     watch.after('right', 'right', 'right');
     await watch.finish();
     expect(watch.host.measure.mock.calls.map(([, , signal]) => signal.aborted)).toEqual([false, true, true, false]);
-    expect(watch.words()).toContain('You met the goals.');
+    expect(watch.words()).toContain('This meets the goals.');
     watch.after('right');
     await watch.finish();
     expect(watch.words()).toContain('Too late');
@@ -172,12 +172,14 @@ describe('a decision', () => {
     watch.after('right', 'right');
     await watch.finish();
     const marks = /[◉✘]{20}/.exec(watch.screen())![0];
-    for (const { index } of [...marks.matchAll(/✘/g)].slice(0, 2)) {
+    const failed = [...marks.matchAll(/✘/g)].map(({ index }) => index + 1);
+    for (const _ of failed) {
       watch.after('v');
       await settled();
-      expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ k: 3, seed: index + 1 });
+      expect(watch.host.view.mock.lastCall![0].title).toMatch(/missed \d nodes, \d too many/);
     }
-    expect(watch.host.view).toHaveBeenCalledTimes(2);
+    expect(failed).toHaveLength(6);
+    expect(new Set(watch.host.view.mock.calls.map(([{ request }]) => request.scenario.seed))).toEqual(new Set(failed));
   });
 
   test('says in which run and line the code failed', async () => {
@@ -200,7 +202,7 @@ describe('a decision', () => {
     const before = watch.after('+').session.view;
     await watch.finish();
     expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
-      /With 2 in a row.*of 20 runs.*Too soon/,
+      /With 2 in a row.*needs 17. Average.*Too soon/,
     );
   });
 });
