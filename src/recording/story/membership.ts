@@ -10,7 +10,6 @@ import {
   type Recording,
   type Refutation,
 } from '../recording.ts';
-import { leastKnownCrash } from '../views/beliefs.ts';
 import { isSync } from '../views/messages.ts';
 import {
   causeOf,
@@ -33,6 +32,7 @@ import { beliefText, outlineText } from '../../host/node/notation.ts';
 import type { Role } from '../views/roles.ts';
 
 const { alive: ALIVE, suspect: SUSPECT, dead: DEAD } = BELIEF_CODES;
+const MAX_CRASHES_TOLD = 4;
 
 export function membershipMoments(recording: Recording): (Moment | undefined)[] {
   const { followed, features } = recording;
@@ -53,18 +53,21 @@ export function membershipMoments(recording: Recording): (Moment | undefined)[] 
     if (!isLocalDoubt(change) || change.value !== DEAD) return false;
     return hasSuspicion ? followed.length > 0 || isFeatured(change) : !isUp(recording, change);
   });
-  // With several crashes, the last picture may be about another one than the first probe.
-  const pictured = leastKnownCrash(recording, recording.frames.at(-1)!);
-  const picturedDeath = findChange(
-    recording,
-    (change) => change.about === pictured && isLocalDoubt(change) && change.value === DEAD && !isUp(recording, change),
-  );
+  // With several crashes, the picture moves on from the one whose probe is told.
+  const detections = followed
+    .slice(-MAX_CRASHES_TOLD)
+    .map((node) =>
+      findChange(
+        recording,
+        (each) => each.about === node && isLocalDoubt(each) && each.value === DEAD && !isUp(recording, each),
+      ),
+    );
   return [
     // It must not interrupt a probe that fails in the first round.
     hasSuspicion || doubt?.round === 2 ? undefined : routineProbe(recording),
     ...writeMoments(recording),
     ...(doubt === undefined || (hasSuspicion && wasTooSlow(recording, doubt)) ? [] : failedProbe(recording, doubt)),
-    ...[doubt, death, picturedDeath, ...(side.length === 0 ? falseDeathsByCause(recording) : [])].map(
+    ...[doubt, death, ...detections, ...(side.length === 0 ? falseDeathsByCause(recording) : [])].map(
       (change) => change && verdict(recording, change),
     ),
     ...(hasSuspicion

@@ -212,10 +212,15 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ],
     ['cools on node #', (node) => has('cooled', { node })],
     [
-      'After # redundant push(?:es)?, the rumor cools on node #',
-      (count, from) => {
-        const { at } = all('cooled', { node: from }).at(-1)!;
-        return ever('delivered', { from, kind: 'push', news: 0 }).filter((event) => event.at <= at).length === count;
+      'After # redundant push(?:es in a row)?, the rumor cools on node #',
+      (count, to) => {
+        const cooled = all('cooled', { node: to }).at(-1)!;
+        const replies = ever('delivered', { to, kind: 'feedback' }).filter(({ at }) => at <= cooled.at);
+        // Of the replies that arrive in the same instant, any may have been the last to count.
+        return replies.some(({ at }, index) => {
+          const lastNews = replies.slice(0, index + 1).findLastIndex(({ message }) => message.news);
+          return at === replies.at(-1)!.at && index - lastNews === count;
+        });
       },
     ],
     [
@@ -348,14 +353,20 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ],
     ['node # considers node # alive again', (node, peer) => has('believes', { node, peer, belief: 'alive' })],
     ['live node # is considered dead by #', (node, peers) => now.falselyDead === 1 && now.aware(node) === peers],
-    ['At the end, # live node', (count) => now.falselyDead === count],
+    ['(?:[Aa]t the end|so far), # live node', (count) => now.falselyDead === count],
+    ['partition healed in round #', (until) => hasFault({ until, loss: 1 })],
+    ['from round # on, none was considered dead', (when) => after(when).falselyDead === 0 && now.falselyDead === 0],
+    [
+      'all # live nodes know that nodes # and # are dead',
+      (live, a, b) => now.aware(a) === live && now.aware(b) === live,
+    ],
     [
       'By round #, all # live nodes know that node #',
       (when, live, peer) =>
         now.aware(peer) === live && now.live === live && after(when).aware(peer) === after(when).live,
     ],
     [
-      'Only # of # live nodes found out that node #',
+      '[Oo]nly # of # live nodes found out that node #',
       (count, live, peer) => now.aware(peer) === count && now.live === live,
     ],
     ['Node # is (down|back)\\b', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],
