@@ -168,7 +168,7 @@ export class MotionLog {
       outcome: 'under way',
       loss: undefined,
       news: NO_NEWS,
-      ...(message.type === 'feedback' && key === this.#source.key && { saysNews: Boolean(news) }),
+      saysNews: message.type === 'feedback' && key === this.#source.key ? Boolean(news) : undefined,
     };
     if (!this.#list(flight)) return undefined;
     const link = this.#linkOf(event);

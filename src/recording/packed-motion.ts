@@ -6,6 +6,7 @@ import type { Flight, Frame, Motion, Recording } from './recording.ts';
 
 const OUTCOMES = ['under way', 'news', 'known', 'taken', 'lost'] as const;
 const LOSSES = [undefined, 'loss', 'cut', 'crash'] as const;
+const REPLIES = [undefined, false, true] as const;
 const NONE = -1;
 
 interface PackedMotion extends Omit<Motion, 'flights'> {
@@ -43,10 +44,10 @@ export function unpackRecording<R extends Recording>(recording: Packed<R>, earli
 function pack(motion: Motion): PackedMotion {
   const types = new Map<string, number>();
   const numbers: number[] = [];
-  for (const { from, to, message, value, probe, depart, arrive, outcome, loss, news } of motion.flights) {
+  for (const { from, to, message, value, probe, depart, arrive, outcome, loss, news, saysNews } of motion.flights) {
     if (!types.has(message.type)) types.set(message.type, types.size);
     numbers.push(from, to, types.get(message.type)!, value, depart, arrive);
-    numbers.push(OUTCOMES.indexOf(outcome), LOSSES.indexOf(loss), probe?.origin ?? NONE);
+    numbers.push(OUTCOMES.indexOf(outcome), LOSSES.indexOf(loss), REPLIES.indexOf(saysNews), probe?.origin ?? NONE);
     if (probe !== undefined) numbers.push(probe.seq, probe.target ?? NONE);
     numbers.push(news.length);
     for (const { about, belief } of news) numbers.push(about, belief);
@@ -80,6 +81,7 @@ function unpack({ types, flights: numbers, ...motion }: PackedMotion): Motion {
       arrive: next(),
       outcome: OUTCOMES[next()]!,
       loss: LOSSES[next()],
+      saysNews: REPLIES[next()],
       probe: nextProbe(),
       news: nextNews(),
     });

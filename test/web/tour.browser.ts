@@ -100,7 +100,7 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   expect(await page.innerText('#tour-outcome')).toBe('');
   await page.keyboard.press('ArrowRight');
   await expectText(page, '#tour-verdict', 'Too soon');
-  await expectText(page, '#tour figure', 'too many');
+  await expectText(page, '#tour figure', 'over the limit');
   await page.locator('#tour-slider').fill('3');
   await expectText(page, '#tour-verdict', 'This meets the goal');
   await page.reload();
@@ -216,7 +216,7 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   await reach(page, 19);
   await page.goto(`${url}#4?watch=stop-5`);
   await page.tap('#tour-write');
-  await expectText(page, '#guide', 'Fill in four gaps');
+  await expectText(page, '#guide', 'Fill in four');
   await page.tap('#guide button:text("Catch up")');
   await page.tap('text=Use the solutions');
   await page.tap('text=Go to the code');

@@ -15,12 +15,15 @@ import { TourPicture } from './picture.ts';
 
 /** Slow enough to crash a node or two in each round. */
 const ATTACK_SECONDS_PER_ROUND = 1.5;
+const IDLE_ATTACK = { rounds: 2, speed: 4 };
 
 interface Subject {
   readonly screen: Screen;
   readonly figure: Attributes;
   readonly run: Run;
   readonly baseline?: Run | undefined;
+  /** A goal's label, and the share of its limit that the run used. */
+  readonly cost?: { readonly label: string; readonly share: number } | undefined;
   /** It stays on its first frame. */
   readonly isHeld: boolean;
   /** Called whenever the picture starts or stops. */
@@ -41,6 +44,7 @@ export class TourFigure {
   readonly #chart = new TourChart();
   readonly #key = el('ul', { class: 'legend lines' });
   readonly #title = el('strong');
+  readonly #cost = el('div', { class: 'cost' });
   readonly #round = el('span', { class: 'dim' });
   readonly #ticker = new Ticker((seconds) => this.#advance(seconds));
   #shown: Shown | undefined;
@@ -49,7 +53,7 @@ export class TourFigure {
     const { canvas } = this.#surface;
     const network = el('div', { class: 'network' }, canvas, this.#round);
     const chart = el('div', { class: 'spread' }, this.#chart.surface.canvas);
-    this.element = el('figure', {}, this.#title, network, this.#legend.list, chart, this.#key);
+    this.element = el('figure', {}, this.#title, this.#cost, network, this.#legend.list, chart, this.#key);
     listenToTaps(
       canvas,
       () => places(this.#shown?.run.places.length ?? 0),
@@ -80,10 +84,12 @@ export class TourFigure {
   }
 
   show(subject: Subject): void {
-    const { screen, figure, run, isHeld, onChange } = subject;
+    const { screen, figure, run, cost, isHeld, onChange } = subject;
     const clip = clipOf(screen, run);
     this.#shown = { ...subject, clip, picture: new TourPicture(screen, run, figure, clip) };
     this.#title.textContent = figure.title ?? '';
+    const hasCost = cost !== undefined && Number.isFinite(cost.share);
+    this.#cost.replaceChildren(...(hasCost ? [cost.label, el('i', { style: `--share: ${cost.share}` })] : []));
     this.element.classList.toggle('charted', 'chart' in screen.attributes);
     this.#round.hidden = 'untimed' in screen.attributes || screen.figures.length > 1;
     this.#surface.canvas.ariaLabel = `A network of ${run.places.length} nodes`;
@@ -157,8 +163,13 @@ export class TourFigure {
   }
 
   #advance(seconds: number): void {
-    const { run, clip, onChange } = this.#shown!;
-    const position = Math.min(clip.end, run.head.position + (seconds / clip.seconds) * (clip.end - clip.start));
+    const { run, clip, attacker, onChange } = this.#shown!;
+    // A reader who has stopped tapping is waiting for the answer.
+    const speed = attacker === 'reader' && run.head.position > clip.start + IDLE_ATTACK.rounds ? IDLE_ATTACK.speed : 1;
+    const position = Math.min(
+      clip.end,
+      run.head.position + ((speed * seconds) / clip.seconds) * (clip.end - clip.start),
+    );
     run.moveTo({ position, playing: position < Math.min(clip.end, run.end) });
     this.#paint();
     if (run.head.playing) return;

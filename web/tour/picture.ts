@@ -6,13 +6,14 @@ import { Picture } from '../../src/canvas/draw/picture.ts';
 import { GROUND, INK, MUTED, VERMILLION } from '../../src/canvas/draw/palette.ts';
 import { paintShape } from '../../src/canvas/draw/shapes.ts';
 import { toScreen, viewOf, type Viewport } from '../../src/canvas/draw/viewport.ts';
+import { RING } from '../../src/canvas/model/place.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
 import type { Clip } from '../../src/canvas/model/tour-clip.ts';
 import { pairsIn, type Attributes, type Screen } from '../../src/canvas/model/tour.ts';
 import { valueIn } from '../../src/recording/reading.ts';
 import { BELIEF_CODES, type Flight } from '../../src/recording/recording.ts';
 import { flightsIn } from '../../src/recording/story/moment.ts';
-import { bright, bringsWatchedKey, isSync } from '../../src/recording/views/messages.ts';
+import { bright, bringsWatchedKey, faint, isSync } from '../../src/recording/views/messages.ts';
 import type { Role } from '../../src/recording/views/roles.ts';
 import type { SceneMessage } from '../../src/recording/views/view.ts';
 
@@ -91,6 +92,7 @@ export class TourPicture extends Picture {
   /** What each kind of line in the picture at rest means. */
   lineKey(): Pick<Line, 'name' | 'color' | 'dash'>[] {
     const examples = new Map(this.#linesUpTo(Math.ceil(this.#clip.end)).map((line) => [line.label, line]));
+    examples.delete('');
     return [...examples].map(([name, line]) => ({ name, color: lookOf(line).color, dash: line.reach < 1 ? [1] : [] }));
   }
 
@@ -153,7 +155,7 @@ export class TourPicture extends Picture {
   }
 
   #linesUpTo(last: number): MovingFlight[] {
-    const { source, places, cutLine } = this.#run;
+    const { source, places, cutLine, frame } = this.#run;
     if (this.#lines.size === 0 || last < 1) return [];
     source!.record(last);
     const rounds = 'keep' in this.#screen.attributes ? Array.from({ length: last }, (_, index) => index + 1) : [last];
@@ -165,15 +167,24 @@ export class TourPicture extends Picture {
         if (label === undefined) return [];
         const role = kind === 'wasted' || kind === 'lost' ? 'message' : this.#roleOf(flight);
         const reach = reachOf(flight, places, cutLine);
-        return { ...bright({ label, role }, flight), flight, reach, progress: 1, hasArrow: true, isSelected: false };
+        // After an attack, so many bright arrows would hide the crashed nodes.
+        const look = places.length > RING && frame!.crashed + this.tapped.size > 0 ? faint : bright;
+        return {
+          ...look({ label, role }, flight),
+          flight,
+          reach,
+          progress: 1,
+          hasArrow: look === bright,
+          isSelected: false,
+        };
       });
   }
 
-  #kindOf(flight: Flight): 'news' | 'denial' | 'repair' | 'lost' | 'wasted' | undefined {
+  #kindOf(flight: Flight): 'news' | 'refutation' | 'repair' | 'lost' | 'wasted' | undefined {
     if (this.about !== undefined) {
       const news = flight.news.findLast(({ about }) => about === this.about);
       if (news === undefined || flight.to === this.about) return undefined;
-      return news.belief === BELIEF_CODES.alive ? 'denial' : 'news';
+      return news.belief === BELIEF_CODES.alive ? 'refutation' : 'news';
     }
     if (bringsWatchedKey(flight)) return isSync(flight) ? 'repair' : 'news';
     if (flight.value === -1) return undefined;

@@ -74,10 +74,10 @@ function choose(): void {
   location.replace(linkTo(screen, screen.options[slider.valueAsNumber]!.value));
 }
 
-/** A clicker must get past a slider, so only arrows move it, and only until it is at its end. */
+/** A clicker must get past a slider, so only Left and Right move it, and only until it is at its end. */
 function movesSlider({ key, repeat }: KeyboardEvent): boolean {
   const end = KEYS[key]! > 0 ? slider.max : '0';
-  return key.startsWith('Arrow') && (repeat || slider.value !== end);
+  return (key === 'ArrowLeft' || key === 'ArrowRight') && (repeat || slider.value !== end);
 }
 
 function moveInMenu(by: number): void {
@@ -90,8 +90,13 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   if (figures[0]!.awaitsAttack) return figures[0]!.attack();
-  if (shown?.screen.decision && shown.choice === undefined) {
-    return location.replace(linkTo(shown.screen, shown.screen.decision.answer));
+  const decision = shown?.screen.decision;
+  if (
+    decision &&
+    shown!.value !== decision.answer &&
+    trialsOf(decision).trials.verdict(decision.answer) === undefined
+  ) {
+    return location.replace(linkTo(shown!.screen, decision.answer));
   }
   const { state } = byId('tour').dataset;
   if (shown === undefined || shown.screen.guesses.length > 0 || state === 'ended' || state === 'failed') return move(1);
@@ -205,17 +210,16 @@ async function play(showing: Showing): Promise<void> {
   showOutcome();
   const view = screen.decision && trialsOf(screen.decision);
   try {
-    const isHeld = view !== undefined || screen.attributes.tap === 'crash';
-    const [isJudged] = await Promise.all([view?.run(value!), showFigures(showing, isHeld)]);
+    const [isJudged] = await Promise.all([view?.run(value!), showFigures(showing)]);
     // Which run is typical of a value is known only after all its runs.
-    if (isJudged === true) await showFigures(showing, false, view!.trials.examples(value!)[0]);
+    if (isJudged === true) await showFigures(showing, view!.trials.examples(value!)[0]);
   } catch {
     showing.status = 'failed';
   }
   if (showing === shown) showOutcome();
 }
 
-async function showFigures(showing: Showing, isHeld: boolean, seed?: number): Promise<void> {
+async function showFigures(showing: Showing, seed?: number): Promise<void> {
   const { screen, value } = showing;
   const [baseline, ...runs] = await Promise.all([
     screen.baseline && runFor(settingsOf(screen, screen.baseline), undefined),
@@ -223,10 +227,13 @@ async function showFigures(showing: Showing, isHeld: boolean, seed?: number): Pr
   ]);
   if (showing !== shown) return;
   showing.status = 'loaded';
-  const caption = seed === undefined ? {} : { title: trialsOf(screen.decision!).trials.describeRun(value!, seed) };
+  const trials = seed === undefined ? undefined : trialsOf(screen.decision!).trials;
+  const caption = trials && { title: trials.describeRun(value!, seed!) };
+  const cost = trials && { label: trials.decision.goals.at(-1)!.label, share: trials.costOf(value!, seed!) };
+  const isHeld = screen.decision ? seed === undefined : screen.attributes.tap === 'crash';
   for (const [index, run] of runs.entries()) {
     const figure = { ...screen.figures[index], ...caption };
-    figures[index]!.show({ screen, figure, run, baseline, isHeld, onChange: showOutcome });
+    figures[index]!.show({ screen, figure, run, baseline, cost, isHeld, onChange: showOutcome });
     if (showing.isHurried) figures[index]!.finish();
   }
 }

@@ -11,7 +11,7 @@ const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
   missed: (amount) => `missed ${counted(amount, 'node')}`,
   sent: (amount) => `took ${counted(amount, 'message')}`,
   falseDeaths: (amount) => `made ${counted(amount, 'mistake')}`,
-  allAware: (amount) => `took ${counted(amount, 'round')} until all knew`,
+  allAware: (amount) => `needed until round ${amount}`,
 };
 
 export interface Decision {
@@ -49,7 +49,7 @@ export interface GoalRow {
   readonly count: number;
   /** Undefined until all runs have finished. */
   readonly isMet: boolean | undefined;
-  /** For example, `met in 14 runs, needs 17`. */
+  /** For example, `14 runs met it; 17 must`. */
   readonly tally: string;
   /** The mean of the runs' figures, such as `2.4`, or `2.4 (was 7)` after another value. */
   readonly average: string;
@@ -101,7 +101,7 @@ export class Trials {
       const isComplete = runs.length === SEEDS.length;
       const hasPrevious = isComplete && previous !== value && this.pendingSeeds(previous).length === 0;
       const average = this.#average(value, index) + (hasPrevious ? ` (was ${this.#average(previous, index)})` : '');
-      const tally = `met in ${counted(count, 'run')}, needs ${goal.needed}`;
+      const tally = `${counted(count, 'run')} met it; ${goal.needed} must`;
       return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
   }
@@ -134,12 +134,16 @@ export class Trials {
     const phrases = (lost.length > 0 ? lost : results).map(({ figure, goal: { condition, label } }) => {
       const phrase = typeof figure === 'number' ? PHRASES[condition.measure]?.(figure) : undefined;
       if (phrase === undefined) return `${lost.length > 0 ? 'missed' : 'met'} the goal “${label}” (${figure})`;
-      const limit = Number(condition.expected.split('..').at(-1));
-      return limit > 0 && Number(figure) > limit
-        ? `${phrase}, ${formatAmount(Number(figure) - limit)} too many`
-        : phrase;
+      const limit = limitOf(condition);
+      const excess = Number(figure) - limit;
+      return limit > 0 && excess > 0 ? `${phrase}, ${formatAmount(excess)} over the limit` : phrase;
     });
     return phrases.length === 0 ? '' : `This run ${phrases.join(' and ')}.`;
+  }
+
+  /** How much of the last goal's limit a run used. That goal is the cost, which no picture of the nodes shows. */
+  costOf(value: string, seed: number): number {
+    return Number(this.#run(value, seed).at(-1)) / limitOf(this.decision.goals.at(-1)!.condition);
   }
 
   #run(value: string, seed: number): readonly Figure[] {
@@ -156,6 +160,10 @@ export class Trials {
 
 export function describeRow({ goal, tally, average }: GoalRow): string {
   return `${goal.label}: ${tally}. Average: ${average}.`;
+}
+
+function limitOf({ expected }: Condition): number {
+  return Number(expected.split('..').at(-1));
 }
 
 function formatAmount(amount: number): string {

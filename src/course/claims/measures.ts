@@ -37,7 +37,7 @@ export const MEASURES = {
   lastDetection: (run) => run.detections.at(-1) ?? 'never',
   /** Live nodes that have not declared every crashed node dead. */
   unaware: (run) => run.live.filter((node) => [...run.down].some((id) => node.beliefs?.get(id) !== 'dead')).length,
-  /** The round by which every live node had done so. */
+  /** The round by which every live node had declared every crashed node dead. */
   allAware: (run): Figure => (MEASURES.unaware(run) === 0 ? MEASURES.lastDetection(run) : 'never'),
   /** Nodes that were declared dead at some point while they were running. */
   falseDeaths: (run) => run.falseDeaths.size,

@@ -5,6 +5,7 @@ import type { FalseDeath, Frame, Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
 import { factsOf, type RunFacts } from './facts.ts';
 import { counted, nameNodes, outOf } from './moment.ts';
+import { findCrossing } from './values.ts';
 
 const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
   early: 'the timeout had not expired',
@@ -37,7 +38,15 @@ export function picksEnding(_: Recording, last: Frame): string {
 }
 
 export function rumorEnding(recording: Recording): string {
-  return [describeReach(recording), ...membershipFailures(recording)].join(' ');
+  return [describeReach(recording), ...membershipFailures(recording), ...describeCrossing(recording)].join(' ');
+}
+
+export function describeCrossing(recording: Recording): string[] {
+  const { healedIn } = factsOf(recording);
+  const crossing = healedIn === undefined || recording.hidesCauses === true ? undefined : findCrossing(recording);
+  if (crossing === undefined) return [];
+  const { carrier, value } = crossing;
+  return [`After the partition healed in round ${healedIn}, a ${carrier} carried ${value} to the other side.`];
 }
 
 function describeReach(recording: Recording): string {
@@ -62,7 +71,12 @@ function describeReach(recording: Recording): string {
 }
 
 export function valuesEnding(recording: Recording): string {
-  return [describeAgreement(recording), ...describeLostWrite(recording), ...membershipFailures(recording)].join(' ');
+  return [
+    describeAgreement(recording),
+    ...describeLostWrite(recording),
+    ...membershipFailures(recording),
+    ...describeCrossing(recording),
+  ].join(' ');
 }
 
 function describeAgreement(recording: Recording): string {
@@ -119,10 +133,10 @@ function describeFalseDeaths(recording: Recording): string[] {
   }
   const peers = counted(mostDoubted?.peers ?? 0, 'peer');
   const bound = mostDoubted?.peers === 1 ? peers : `up to ${peers}`;
-  const hasHealed = healedIn !== undefined && recording.hidesCauses !== true;
-  const when = hasHealed
-    ? `The partition healed in round ${healedIn}, but ${isCutShort ? 'so far' : 'at the end'}`
-    : 'At the end';
+  const hasHealed = healedIn !== undefined && recording.view === 'beliefs' && recording.hidesCauses !== true;
+  let when =
+    isPartitioned && recording.hidesCauses !== true ? 'The network is still partitioned, and so far' : 'At the end';
+  if (hasHealed) when = `The partition healed in round ${healedIn}, but ${isCutShort ? 'so far' : 'at the end'}`;
   const remaining =
     stillDead === 1
       ? `${when}, live node ${mostDoubted!.node} is considered dead by ${peers}.`
@@ -137,7 +151,7 @@ function describeFalseDeaths(recording: Recording): string[] {
   );
   return [
     `${declared}.`,
-    `The partition healed in round ${healedIn}, and from round ${round} on, none was considered dead.`,
+    `The partition healed in round ${healedIn}, and from round ${round} on, no live node was considered dead.`,
   ];
 }
 
@@ -157,7 +171,7 @@ function describeUndetected({ crashes, live, isCutShort }: RunFacts): string[] {
   const first =
     worst.aware === 0
       ? `Node ${worst.node} is down, but no live node considers it dead${isCutShort ? ' yet' : ''}.`
-      : `${isCutShort ? 'So far, only' : 'Only'} ${share} found out that node ${worst.node} is dead.`;
+      : `${isCutShort ? `So far, only ${share} have` : `Only ${share}`} found out that node ${worst.node} is dead.`;
   if (others.length === 0) return [first];
   return [first, `${counted(others.length, 'other crash is', 'other crashes are')} not known to every node either.`];
 }

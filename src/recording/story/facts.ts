@@ -11,6 +11,7 @@ import {
   liveNodes,
   opinionOf,
   partitionSide,
+  splitsIntoGroups,
   valueIn,
 } from '../reading.ts';
 import type { FalseDeath, Frame, Recording } from '../recording.ts';
@@ -50,7 +51,7 @@ export interface RunFacts {
   /** Known only if the run recorded each node's beliefs. */
   readonly split: Split | undefined;
   readonly isPartitioned: boolean;
-  /** The first round after the last partition. */
+  /** The first round after the partition, if the run has exactly one, with several nodes on each side. */
   readonly healedIn: number | undefined;
 }
 
@@ -74,11 +75,14 @@ function collectFacts(recording: Recording, last: Frame): RunFacts {
   const empty = live.filter((node) => heldBy(last, node) === -1);
   const held = values.map((value, index) => ({ value, count: last.holders[index] ?? 0 }));
   const doubted = recording.subjects.map((node, index) => ({ node, peers: last.opinions[index]?.dead ?? 0 }));
-  const lastCut = frames.findLastIndex(({ round }) => partitionSide(recording, round) !== undefined);
-  const healedIn = lastCut === -1 ? undefined : frames[lastCut + 1]?.round;
+  const partitioned = frames
+    .filter(({ round }) => partitionSide(recording, round) !== undefined)
+    .map(({ round }) => round);
+  const after = partitioned[0]! + partitioned.length;
+  const healedIn = splitsIntoGroups(recording) && partitioned.at(-1) === after - 1 ? frames[after]?.round : undefined;
   return {
     healedIn,
-    isCutShort: lastCut < last.round && isCutShort(recording, last, healedIn),
+    isCutShort: partitioned.at(-1) !== last.round && isCutShort(recording, last, healedIn),
     live: liveNodes(recording, last),
     reached: last.knowing,
     missed: last.susceptible,

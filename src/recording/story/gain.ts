@@ -3,7 +3,7 @@ import { valueText } from '../../host/node/notation.ts';
 import { roundsToAll } from '../../sim/theory.ts';
 import { holdsSince, knownByAll, liveNodes, sharesOf } from '../reading.ts';
 import type { Frame, Metric, Recording } from '../recording.ts';
-import { explainFalseDeaths } from './endings.ts';
+import { describeCrossing, explainFalseDeaths } from './endings.ts';
 import { factsOf } from './facts.ts';
 import { counted, outOf } from './moment.ts';
 
@@ -200,7 +200,7 @@ function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): C
 }
 
 function repaired({ recording, mechanism, before, now }: Comparison): Conclusion | undefined {
-  const { live, reachedAllIn, stillDead, healedIn } = factsOf(recording);
+  const { live, reachedAllIn, stillDead } = factsOf(recording);
   if (reachedAllIn === undefined || before >= now || stillDead > 0) return undefined;
   return {
     sentence: contrast(
@@ -208,10 +208,7 @@ function repaired({ recording, mechanism, before, now }: Comparison): Conclusion
       `the rumor reached only ${outOf(before, live, 'node')}`,
       `all ${now} nodes had the rumor by round ${reachedAllIn}`,
     ),
-    detail:
-      healedIn === undefined
-        ? undefined
-        : `After the partition healed in round ${healedIn}, a sync carried the rumor to the other side.`,
+    detail: describeCrossing(recording)[0],
   };
 }
 

@@ -113,7 +113,8 @@ export function firstLoss(recording: Recording): Moment | undefined {
   return moment({ round, at }, sentence, [from, to], [valueLeg(recording, [flight])]);
 }
 
-export function firstCrossing(recording: Recording): Moment | undefined {
+/** How the watched key first got to the other side of a healed partition. */
+export function findCrossing(recording: Recording): { change: Change; carrier: string; value: string } | undefined {
   const healed = recording.frames.findIndex(
     ({ round }) => partitionSide(recording, round) === undefined && partitionSide(recording, round - 1) !== undefined,
   );
@@ -130,7 +131,14 @@ export function firstCrossing(recording: Recording): Moment | undefined {
   const carrier = isSynced ? 'sync' : (cause?.message.type ?? 'message');
   const value =
     recording.view === 'rumor' ? 'the rumor' : valueText(recording.values[change.value - 1]!, recording.values);
-  const term = isSynced ? ' In a sync, two nodes compare all that they know.' : '';
+  return { change, carrier, value };
+}
+
+export function firstCrossing(recording: Recording): Moment | undefined {
+  const crossing = findCrossing(recording);
+  if (crossing === undefined) return undefined;
+  const { change, carrier, value } = crossing;
+  const term = carrier === 'sync' ? ' In a sync, two nodes compare all that they know.' : '';
   const path = `from node ${change.from} to node ${change.node}`;
   return delivery(recording, change, `A ${carrier} carries ${value} to the other side, ${path}.${term}`);
 }

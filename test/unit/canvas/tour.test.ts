@@ -84,12 +84,12 @@ test('a decision pictures the median run that lost, or else one that won', () =>
     trials.add('5', [0, 2600]);
   }
   expect(['3', '4', '5'].map((value) => trials.describeRun(value, trials.examples(value)[0]!))).toEqual([
-    'This run missed 5 nodes, 3 too many.',
+    'This run missed 5 nodes, 3 over the limit.',
     'This run missed 0 nodes and took 2,200 messages.',
-    'This run took 2,600 messages, 100 too many.',
+    'This run took 2,600 messages, 100 over the limit.',
   ]);
   expect(describeRow(trials.rows('4', '3')[0]!)).toBe(
-    'At most 2 nodes missed: met in 19 runs, needs 17. Average: 0.25 (was 1.4).',
+    'At most 2 nodes missed: 19 runs met it; 17 must. Average: 0.25 (was 1.4).',
   );
 });
 

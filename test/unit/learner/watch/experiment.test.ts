@@ -173,10 +173,10 @@ describe('a decision', () => {
     await watch.finish();
     const marks = /[◉✘]{20}/.exec(watch.screen())![0];
     const failed = [...marks.matchAll(/✘/g)].map(({ index }) => index + 1);
-    for (const _ of failed) {
+    for (let press = 0; press < failed.length; press++) {
       watch.after('v');
       await settled();
-      expect(watch.host.view.mock.lastCall![0].title).toMatch(/missed \d nodes, \d too many/);
+      expect(watch.host.view.mock.lastCall![0].title).toMatch(/missed \d nodes, \d over the limit/);
     }
     expect(failed).toHaveLength(6);
     expect(new Set(watch.host.view.mock.calls.map(([{ request }]) => request.scenario.seed))).toEqual(new Set(failed));
@@ -202,7 +202,7 @@ describe('a decision', () => {
     const before = watch.after('+').session.view;
     await watch.finish();
     expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
-      /With 2 in a row.*needs 17. Average.*Too soon/,
+      /With 2 in a row.*17 must. Average.*Too soon/,
     );
   });
 });

@@ -355,7 +355,10 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
     ['live node # is considered dead by #', (node, peers) => now.falselyDead === 1 && now.aware(node) === peers],
     ['(?:[Aa]t the end|so far), # live node', (count) => now.falselyDead === count],
     ['partition healed in round #', (until) => hasFault({ until, loss: 1 })],
-    ['from round # on, none was considered dead', (when) => after(when).falselyDead === 0 && now.falselyDead === 0],
+    [
+      'from round # on, no live node was considered dead',
+      (when) => after(when).falselyDead === 0 && now.falselyDead === 0,
+    ],
     [
       'all # live nodes know that nodes # and # are dead',
       (live, a, b) => now.aware(a) === live && now.aware(b) === live,
@@ -366,7 +369,7 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
         now.aware(peer) === live && now.live === live && after(when).aware(peer) === after(when).live,
     ],
     [
-      '[Oo]nly # of # live nodes found out that node #',
+      '[Oo]nly # of # live nodes (?:have )?found out that node #',
       (count, live, peer) => now.aware(peer) === count && now.live === live,
     ],
     ['Node # is (down|back)\\b', (node, state) => now.aware(node) === 0 && now.all[node]!.isUp === (state === 'back')],

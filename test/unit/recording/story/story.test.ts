@@ -4,6 +4,7 @@ import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../../src/recording/recording.ts';
+import { packRecording, unpackRecording } from '../../../../src/recording/packed-motion.ts';
 import { factsOf } from '../../../../src/recording/story/facts.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
 import { plainLines } from '../../../../src/view/plain.ts';
@@ -136,7 +137,7 @@ test.each(['--nodes 200 --fanout 2 --loss 0.1', '--latency 1500', '--fanout 4'])
   'with %s, a rumor is said to cool after k redundant pushes',
   async (flags) => {
     for (const seed of [1, 2, 7]) {
-      const recording = await play(`4 --k 2 ${flags} --seed ${seed}`);
+      const recording = unpackRecording(packRecording(await play(`4 --k 2 ${flags} --seed ${seed}`)));
       expect(sentencesOf(recording).join()).toContain('After 2 redundant pushes in a row');
     }
   },
@@ -147,6 +148,8 @@ test.each([
   ['6 --kill 3@2 --rounds 6', /considers it dead yet/, true],
   ['7 --rounds 25', /partition healed in round \d+, but so far/, true],
   ['6 --partition 20@2-5', /partition healed in round \d+, but at the end/, false],
+  ['7 --write 20=a@8 --write 0=b@12:v1', /a sync carried "\w" to the other side\.$/, false],
+  ['7 --rounds 10', /still partitioned/, false],
   ['5 --kill 3@2 --kill 9@4', /nodes 3 and 9 are dead/, false],
 ])('play %s ends on %s', async (args, ending, isCutShort) => {
   const recording = await play(args);
