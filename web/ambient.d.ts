@@ -19,6 +19,8 @@ declare module 'generated:files' {
 }
 
 declare module 'generated:tests' {
+  /** For each step, the names that its tests import from it. */
+  export const stepExports: readonly (readonly string[])[];
   /** For each compiled line of a step's test file, its line in the source. */
   export const sourceLines: Readonly<Record<string, readonly number[]>>;
   /** Test files as CommonJS, evaluated again for every run. */

@@ -1,4 +1,5 @@
 /** The data that passes between the build, the page and its workers. */
+import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Questions } from '../src/course/content/questions.ts';
@@ -77,7 +78,6 @@ export interface TestReport extends GapHints {
   readonly text: ResultText;
   /** Scenario files that the failure messages refer to. */
   readonly replays: Files;
-  readonly hasSyntaxError: boolean;
   /** Where `gap` starts in the step's file. */
   readonly gapLine?: number | undefined;
 }
@@ -128,7 +128,9 @@ export interface SymbolInfo {
 }
 
 export interface RunnerApi {
-  test: (files: Files, step: number, untilFailure?: boolean, only?: readonly string[]) => Promise<TestReport>;
+  test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
+  /** For scoring, which fills the open gaps by its own rules. */
+  testAsWritten: (files: Files, step: number, trial: Trial) => Promise<StepOutcome>;
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;

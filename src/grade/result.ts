@@ -1,4 +1,5 @@
-import { isDone, required } from '../runner/tests/outcome.ts';
+import { isDone, required, type Trouble } from '../runner/tests/outcome.ts';
+import type { SandboxFailure, TodoFailure } from '../host/failure/failure.ts';
 import type { Lms } from './submissions/person.ts';
 import { covers, type Rubric } from './scoring/rubrics.ts';
 
@@ -16,6 +17,7 @@ export interface TestResult {
   readonly skipped?: true;
   /** What the learner would read. */
   readonly message?: string;
+  readonly failure?: TodoFailure | SandboxFailure;
   /** Where in their code: `02-push/push.ts:12`. */
   readonly place?: string;
 }
@@ -26,7 +28,7 @@ export interface RunResult {
   /** The titles of skipped tests that the step does not require. They are not among `tests`. */
   readonly skippedExtras?: readonly string[];
   /** Why the tests could not be run to their end. */
-  readonly trouble?: { readonly message: string; readonly place?: string };
+  readonly trouble?: Pick<Trouble, 'message' | 'isSyntax'> & Pick<TestResult, 'failure' | 'place'>;
   /** Why no verdict can stand: the code interfered, or handed over what cannot be judged. */
   readonly refusal?: string;
 }
@@ -57,7 +59,9 @@ export interface Marked extends RunResult {
   readonly unwritten?: readonly string[];
   /** Present if the step is unfinished and was scored by its gaps. */
   readonly gaps?: readonly GapResult[];
-  /** The step's solution is withheld, and a grader that has it may award more points. */
+  /** Explains the failures better than their own messages. It has no effect on the points. */
+  readonly cause?: { readonly message: string; readonly place?: string };
+  /** Some work could not be judged, so it may be worth more. See `written` in {@link GapResult}. */
   readonly atLeast?: true;
 }
 

@@ -6,7 +6,7 @@
 import { afterAll, afterEach } from 'vitest';
 import { brief } from '../../src/platform/text/brief.ts';
 import { tellFailure } from '../../src/runner/tests/heartbeat.ts';
-import { FURTHER } from '../../src/runner/tests/outcome.ts';
+import { FURTHER, type StepTestMeta } from '../../src/runner/tests/outcome.ts';
 import { explained } from '../support/step-test.ts';
 
 const EVENT = 'unhandledRejection';
@@ -44,7 +44,9 @@ afterEach(async ({ task }) => {
     because: 'nodes are synchronous so that runs are reproducible; use rounds and timers to do something later',
   });
   error.cause = reason;
-  if (!task.name.startsWith(FURTHER)) tellFailure(task.name, error);
+  const details = { explanation: error.parts };
+  (task.meta as StepTestMeta).failure ??= details;
+  if (!task.name.startsWith(FURTHER)) tellFailure(task.name, error, details);
   throw error;
 });
 

@@ -29,16 +29,16 @@ export class Explained extends Error {
   override readonly name = 'Explained';
   // Vitest prints an error's public fields.
   readonly #explanation: Explanation;
+  readonly #replay: string | undefined;
   readonly #input: FailedInput;
   readonly #transcript = currentTranscript();
 
   constructor(explanation: Explanation, options?: ErrorOptions) {
-    super(
-      explanationText({ ...explanation, given: [explanation.given ?? []].flat(), replay: explanation.replay?.() }),
-      options,
-    );
+    const replay = explanation.replay?.();
+    super(explanationText({ ...explanation, given: [explanation.given ?? []].flat(), replay }), options);
     // Of the frames, only the test file's helps the learner.
     this.stack = [this.message, ...(TEST_FRAME.exec(this.stack ?? '') ?? [])].join('\n');
+    this.#replay = replay;
     this.#explanation = explanation;
     // A test that shrinks its input throws this error only after it has tried others.
     this.#input = { ...currentInput(explanation.about), ...(explanation.picture && { picture: explanation.picture }) };
@@ -47,6 +47,18 @@ export class Explained extends Error {
 
   get explanation(): Explanation {
     return this.#explanation;
+  }
+
+  /** The message as plain data. */
+  get parts(): Told {
+    const { given = [], did, expected, because } = this.#explanation;
+    return {
+      given: given.length === 0 ? undefined : [given].flat(),
+      did,
+      expected,
+      because,
+      replay: this.#replay,
+    };
   }
 
   get transcript(): Transcript | undefined {
@@ -68,7 +80,7 @@ export function ensure(condition: boolean, explanation: Explanation | (() => Exp
 }
 
 /** The error that `ensure` throws. */
-export function explained(explanation: Explanation): Error {
+export function explained(explanation: Explanation): Explained {
   return new Explained(explanation);
 }
 

@@ -4,6 +4,7 @@ import { classifyTodo, STACK_FRAMES } from '../../src/host/failure/failure.ts';
 import { forbidWorld } from '../../src/host/node/forbid-globals.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { EndlessError, stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
+import { brief } from '../../src/platform/text/brief.ts';
 import { failingEventIn } from '../../src/recording/events/failing-event.ts';
 import { explanationText, FURTHER_CASE } from '../../src/runner/tests/explanation.ts';
 import { beat, patienceSeconds, tellFailure } from '../../src/runner/tests/heartbeat.ts';
@@ -87,13 +88,17 @@ export function runTest(test: StepTest, context: TestContext, declaration: Error
   const error = errorOf(failure, declaration);
   const { thrown, explanation, exercises, example } = failure;
   const input = thrown.inputAt(explanation?.about);
-  // The learner gets the message first, without waiting for its event or for the other tests.
-  if (!isBonus) tellFailure(test.title, error, { exercises, input, example });
-  (context.task.meta as StepTestMeta).failure = {
+  const parts = error instanceof Explained ? error.parts : undefined;
+  const details = {
     exercises,
     example,
-    input: isFirst ? withEvent(input, failure) : input,
+    input,
+    explanation: parts,
+    given: failure.given.flatMap((text) => text.split('\n')),
   };
+  // The learner gets the message first, without waiting for its event or for the other tests.
+  if (!isBonus) tellFailure(test.title, error, details);
+  (context.task.meta as StepTestMeta).failure = { ...details, input: isFirst ? withEvent(input, failure) : input };
   if (isBonus && process.env[SKIP_OPEN_BONUS_VARIABLE] !== undefined)
     context.skip(`open bonus task:\n${messageOf(error)}`);
   throw error;
@@ -237,7 +242,10 @@ function causeOf({ error, transcript }: Thrown): unknown {
 /** Vitest shows the code that a stack points to, so this one leads to the test file. */
 function errorOf({ thrown, given, explanation, isAttributed }: TestFailure, declaration: Error): unknown {
   const original = thrown.error;
-  if (!(original instanceof Error)) return original;
+  // Each runner would describe such a value in its own way.
+  if (!(original instanceof Error)) {
+    return Object.assign(new Error(`the code threw ${brief(original)}, which is not an Error`), { name: 'Explained' });
+  }
   const frame = TEST_FRAME.exec(`${original.stack}\n${declaration.stack}`)?.[0] ?? '';
   if (explanation !== undefined) {
     const cause = isAttributed ? undefined : causeOf(thrown);

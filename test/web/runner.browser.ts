@@ -8,9 +8,8 @@ import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { holds, type StepOutcome } from '../../src/runner/tests/outcome.ts';
-import { buildRunner } from '../../web/build/build.ts';
-import type { PageRecording, Reply, RunnerApi, TestReport } from '../../web/protocol.ts';
-import { launch } from './support.ts';
+import type { PageRecording, TestReport } from '../../web/protocol.ts';
+import { launch, startRunner } from './support.ts';
 import { describeHolders } from '../../src/recording/views/values.ts';
 import { plainLines } from '../../src/view/plain.ts';
 import { record } from '../../src/runner/playback/record.ts';
@@ -20,33 +19,8 @@ import type { Recording } from '../../src/recording/recording.ts';
 
 const solutions = Object.fromEntries(STEPS.map((step) => [`steps/${fileOf(step)}`, solutionOf(ROOT, step)]));
 const browser = await launch();
-const page = await browser.newPage();
-const worker = await page.evaluateHandle(
-  (code) => new Worker(URL.createObjectURL(new Blob([code]))),
-  await buildRunner(),
-);
+const call = await startRunner(browser);
 afterAll(() => browser.close());
-
-/** Leaves out a recording's animation, which is slow to copy out of the browser. */
-function call<T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> {
-  return worker.evaluate(
-    (target, request) =>
-      new Promise<T>((resolve, reject) => {
-        target.onmessage = ({ data }: MessageEvent<Reply>) => {
-          if (data.kind === 'result') {
-            const frames = (data.value as Partial<PageRecording>).frames?.map((frame) => ({
-              ...frame,
-              motion: undefined,
-            }));
-            resolve({ ...(data.value as T), frames });
-          }
-          if (data.kind === 'error') reject(new Error(data.message));
-        };
-        target.postMessage(request);
-      }),
-    { kind: 'call', method, args },
-  );
-}
 
 /** The plain transcript without its story, which needs the animation and a Map that Playwright does not copy. */
 function figuresOf(recording: Recording): string[] {

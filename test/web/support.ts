@@ -4,7 +4,8 @@ import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
-import { buildHtml, type BuildOptions } from '../../web/build/build.ts';
+import { buildHtml, buildRunner, type BuildOptions } from '../../web/build/build.ts';
+import type { PageRecording, Reply, RunnerApi } from '../../web/protocol.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
 import { withTimeLimits } from '../slides/time-limits.ts';
 
@@ -30,4 +31,31 @@ export async function replaceCode(page: Page, source: string): Promise<void> {
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(source);
   await page.keyboard.press('ControlOrMeta+Enter');
+}
+
+/** Returns a function that calls the page's worker. It leaves out a recording's animation, which is slow to copy. */
+export async function startRunner(browser: Browser) {
+  const page = await browser.newPage();
+  const worker = await page.evaluateHandle(
+    (code) => new Worker(URL.createObjectURL(new Blob([code]))),
+    await buildRunner(),
+  );
+  return <T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> =>
+    worker.evaluate(
+      (target, request) =>
+        new Promise<T>((resolve, reject) => {
+          target.onmessage = ({ data }: MessageEvent<Reply>) => {
+            if (data.kind === 'result') {
+              const frames = (data.value as Partial<PageRecording>).frames?.map((frame) => ({
+                ...frame,
+                motion: undefined,
+              }));
+              resolve({ ...(data.value as T), frames });
+            }
+            if (data.kind === 'error') reject(new Error(data.message));
+          };
+          target.postMessage(request);
+        }),
+      { kind: 'call', method, args },
+    );
 }

@@ -5,6 +5,7 @@ import { transformSync } from 'esbuild';
 import { limitedHints, readCourse } from '../../src/classroom/publish/course.ts';
 import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
+import { testedExports } from '../../src/course/content/test-files.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { LATE_WORKERS } from '../page/late-parts.ts';
@@ -31,7 +32,8 @@ export interface BuildOptions {
   readonly exclude?: readonly string[] | undefined;
 }
 
-const STYLES = ['base', 'layout', 'prose', 'editor', 'simulation', 'inspector', 'diagrams', 'guide', 'welcome', 'tour'];
+const FIRST_STYLES = ['base', 'layout', 'prose', 'simulation', 'welcome', 'tour'];
+const WORKSHOP_STYLES = ['editor', 'inspector', 'diagrams', 'guide'];
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {
@@ -62,21 +64,22 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
       }),
   });
   const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css', 'src/canvas/draw/trials.css'];
-  const sheets = [...shared, ...STYLES.map((name) => `web/page/style/${name}.css`)];
-  const style = transformSync(sheets.map((path) => readText(ROOT, path)).join('\n'), {
-    loader: 'css',
-    minifyWhitespace: true,
-  }).code;
   // A browser runs each script as it arrives, so the tour does not wait for the workshop, nor that for the compiler.
   const scripts = [
     ...(await buildTour(reference)),
+    styleElement(WORKSHOP_STYLES),
     scriptElement(script),
     dataElement(LATE_WORKERS.intake, intake!),
     dataElement(LATE_WORKERS.language, language!),
   ];
   return readText(ROOT, 'web/page/index.html')
-    .replace('<!-- style -->', () => `<style>${style}</style>`)
+    .replace('<!-- style -->', () => styleElement(FIRST_STYLES, shared))
     .replace('<!-- script -->', () => scripts.join('\n'));
+}
+
+function styleElement(names: readonly string[], shared: readonly string[] = []): string {
+  const sheets = [...shared, ...names.map((name) => `web/page/style/${name}.css`)].map((path) => readText(ROOT, path));
+  return `<style>${transformSync(sheets.join('\n'), { loader: 'css', minifyWhitespace: true }).code}</style>`;
 }
 
 function scriptElement(script: string): string {
@@ -158,10 +161,13 @@ function testsModule(): string {
       }
     }
   }
+  const stepExports = ALL_STEPS.map((step) => testedExports(ROOT, step));
   const entries = [...shared].map((name) => `'${name}': require('${name.replace(/^src/, './src')}')`);
-  return [...imports, dataModule({ scripts, sourceLines }), `export const shared = { ${entries.join(', ')} };`].join(
-    '\n',
-  );
+  return [
+    ...imports,
+    dataModule({ scripts, sourceLines, stepExports }),
+    `export const shared = { ${entries.join(', ')} };`,
+  ].join('\n');
 }
 
 /** For each line of compiled code, the line of the source that it starts with. */

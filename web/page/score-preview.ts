@@ -1,10 +1,10 @@
 /** Scores saved work by the grader's rules. */
 import { workers } from 'generated:page';
-import { withoutMarks } from '../../src/course/content/gaps.ts';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
-import { isDoneHere, mark, type Marked } from '../../src/grade/result.ts';
+import { isDoneHere, mark, type Marked, type TestResult } from '../../src/grade/result.ts';
 import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
 import { scoreAttempt } from '../../src/grade/scoring/gap-credit.ts';
+import type { Trouble } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
 import { allWork, currentFiles, isStarter, lessonAt, lessonOf, startersOf, workOn } from './store.ts';
 import { TEST_TIMEOUT_MS } from './testing.ts';
@@ -58,23 +58,25 @@ function runAsGraded(lesson: Lesson, files: Files): Promise<Marked> {
   return scoreAttempt(attempt, (source, only) => runAsWritten(lesson, { ...files, [lesson.path]: source }, only));
 }
 
-async function runAsWritten({ number, folder, path }: Lesson, files: Files, only?: readonly string[]): Promise<Marked> {
+async function runAsWritten({ number, folder }: Lesson, files: Files, only?: readonly string[]): Promise<Marked> {
   const rubric = RUBRICS[folder] ?? { scored: [] };
   try {
-    // The runner fills only the gaps that have markers. Line numbers must stay the same.
-    const source = files[path]!.split('\n').map(withoutMarks).join('\n');
-    const { outcome } = await runner.call('test', { ...files, [path]: source }, number, only !== undefined, only);
-    const tests = outcome.tests.map(({ title, passed, further, message, place }) => ({
-      title,
-      passed,
-      further,
-      message,
-      place: place && `${place.file.replace('steps/', '')}:${place.line}`,
-    }));
-    return mark({ tests, trouble: outcome.trouble && { message: outcome.trouble.message } }, rubric);
+    const outcome = await runner.call('testAsWritten', files, number, {
+      untilFailure: only !== undefined,
+      titles: only,
+    });
+    const tests = outcome.tests.map((test) => ({ ...test, ...asGraded(test) }));
+    return mark({ tests, trouble: outcome.trouble && { ...outcome.trouble, ...asGraded(outcome.trouble) } }, rubric);
   } catch (error) {
     return mark({ tests: [], trouble: { message: (error as Error).message } }, rubric);
   }
+}
+
+function asGraded({ failure, place }: Partial<Trouble>): { failure: TestResult['failure']; place: string | undefined } {
+  return {
+    failure: failure?.kind === 'todo' ? failure : undefined,
+    place: place && `${place.file.replace('steps/', '')}:${place.line}`,
+  };
 }
 
 function filesBeforeCatchUp(): Files {

@@ -66,7 +66,7 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
 }
 
 async function addProblems(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
-  if (report.hasSyntaxError && isPageWhole()) return;
+  if (report.outcome.trouble?.isSyntax && isPageWhole()) return;
   const problems = await language.call('problems', currentFiles(), lesson.path).catch(() => []);
   if (isCurrent()) showProblems(lesson, report, problems);
 }

@@ -2,14 +2,15 @@
 import { documents } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { locateTest } from '../../src/course/content/declared-tests.ts';
-import { FURTHER_CASE, explanationIn, type Explanation } from '../../src/runner/tests/explanation.ts';
-import { expectedBy, hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
+import { FURTHER_CASE, type Explanation } from '../../src/runner/tests/explanation.ts';
+import { hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
 import type { TestOutcome } from '../../src/runner/tests/outcome.ts';
 import { textOf, type Line } from '../../src/terminal/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { openTestEvents } from './debugger/failure-events.ts';
 import { showDialog, withInlineCode } from './dom.ts';
 import { renderFrames } from './guide/replicas.ts';
+import { renderTraffic } from './guide/traffic.ts';
 import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
@@ -33,8 +34,7 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
   if (outcome.trouble) return [card('The tests cannot run'), counts];
   if (failed === undefined) return [...paragraphs(text.warnings), counts];
 
-  const { title, message = '' } = failed;
-  const explanation = explanationIn(message);
+  const { title, message = '', explanation } = failed;
   const parts = explanation
     ? [renderExplanation(explanation, replays)]
     : message.split('\n').map((text) => el('p', {}, text));
@@ -51,14 +51,17 @@ function sourceButton(lesson: Lesson, test: TestOutcome): HTMLElement | string {
 
 function historyButton({ title, input }: TestOutcome): HTMLElement | string {
   const picture = input?.picture;
-  if (picture === undefined || !('frames' in picture)) return '';
+  if (picture === undefined) return '';
+  if ('traffic' in picture) return button('Show traffic', () => showDialog(title, renderTraffic(picture.traffic)));
   return button('Show events', () => showDialog(title, renderFrames(picture.frames)), 'show-events');
 }
 
 function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): HTMLElement {
   const replay = replayOfFailure(failed);
   const open = (): unknown =>
-    replay === undefined ? openTestEvents(number, failed) : openReplayEvents(replay, replays, expectedBy(failed));
+    replay === undefined
+      ? openTestEvents(number, failed)
+      : openReplayEvents(replay, replays, failed.explanation?.expected);
   return button('Show events', open, 'show-events');
 }
 

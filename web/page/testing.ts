@@ -43,13 +43,13 @@ export async function testStep(lesson: Lesson, runner = background): Promise<Tes
 export async function tryStep({ number }: Step, files: Files, runner = background): Promise<TestReport> {
   try {
     const report = await runner.call('test', files, number);
-    return report.hasSyntaxError ? await locateSyntaxError(report, files) : report;
+    return report.outcome.trouble?.isSyntax ? await locateSyntaxError(report, files) : report;
   } catch (error) {
     if (error instanceof CancelledError) throw error;
     const { message } = error as Error;
     const outcome = { step: number, tests: [], printed: '', trouble: { message } };
     const text = { warnings: [], details: [line(message, 'bad')], counts: [] };
-    return { outcome, text, hints: [], gap: undefined, replays: {}, hasSyntaxError: false };
+    return { outcome, text, hints: [], gap: undefined, replays: {} };
   }
 }
 

@@ -2,6 +2,7 @@
 import { solutionIfGiven } from '../../src/course/content/material.ts';
 import { dependenciesOf, fileOf, labelOf, type Step } from '../../src/course/content/steps.ts';
 import { readPartialStep, isBegun, type PartialStep } from '../../src/course/source/partial-step.ts';
+import { filledSource } from '../../src/runner/tests/verdict.ts';
 import { readText, replaceFile, ROOT } from '../platform/files.ts';
 import { codeFolder } from '../platform/load-code.ts';
 import type { Author } from '../protocol.ts';
@@ -31,10 +32,10 @@ export function trustIfReference(step: Step): void {
   if ([step, ...dependenciesOf(step)].every(isReference)) reportTrusted();
 }
 
-/** Once one gap is written, the reference solution fills the others so that it can be tested. */
 export function fillOpenGaps(step: Step): PartialStep | undefined {
   const partial = readPartialStep(ROOT, 'steps', step);
-  if (partial && isBegun(partial)) replaceFile(`steps/${fileOf(step)}`, partial.completed);
+  const filled = filledSource(partial);
+  if (filled !== undefined) replaceFile(`steps/${fileOf(step)}`, filled);
   return partial;
 }
 

@@ -64,10 +64,15 @@ export function createLoader(): (path: string) => Exports {
     evaluate(path, exports, (specifier) => {
       const target = resolveImport(path, specifier);
       if (target !== undefined) return load(target);
+      if (!specifier.startsWith('.')) throw new Error(describeNodeOnly(specifier));
       throw new Error(`Cannot import ${specifier}: here, a step can only import .ts files in steps/.`);
     });
     return exports;
   };
+}
+
+export function describeNodeOnly(name: string): string {
+  return `The browser edition cannot run code that uses ${name}. Remove it, or test this step in the terminal.`;
 }
 
 export function resolveImport(importer: string, specifier: string): string | undefined {
@@ -86,9 +91,9 @@ export function evaluate(
 }
 
 export function createFactory(path: string, parameters: string, code: string): Factory {
-  // Unlike `new Function`, eval adds no lines before the code.
+  // Unlike `new Function`, eval adds no lines before the code. In a block, as in a module, a name is declared once.
   // oxlint-disable-next-line no-eval
-  return globalThis.eval(`(function (${parameters}) {'use strict';${code}\n})\n//# sourceURL=/${path}`) as Factory;
+  return globalThis.eval(`(function (${parameters}) {'use strict';{${code}\n}})\n//# sourceURL=/${path}`) as Factory;
 }
 
 const compiled = new Map<string, { source: string; marksLines: boolean; factory: Factory }>();

@@ -1,14 +1,16 @@
 /** The only place where learner code runs. */
+import { stepExports } from 'generated:tests';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import { conclude, runsToMeasure, type Conclusion, type Prediction } from '../../src/course/content/experiments.ts';
 import { hintsOf } from '../../src/course/content/hints.ts';
-import { ALL_STEPS, fileOf, kindOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
+import { classifyTodo } from '../../src/host/failure/failure.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { tryApplication } from '../../src/runner/playback/try-application.ts';
-import { runTests } from '../../src/runner/quick/run-tests.ts';
+import { runTests, type Trial } from '../../src/runner/quick/run-tests.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import { historiesIn } from '../../src/runner/tests/failed-input.ts';
@@ -21,18 +23,16 @@ import {
   type Trouble,
 } from '../../src/runner/tests/outcome.ts';
 import { locationLines, verdictParts, warningLines } from '../../src/runner/tests/render-outcome.ts';
-import { gapStatesOf, lineOfGap } from '../../src/course/source/partial-step.ts';
-import { withTodoAdvice } from '../../src/course/content/gap-state.ts';
-import { markerProblems } from '../../src/course/content/gaps.ts';
-import { partialOutcome } from '../../src/runner/tests/partial-outcome.ts';
-import { filesBelow, mount, ROOT } from '../platform/files.ts';
+import { givenCode, lineOfGap, readPartialStep } from '../../src/course/source/partial-step.ts';
+import { judgeFile } from '../../src/runner/tests/verdict.ts';
+import { filesBelow, mount, replaceFile, ROOT } from '../platform/files.ts';
 import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
 import { process } from '../platform/process.ts';
 import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
-import { captureConsole, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
+import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
 import { compare, measure, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
@@ -42,6 +42,7 @@ let isCancelled = false;
 serve<RunnerApi>(
   {
     test,
+    testAsWritten,
     locate,
     play: withFiles(recordWithFallback),
     conclude: withFiles(concludeExperiment),
@@ -87,32 +88,42 @@ function withFiles<A extends unknown[], R>(
   };
 }
 
-async function test(files: Files, number: number, untilFailure = false, only?: readonly string[]): Promise<TestReport> {
+async function testAsWritten(files: Files, number: number, options: Trial): Promise<StepOutcome> {
   begin(files);
   const step = ALL_STEPS[number - 1]!;
   trustIfReference(step);
-  const partial = fillOpenGaps(step);
+  return runStep(step, options);
+}
+
+async function runStep(step: Step, options: Trial): Promise<StepOutcome> {
   const printer = captureConsole();
-  let outcome: StepOutcome;
-  let hasSyntaxError = false;
   try {
-    outcome = await runTests(ROOT, step, createTestLoader(), { untilFailure, titles: only });
+    const outcome = await runTests(ROOT, step, createTestLoader(), options);
+    return { ...outcome, printed: printer.text, trouble: needsNode(firstFailure(outcome)) };
   } catch (error) {
-    hasSyntaxError = error instanceof CompileError;
-    outcome = { step: number, tests: [], printed: '', trouble: troubleOf(error) };
+    const trouble = troubleOf(error);
+    return { step: step.number, tests: [], printed: printer.text, trouble: needsNode(trouble) ?? trouble };
   }
-  if (partial) outcome = partialOutcome(outcome, partial);
-  const source = files[`steps/${fileOf(step)}`]!;
-  const gaps = gapStatesOf(ROOT, step, source);
-  const tests = outcome.tests.map((each) => withTodoAdvice(each, gaps));
-  outcome = { ...outcome, tests, warnings: markerProblems(source) };
+}
+
+async function test(files: Files, number: number, untilFailure = false): Promise<TestReport> {
+  begin(files);
+  const step = ALL_STEPS[number - 1]!;
+  trustIfReference(step);
+  const path = `steps/${fileOf(step)}`;
+  const source = files[path]!;
+  const [given, partial] = [givenCode(ROOT, step) ?? source, readPartialStep(ROOT, 'steps', step)];
+  const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]! };
+  const outcome = await judgeFile(file, (filled) => {
+    replaceFile(path, filled ?? source);
+    return runStep(step, { untilFailure });
+  });
   const gap = gapToHint(outcome, source);
   return {
-    outcome: { ...outcome, printed: printer.text },
+    outcome,
     text: textOf(outcome),
     ...hintsFor(files, outcome, gap),
     replays: filesBelow('.workshop'),
-    hasSyntaxError,
     gapLine: lineOfGap(source, gap),
   };
 }
@@ -149,9 +160,17 @@ function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): 
   return { gap, hints: hintsForFile(ordered, files[`steps/${fileOf(step)}`]!) };
 }
 
+/** Such code may be correct in the terminal, so its error is no verdict. Safari has its own wording. */
+function needsNode({ message = '', place }: Partial<Trouble> = {}): Trouble | undefined {
+  const [, name] =
+    /ReferenceError: (?:Can't find variable: )?(process|Buffer|global|setImmediate)\b/.exec(message) ?? [];
+  return name === undefined ? undefined : { message: describeNodeOnly(name), place };
+}
+
 function troubleOf(error: unknown): Trouble {
-  if (error instanceof CompileError) return { message: error.message, place: { file: error.path, line: 1 } };
+  if (error instanceof CompileError)
+    return { message: error.message, isSyntax: true, place: { file: error.path, line: 1 } };
   if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.` };
   const stack = error instanceof Error ? error.stack : undefined;
-  return { message: String(error), place: placeIn(stack ?? '', '/steps', ROOT) };
+  return { message: String(error), failure: classifyTodo(String(error)), place: placeIn(stack ?? '', '/steps', ROOT) };
 }

@@ -1,5 +1,5 @@
 import type { Mistake } from '../../course/content/variants.ts';
-import { explanationIn, explanationText, givenIn } from '../../runner/tests/explanation.ts';
+import { explanationText, type Explanation } from '../../runner/tests/explanation.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { regenerateCommand } from './finding.ts';
 
@@ -9,9 +9,9 @@ const STACK_FRAME = /^\s*at .+:\d+(:\d+)?\)?$/m;
 const LIBRARY = /\b(vitest|fast-check|chai|AssertionError|node_modules|fc\.assert)\b/i;
 
 /** What is wrong with the explanation of a failure, as the learner reads it. */
-export function messageProblems({ message = '', place, example }: TestOutcome): string[] {
+export function messageProblems({ message = '', place, example, given, explanation }: TestOutcome): string[] {
   // "given" lists every event that it takes to reproduce the failure, so it has no limit.
-  const lines = message.replace(explanationText({ given: givenIn(message) }), '').split('\n');
+  const lines = message.replace(explanationText({ given }), '').split('\n');
   const longest = Math.max(...lines.map((line) => line.length));
   const library = LIBRARY.exec(message)?.[0];
   const problems: string[] = [];
@@ -19,15 +19,14 @@ export function messageProblems({ message = '', place, example }: TestOutcome): 
   if (longest > LONGEST_LINE) problems.push(`has a line of ${longest} characters; ${LONGEST_LINE} are allowed`);
   if (STACK_FRAME.test(message)) problems.push('has a stack frame in it');
   if (library !== undefined) problems.push(`mentions ${JSON.stringify(library)}, an implementation detail of the tests`);
-  if (explanationIn(message) === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
-  const stranger = example === 'failed' ? nodeOnlyInReason(message) : undefined;
+  if (explanation === undefined && place === undefined) problems.push('has neither a "your code / expected / because" explanation nor a source location');
+  const stranger = example === 'failed' && explanation ? nodeOnlyInReason(explanation) : undefined;
   if (stranger !== undefined)
     problems.push(`names ${stranger} only in its reason, which must also fit the test's example`);
   return problems;
 }
 
-function nodeOnlyInReason(message: string): string | undefined {
-  const { because = '', ...evidence } = explanationIn(message) ?? {};
+function nodeOnlyInReason({ because = '', ...evidence }: Explanation): string | undefined {
   const numbers: readonly string[] = Object.values(evidence).join(' ').match(/\d+/g) ?? [];
   return [...because.matchAll(/\bnode (\d+)/g)].find(([, id]) => !numbers.includes(id!))?.[0];
 }

@@ -19,9 +19,9 @@ import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { adviceOnTodo } from '../../course/content/gap-state.ts';
+import { adviceOnTodo, readGaps } from '../../course/content/gap-state.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { gapStatesOf, isBegun, readPartialStep } from '../../course/source/partial-step.ts';
+import { givenCode, isBegun, readPartialStep } from '../../course/source/partial-step.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
 import { wantsAccessible } from '../../terminal/colour.ts';
 
@@ -123,7 +123,7 @@ function offerFeatured({ step: number, scenario }: RunRequest, code: string | un
 
 function adviseOnTodo(request: RunRequest, todo: { readonly step: number; readonly text: string }): void {
   const step = ALL_STEPS[todo.step - 1];
-  const advice = step && adviceOnTodo(todo.text, gapStatesOf(ROOT, step, readIfThere(join(request.code, fileOf(step))) ?? ''));
+  const advice = step && adviceOnTodo(todo.text, readGaps(readIfThere(join(request.code, fileOf(step))) ?? '', givenCode(ROOT, step) ?? ''));
   if (advice === undefined) offerFinished(request);
   else process.stderr.write(`${advice}\n`);
 }

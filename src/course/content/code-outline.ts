@@ -9,7 +9,8 @@ export interface Span {
   readonly end: number;
 }
 
-interface Body extends Span {
+export interface Body extends Span {
+  readonly name: string;
   /** The offset of the line that declares the function. */
   readonly header: number;
 }
@@ -18,18 +19,46 @@ const MAX_HEADER_LENGTH = 600;
 const MAX_HEADERS_TRIED = 20;
 const FOR_EACH = /^[ \t]{0,40}[\w.()[\]]{1,80}\.forEach\((?:[\w(), ]{1,80}=>)?/gm;
 
-/** The bodies of the functions and methods with this name. A body whose braces do not match ends by indentation. */
+const HEADER = /^([ \t]*)(?:(?:export|private|public|async|const|function) )*(\w+)\b(?= ?[(<:=])/gm;
+const CONTROL = ['if', 'for', 'while', 'switch', 'catch', 'return'];
+
+/** The bodies of the functions and methods with this name. */
 export function bodiesOf(code: string, name: string): Body[] {
-  const modifiers = '(?:(?:export|private|public|async|const|function) )*';
-  const headers = [...code.matchAll(new RegExp(String.raw`^([ \t]*)${modifiers}${name}\b(?= ?[(<:=])`, 'gm'))];
-  return headers.slice(0, MAX_HEADERS_TRIED).flatMap(({ index, 0: header, 1: indent = '' }) => {
-    const start = startOfBody(code, index + header.length);
-    if (start === undefined) return [];
-    const end = endOfBlock(code, start);
-    if (end < code.length && code.startsWith(indent, code.lastIndexOf('\n', end) + 1))
-      return { header: index, start, end };
-    return { header: index, start, end: Math.max(start, code.indexOf(`\n${indent}}`, start)) };
-  });
+  const headers = [...code.matchAll(HEADER)].filter((header) => header[2] === name);
+  return headers.slice(0, MAX_HEADERS_TRIED).flatMap((header) => bodyAfter(code, header) ?? []);
+}
+
+/** The innermost named function around an offset. If stray braces end them all too early, it is the last one above. */
+export function bodyAround(code: string, offset: number): Body | undefined {
+  const headers = [...code.slice(0, offset).matchAll(HEADER)].filter((header) => !CONTROL.includes(header[2]!));
+  let nearest: Body | undefined;
+  for (const header of headers.slice(-MAX_HEADERS_TRIED).reverse()) {
+    const body = bodyAfter(code, header);
+    if (body !== undefined && body.end >= offset) return body;
+    nearest ??= body;
+  }
+  return nearest;
+}
+
+/** A body whose braces do not match ends by indentation. */
+function bodyAfter(
+  code: string,
+  { index: header, 0: text, 1: indent = '', 2: name = '' }: RegExpExecArray,
+): Body | undefined {
+  const start = startOfBody(code, header + text.length);
+  if (start === undefined) return undefined;
+  const end = endOfBlock(code, start);
+  const isClosed = end < code.length && code.startsWith(indent, code.lastIndexOf('\n', end) + 1);
+  return { name, header, start, end: isClosed ? end : Math.max(start, code.indexOf(`\n${indent}}`, start)) };
+}
+
+/** With their parentheses. */
+export function parametersOf(code: string, body: Body | undefined): string {
+  return body === undefined ? '' : code.slice(code.indexOf('(', body.header), code.lastIndexOf(')', body.start) + 1);
+}
+
+export function mentions(code: string, name: string): number {
+  return code.split(/\W+/).filter((word) => word === name).length;
 }
 
 /** Undefined if the name before `from` begins a call or a signature. */

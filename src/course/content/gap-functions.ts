@@ -1,24 +1,24 @@
 /** The functions that contain a step's gaps, and the order in which to write them. */
+import { memoize } from '../../platform/text/memoize.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
-import { gapsIn, type Gap } from './gaps.ts';
+import { bodyAround } from './code-outline.ts';
+import { gapsIn, lineAt, type Gap } from './gaps.ts';
 import { ALL_STEPS } from './steps.ts';
-import { withoutComments } from './without-comments.ts';
+import { blankText, withoutComments } from './without-comments.ts';
 
-const FUNCTION = /^\s*(?:(?:export|private|async|const|function) )*(\w+)\b.*[({]/;
 const BONUS = 'Bonus task';
-const CONTROL = /^(?:if|for|while|switch|return)$/;
 
-/** The name and doc comment of the function that contains a gap. */
-export function functionAround(lines: readonly string[], { from, indent }: Gap): { name: string; about: string } {
-  for (let at = from - 2; at >= 0; at--) {
-    // A statement above the gap can look like a function.
-    if (at < from - 2 && lines[at]!.startsWith(indent) && !lines[at]!.trimEnd().endsWith('{') && indent !== '')
-      continue;
-    const name = FUNCTION.exec(lines[at]!)?.[1];
-    if (name !== undefined && !CONTROL.test(name)) return { name, about: commentAbove(lines, at) };
-  }
-  return { name: '', about: '' };
-}
+/** A gap, with the name and the doc comment of the function that contains it. */
+type NamedGap = Gap & { readonly name: string; readonly about: string };
+
+export const namedGaps = memoize((source: string): readonly NamedGap[] => {
+  const lines = source.split(/\r?\n/);
+  const code = blankText(lines.join('\n'));
+  return gapsIn(source).map((gap) => {
+    const body = bodyAround(code, lines.slice(0, gap.from - 1).join('\n').length);
+    return { ...gap, name: body?.name ?? '', about: body ? commentAbove(lines, lineAt(code, body.header) - 1) : '' };
+  });
+});
 
 function commentAbove(lines: readonly string[], at: number): string {
   const end = at - 1;
@@ -34,8 +34,7 @@ function commentAbove(lines: readonly string[], at: number): string {
 
 /** The functions with a gap, in the order of the file. */
 export function gapNames(code: string): string[] {
-  const lines = code.split(/\r?\n/);
-  return gapsIn(code).map((gap) => functionAround(lines, gap).name);
+  return namedGaps(code).map(({ name }) => name);
 }
 
 /** Whether a gap's comment has a bonus task. The reference solves those, but not the ones that only a lesson has. */
@@ -45,12 +44,10 @@ export function hasBonusTasks(code: string): boolean {
 
 /** The functions whose gap uses a setting or a helper that its comment names only for the bonus task. */
 export function gapsWithBonusCode(code: string): string[] {
-  const lines = code.split(/\r?\n/);
   const namesIn = (text: string): string[] => text.match(/\w+(?=`)/g) ?? [];
-  return gapsIn(code).flatMap((gap) => {
-    const { name, about } = functionAround(lines, gap);
+  return namedGaps(code).flatMap(({ name, about, lines }) => {
     const [required = [], bonus = []] = about.split(BONUS).map(namesIn);
-    const used = new Set(withoutComments(gap.lines.join('\n')).match(/\w+/g));
+    const used = new Set(withoutComments(lines.join('\n')).match(/\w+/g));
     return bonus.some((each) => used.has(each) && !required.includes(each)) ? [name] : [];
   });
 }

@@ -1,4 +1,5 @@
 /** Says where each gap of a learner's file is, and what state it is in, for every front end and the grader. */
+import { memoize } from '../../platform/text/memoize.ts';
 import { alwaysReturns, bodiesOf, hasEffect, startOfBlock, type Span } from './code-outline.ts';
 import { gapNames, inWritingOrder } from './gap-functions.ts';
 import { END_MARKER, findTodos, gapsIn, type Gap, type Todo } from './gaps.ts';
@@ -22,7 +23,7 @@ export interface GapState extends Span {
  *
  * @param given the starter or the solution, which tells provided code from the learner's
  */
-export function readGaps(source: string, given: string): GapState[] {
+export const readGaps = memoize((source: string, given: string): readonly GapState[] => {
   const [code, givenCode] = [codeOf(source), blankText(given)];
   const [marked, names, todos] = [gapsIn(source), gapNames(given), liveTodos(source)];
   const found = gapsIn(given).flatMap((gap, index): GapState[] => {
@@ -34,6 +35,7 @@ export function readGaps(source: string, given: string): GapState[] {
     const own = marked.find(({ task, closed }) => closed && task === gap.task);
     const span = locate(
       source,
+      code,
       name,
       own && spanOf(source, own),
       isBody ? undefined : above.split('\n').at(-1)!.trim(),
@@ -62,7 +64,7 @@ export function readGaps(source: string, given: string): GapState[] {
   });
   found.sort((a, b) => a.start - b.start);
   return found.filter(({ end }, index) => end <= (found[index + 1]?.start ?? Infinity));
-}
+});
 
 /** Blanks comments and strings. A comment that was left open in a gap must not hide the end of its function. */
 function codeOf(source: string): string {
@@ -81,8 +83,13 @@ function spanOf(source: string, { from, lines }: Gap): Span {
 }
 
 /** @param lineAbove the last line of provided code, if the gap is only a part of its function */
-function locate(source: string, name: string, marked: Span | undefined, lineAbove?: string): Span | undefined {
-  const code = codeOf(source);
+function locate(
+  source: string,
+  code: string,
+  name: string,
+  marked: Span | undefined,
+  lineAbove?: string,
+): Span | undefined {
   const bodies = bodiesOf(code, name);
   if (marked === undefined) return lineAbove === undefined && bodies.length === 1 ? bodies[0] : undefined;
   const body = bodies.findLast(({ start }) => start <= marked.start);
@@ -132,12 +139,6 @@ export function nextTodoLine(source: string): number | undefined {
 export function adviceOnTodo(message: string, gaps: readonly GapState[]): string | undefined {
   const gap = gaps.find(({ state, todo }) => state === 'blocked' && message.includes(todo!.message));
   return gap && `Delete line ${gap.todo!.line}: this leftover TODO blocks your code in ${gap.name}.`;
-}
-
-/** A test result with that advice in its message. */
-export function withTodoAdvice<T extends { readonly message?: string }>(test: T, gaps: readonly GapState[]): T {
-  const advice = adviceOnTodo(test.message ?? '', gaps);
-  return advice === undefined ? test : { ...test, message: `${test.message}\n${advice}` };
 }
 
 /** The file with the code of `given`, or else nothing, in these gaps. They must be in the order of the file. */

@@ -3,7 +3,8 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { ALL_STEPS, isIsolated, testFileOf, type Step } from './steps.ts';
+import { ALL_STEPS, checksFileOf, fileOf, isIsolated, testFileOf, type Step } from './steps.ts';
+import { findImports } from '../source/imports.ts';
 import { importGraph, type FileReader } from '../source/imported-files.ts';
 
 /** Vitest loads these before each test file. */
@@ -92,4 +93,12 @@ export function supportImportsSteps(root: string): boolean {
   const suspects = names.filter((name) => read(name)?.includes('/steps/'));
   const { files } = importGraph(suspects, read, (name) => name.startsWith('steps/'));
   return files.size > suspects.length;
+}
+
+/** The names that a step's tests import from its file. */
+export function testedExports(root: string, step: Step): string[] {
+  return [testFileOf(step), checksFileOf(step)]
+    .flatMap((name) => findImports(readerOf(root)(name) ?? ''))
+    .flatMap((found) => (found.specifier?.endsWith(`../steps/${fileOf(step)}`) ? found.bindings : []))
+    .flatMap(({ imported, isType }) => (isType || imported === '*' ? [] : imported));
 }

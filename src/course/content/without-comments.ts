@@ -1,3 +1,5 @@
+import { memoize } from '../../platform/text/memoize.ts';
+
 const STRING_OR_COMMENT = /((['"`])(?:\\.|(?!\2)[^\\\n])*\2)|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;
 
 export function replaceComments(code: string, replace: (comment: string) => string): string {
@@ -9,17 +11,16 @@ export function withoutComments(code: string): string {
   return replaceComments(code, (text) => text.replace(/.+/g, ''));
 }
 
-/** Removes both comments and strings, preserving line numbers. */
-export function withoutText(code: string): string {
-  return code.replace(STRING_OR_COMMENT, (text) => text.replace(/.+/g, ''));
-}
-
 /** Replaces comments with spaces, so that every offset stays the same. */
 export function blankComments(code: string): string {
-  return replaceComments(code, (text) => text.replace(/./g, ' '));
+  return replaceComments(code, blank);
 }
 
 /** Replaces both comments and strings with spaces. */
-export function blankText(code: string): string {
-  return code.replace(STRING_OR_COMMENT, (text) => text.replace(/./g, ' '));
+export const blankText = memoize((code: string): string => {
+  return code.replace(STRING_OR_COMMENT, blank);
+});
+
+function blank(text: string): string {
+  return text.replace(/.+/g, (line) => ' '.repeat(line.length));
 }

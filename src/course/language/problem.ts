@@ -1,4 +1,4 @@
-import { gapsIn } from '../content/gaps.ts';
+import { namedGaps } from '../content/gap-functions.ts';
 import { isOwnTest } from '../source/test-names.ts';
 
 /** A language mistake or a compiler error. It is advice, and never affects a test result or a score. */
@@ -37,9 +37,8 @@ export function isInStep({ file }: Problem, focus: Pick<Focus, 'file'>): boolean
 
 /** Sorts problems by how likely they are to explain the current failure. */
 export function byRelevance<P extends Problem>(problems: readonly P[], focus: Focus): P[] {
-  const lines = focus.source.split('\n');
   // A gap's function begins two lines above its code, and a missing return is reported there.
-  const gap = gapsIn(focus.source).find(({ from }) => lines[from - 3]?.split(/\W/).some((word) => word === focus.gap));
+  const gap = namedGaps(focus.source).find(({ name }) => name === focus.gap);
   const isInGap = ({ file, line }: Problem): boolean =>
     gap !== undefined && file === focus.file && line >= gap.from - 2 && line < gap.from + gap.lines.length;
   const criteria: ((problem: Problem) => boolean)[] = [

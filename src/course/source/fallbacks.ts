@@ -1,5 +1,5 @@
 /** Fits the reference solution of some gaps into a learner's file. */
-import { bodiesOf } from '../content/code-outline.ts';
+import { bodiesOf, parametersOf } from '../content/code-outline.ts';
 import { replaceGaps, type GapState } from '../content/gap-state.ts';
 import { gapsIn } from '../content/gaps.ts';
 import { blankText, withoutComments } from '../content/without-comments.ts';
@@ -36,12 +36,10 @@ export function fallbackNeeds(
     const [given, present] = [wordsIn(before), wordsIn(now)];
     return [...needed].some((name) => given.has(name) && !present.has(name) && !imported.has(name));
   };
-  const losesParameter = (name: string): boolean => losesName(parametersOf(name, starter), parametersOf(name, source));
+  const parameters = (name: string, code: string): string => parametersOf(code, bodiesOf(code, name)[0]);
+  const losesParameter = (name: string): boolean =>
+    losesName(parameters(name, blankText(starter)), parameters(name, blankText(source)));
   return { imports, isNameLost: losesName(starter, source) || open.some(losesParameter) };
-}
-
-function parametersOf(name: string, code: string): string {
-  return new RegExp(String.raw`(?:^\s*|private |function )${name}\b[^(\n]*\(([^)]*)`, 'm').exec(code)?.[1] ?? '';
 }
 
 function wordsIn(code: string, word = /[\w$]+/g): Set<string> {

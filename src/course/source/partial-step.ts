@@ -1,8 +1,9 @@
 /** Makes a partly written step runnable by using the reference solution as a fallback for its unwritten gaps. */
+import { memoize } from '../../platform/text/memoize.ts';
 import { resolve } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { functionAround, inWritingOrder } from '../content/gap-functions.ts';
-import { readGaps, type GapState } from '../content/gap-state.ts';
+import { inWritingOrder, namedGaps } from '../content/gap-functions.ts';
+import { readGaps } from '../content/gap-state.ts';
 import { gapsIn, starterOf, type Gap } from '../content/gaps.ts';
 import { solutionIfGiven } from '../content/material.ts';
 import { fileOf, type Step } from '../content/steps.ts';
@@ -64,9 +65,9 @@ export function readPartialStep(root: string, code: string, step: Step): Partial
   return isNameLost ? undefined : { ...best, completed: [best.completed, ...imports].join('\n') };
 }
 
-/** The state of each gap in a learner's version of the step's file. */
-export function gapStatesOf(root: string, step: Step, source: string): GapState[] {
-  return readGaps(source, solutionIfGiven(root, step) ?? knownStarters(root, step)[0] ?? source);
+/** The step's solution, or its starter while that is withheld. */
+export function givenCode(root: string, step: Step): string | undefined {
+  return solutionIfGiven(root, step) ?? knownStarters(root, step)[0];
 }
 
 function withoutFallbacks(source: string, starter: string): PartialStep | undefined {
@@ -81,9 +82,9 @@ export function isBegun({ gaps, open }: Pick<PartialStep, 'gaps' | 'open'>): boo
 }
 
 /** Finds the open gaps and fills them from `solution`. Undefined if the markers are missing, unclosed or unknown. */
-export function parsePartialStep(code: string, solution: string): PartialStep | undefined {
+export const parsePartialStep = memoize((code: string, solution: string): PartialStep | undefined => {
   const lines = code.split(/\r?\n/);
-  const gaps = gapsIn(code);
+  const gaps = namedGaps(code);
   if (gaps.length === 0 || gaps.some(({ closed }) => !closed)) return undefined;
   const reference = new Map(gapsIn(solution).map((gap) => [gap.task, gap]));
   const completed = [...lines];
@@ -92,23 +93,21 @@ export function parsePartialStep(code: string, solution: string): PartialStep | 
   const states = [...readGaps(code, solution), ...readGaps(code, code)];
   const names: string[] = [];
   for (const gap of gaps) {
-    const around = functionAround(lines, gap);
-    const { name = around.name, state, todo } = states.find(({ task }) => task === gap.task) ?? {};
+    const { name = gap.name, state, todo } = states.find(({ task }) => task === gap.task) ?? {};
     names.push(name);
     if (state !== 'unwritten' || todo!.line < gap.from || todo!.line >= gap.from + gap.lines.length) continue;
     const solved = reference.get(gap.task);
     if (solved === undefined) return undefined;
     completed[gap.from - 1] = onOneLine(solved);
     completed.fill('', gap.from, gap.from - 1 + gap.lines.length);
-    open.push({ ...around, name, line: todo!.line, todo: todo!.message });
+    open.push({ about: gap.about, name, line: todo!.line, todo: todo!.message });
   }
   return { gaps: names, open: inWritingOrder(open), completed: withOwnTimer(completed.join('\n'), open) };
-}
+});
 
 /** The first line of the gap in a function. */
 export function lineOfGap(code: string, name: string | undefined): number | undefined {
-  const lines = code.split(/\r?\n/);
-  return gapsIn(code).find((gap) => functionAround(lines, gap).name === name)?.from;
+  return namedGaps(code).find((gap) => gap.name === name)?.from;
 }
 
 function onOneLine({ lines }: Gap): string {

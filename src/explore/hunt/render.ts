@@ -21,7 +21,10 @@ export function failureLines(found: Counterexample, width = 80): Line[] {
 export function violationLines({ node, actual, expected, invariant, failure }: Counterexample, width = 80): Line[] {
   if (failure?.kind === 'todo') return [line(`A gap is still unfinished: ${failure.text}`)];
   const behavior = `node ${node} ${actual}`;
-  const message = expected === undefined ? behavior : explanationText({ did: behavior, expected, because: invariant! });
+  const message =
+    expected === undefined
+      ? behavior
+      : explanationText({ did: behavior, expected, because: invariant!.replaceAll('\n', ' ') });
   return explanation(message, undefined, { width });
 }
 

@@ -47,9 +47,9 @@ export function stepsIn(feedback: string): string {
   return (feedback.match(/^Step \d\d(?=, )/gm) ?? []).join();
 }
 
-function describeTotal({ total }: SubmissionResult, most: number, grade?: Grade): string {
+function describeTotal({ total, steps }: SubmissionResult, most: number, grade?: Grade): string {
   if (total === null) return `Total: ${MANUAL}`;
-  const points = `${total} of ${most} points`;
+  const points = `${steps.some((step) => countedRun(step).atLeast) ? 'at least ' : ''}${total} of ${most} points`;
   if (grade === undefined || grade.outOf === most) return `Total: ${points}`;
   return `Grade: ${grade.score} out of ${grade.outOf} (${points})`;
 }

@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
+import { classifyTodo } from '../../host/failure/failure.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import type { Report, Shard } from './report.ts';
-import type { Marked, SubmissionResult } from '../result.ts';
+import type { Marked, SubmissionResult, TestResult } from '../result.ts';
 import { findTwins, fingerprintsOfSolutions } from '../scoring/same-files.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 
@@ -69,10 +70,17 @@ function hasRequiredFields({ steps, submissions }: ShardReport): boolean {
   return all(steps, ({ number }) => typeof number === 'number') && all(submissions, isRow);
 }
 
+/** Older reports have a failure only as text. */
+function withFailure(_key: string, value: Partial<TestResult> | null): unknown {
+  return typeof value?.message === 'string'
+    ? { ...value, failure: value.failure ?? classifyTodo(value.message) }
+    : value;
+}
+
 function readJson(file: string): ShardReport | undefined {
   try {
     // `npm run` prints its own lines first.
-    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, '')) as ShardReport;
+    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, ''), withFailure) as ShardReport;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined;
     throw new UsageError(`${file}: ${suggestSimilarFile(file) ?? 'the file does not exist or cannot be read'}`);

@@ -51,7 +51,8 @@ export function worthTelling(result: SubmissionResult): ReturnType<typeof firstF
 }
 
 /** Why a run is not done: trouble, or the first required test that fails. */
-export function failureOf({ trouble, tests, unwritten }: Marked): { readonly text: string; readonly place?: string } | undefined {
+export function failureOf({ cause, trouble, tests, unwritten }: Marked): { readonly text: string; readonly place?: string } | undefined {
+  if (cause !== undefined) return { text: cause.message, place: cause.place };
   if (trouble !== undefined) return { text: trouble.message, place: trouble.place };
   const failed = tests.filter(({ passed, further }) => !passed && !further);
   // Reports name the unwritten gaps anyway, so a mistake in a written one is more useful.

@@ -3,20 +3,24 @@ import type { Compiled } from './compile.ts';
 import { FURTHER, SKIPPED } from '../../runner/tests/outcome.ts';
 import { printableName } from '../../terminal/printable.ts';
 import type { CellResult, CellTest } from './run-cell.ts';
-import { explanationIn, explanationText, type Explanation } from '../../runner/tests/explanation.ts';
+import { explanationText, partOf } from '../../runner/tests/explanation.ts';
 import type { RunResult, TestResult } from '../result.ts';
 import { describeError } from '../../host/failure/describe.ts';
+import { classifyTodo } from '../../host/failure/failure.ts';
+import { classifySandboxErrors } from './classify-errors.ts';
 
 const MOST_MESSAGE = 2500;
 
 /** Puts what a cell reported into the learner's words, with lines of the file as it was written. */
 export function explain(result: CellResult, modules: ReadonlyMap<string, Compiled>): RunResult {
   const { trouble, refusal, skippedExtras } = result;
+  const thrown = trouble && { ...classify(trouble.message), ...placeOf(trouble.frames, modules) };
+  const isSyntax = trouble?.name === 'SyntaxError' && thrown?.failure === undefined;
   return {
     tests: result.tests.map((test) => outcomeOf(test, modules)),
     ...(skippedExtras && { skippedExtras }),
     refusal: refusal && clean(refusal),
-    trouble: trouble && { message: clean(trouble.message), ...placeOf(trouble.frames, modules) },
+    trouble: thrown && { ...thrown, ...(isSyntax && { isSyntax }) },
   };
 }
 
@@ -31,7 +35,7 @@ function outcomeOf(
     further,
     ...(skipped && { skipped, message: SKIPPED }),
     ...(endless === undefined ? {} : { message: explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' }) }),
-    ...(thrown === undefined ? {} : { message: clean(describeError(thrown)), ...placeOf(thrown.frames, modules) }),
+    ...(thrown === undefined ? {} : { ...classify(describeError(thrown)), ...placeOf(thrown.frames, modules) }),
   };
 }
 
@@ -59,9 +63,14 @@ function mapOf(module: Compiled, map: string): SourceMap {
   return known;
 }
 
+/** The guest can forge any of these, so none may earn points by itself. */
+function classify(text: string): { message: string } & Pick<TestResult, 'failure'> {
+  const message = clean(text);
+  return { message, failure: classifyTodo(message) ?? classifySandboxErrors([message]) };
+}
+
 /** Text from a stranger, not too long, and without replays that need a file we do not have. */
 function clean(text: string): string {
-  const { replay, ...told } = explanationIn(text) ?? {};
-  const kept = replay?.includes('--scenario') === true ? explanationText(told as Explanation) : text;
+  const kept = text.split('\n').filter((line) => partOf(line) !== 'replay' || !line.includes('--scenario')).join('\n');
   return printableName(kept).slice(0, MOST_MESSAGE);
 }

@@ -21,7 +21,7 @@ export interface CellResult {
   readonly tests: readonly CellTest[];
   readonly skippedExtras?: readonly string[];
   /** Why the tests were not run to their end. */
-  readonly trouble?: { readonly message: string; readonly frames: readonly string[] };
+  readonly trouble?: { readonly message: string; readonly name?: string; readonly frames: readonly string[] };
   /** Why no verdict on this code can stand. */
   readonly refusal?: string;
   readonly printed: string;
@@ -172,7 +172,7 @@ class Protocol {
       tests,
       ...extras,
       ...rest,
-      ...(trouble === undefined ? {} : { trouble: { message: trouble, frames: this.#thrown?.frames ?? [] } }),
+      ...(trouble === undefined ? {} : { trouble: { message: trouble, name: this.#thrown?.name, frames: this.#thrown?.frames ?? [] } }),
     };
   }
 

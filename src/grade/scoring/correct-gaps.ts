@@ -2,7 +2,8 @@
  * Finds the gaps that pass the rubric's tests with the reference solution in the others. Only that verdict leaves this
  * module, because anything that such a run prints or throws could reveal the solution.
  */
-import type { GapState } from '../../course/content/gap-state.ts';
+import { mentions } from '../../course/content/code-outline.ts';
+import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { blankText } from '../../course/content/without-comments.ts';
 import { withFallbacks } from '../../course/source/fallbacks.ts';
 import type { RunResult } from '../result.ts';
@@ -16,13 +17,14 @@ export interface GapTrial {
   readonly asWritten: RunResult;
   readonly gaps: readonly GapState[];
   readonly solution: string;
+  readonly starter: string;
   /** The tests that the rubric covers. */
   readonly titles: readonly string[];
 }
 
 /** Undefined if even the reference solution fails, because of an earlier step or an edit outside the gaps. */
 export async function findCorrectGaps(
-  { source, asWritten, gaps, solution, titles }: GapTrial,
+  { source, asWritten, gaps, solution, starter, titles }: GapTrial,
   candidates: readonly GapState[],
   run: RunTests,
 ): Promise<readonly GapState[] | undefined> {
@@ -51,8 +53,14 @@ export async function findCorrectGaps(
   }
   /** A gap that the learner's other gaps never call passes with them whatever it contains, so it must pass alone. */
   function withoutBypassed(passing: readonly GapState[]): Promise<GapState[]> {
-    const isCalled = ({ name }: GapState): boolean => mentions(keeping(passing), name) >= mentions(solution, name);
-    return filterInTurn(passing, async (gap) => isCalled(gap) || areCorrect([gap]));
+    const version = keeping(passing);
+    return filterInTurn(passing, async (gap) => {
+      const keepsAllCalls = mentions(blankText(version), gap.name) >= mentions(blankText(solution), gap.name);
+      if (keepsAllCalls || (await areCorrect([gap]))) return true;
+      // The solution has further calls for its bonus tasks. If a TODO in the gap fails a test, the gap is in use.
+      const own = readGaps(version, starter).filter(({ task }) => task === gap.task);
+      return !(await passes(replaceGaps(version, own, starter), titles));
+    });
   }
 
   let correct = candidates;
@@ -60,7 +68,10 @@ export async function findCorrectGaps(
     if (!(await passes(solution, [...probes]))) return undefined;
     const cleared = await filterInTurn(correct, (gap) => passes(keeping([gap]), [...probes]));
     // These gaps fail only in combination.
-    if (cleared.length === correct.length) return filterInTurn(correct, (gap) => areCorrect([gap]));
+    if (cleared.length === correct.length) {
+      const alone = await filterInTurn(correct, (gap) => areCorrect([gap]));
+      return alone.length > 0 || (await areCorrect([])) ? alone : undefined;
+    }
     correct = cleared;
   }
   // Gaps may rely on each other, as with a timer ID of the learner's own. One that had to be stopped is not retried.
@@ -69,12 +80,6 @@ export async function findCorrectGaps(
     if (await areCorrect([...correct, ...others])) return withoutBypassed([...correct, ...others]);
   }
   return correct.length > 0 || (await passes(keeping([]), [...probes])) ? withoutBypassed(correct) : undefined;
-}
-
-function mentions(source: string, name: string): number {
-  return blankText(source)
-    .split(/\W+/)
-    .filter((word) => word === name).length;
 }
 
 /** Each subset comes after its own subsets, so the empty one is first. */

@@ -2,10 +2,11 @@
  * Scores one step file, for the grader and the browser's preview. An unfinished step earns an equal share per correct
  * gap, or its rubric score if that is higher. A failing gap counts as unwritten wherever that scores more.
  */
-import { readGaps, replaceGaps, withTodoAdvice, type GapState } from '../../course/content/gap-state.ts';
+import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { fillGaps, findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
 import { fileOf, kindOf, type Step } from '../../course/content/steps.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
+import { findCause, withTodoAdvice } from '../../runner/tests/verdict.ts';
 import { isDoneHere, mark, POINTS, shareOfPoints, type GapResult, type Marked, type RunResult } from '../result.ts';
 import { filterInTurn, findCorrectGaps, subsetsOf } from './correct-gaps.ts';
 import { reachedTodo, rubricScore, type RunTests } from './rubric-score.ts';
@@ -13,8 +14,6 @@ import type { Rubric } from './rubrics.ts';
 
 /** Only a file that meets its whole rubric earns more. */
 const MAX_PARTIAL_POINTS = 9.9;
-/** As the sandbox, the browser and V8 word it. */
-const SYNTAX_ERROR = /not valid TypeScript|does not compile|Invalid regular expression/;
 
 export interface Attempt {
   readonly step: Step;
@@ -25,6 +24,8 @@ export interface Attempt {
   /** The same for the starter, which is needed only without the solution. */
   readonly starters: readonly string[];
   readonly rubric: Rubric;
+  /** The names that the tests import from the file. */
+  readonly exports?: readonly string[];
 }
 
 /** An attempt, with the version of the step that it began as. */
@@ -49,7 +50,12 @@ export async function scoreAttempt(attempt: Attempt, run: RunTests): Promise<Mar
 
   const unwritten = gaps.filter(({ state }) => state === 'unwritten').map(({ name }) => name);
   const tests = scored.tests.map((test) => withTodoAdvice(test, gaps));
-  const result = { ...scored, tests, ...(unwritten.length > 0 && { unwritten }) };
+  const result = {
+    ...scored,
+    tests,
+    cause: causeOf(attempt, starter, asWritten),
+    ...(unwritten.length > 0 && { unwritten }),
+  };
   const { hasLevels, hasApplications } = kindOf(step);
   const hasGaps = gaps.length > 0 && (areAllFound || gapsIn(source).length > 0);
   if (hasLevels || hasApplications || !hasGaps || result.points === POINTS || rubric.scored.length === 0) return result;
@@ -57,7 +63,17 @@ export async function scoreAttempt(attempt: Attempt, run: RunTests): Promise<Mar
   return { ...result, ...(await creditGaps(unfinished, isBegun ? scored.points : 0, run)) };
 }
 
-/** Returns nothing if code outside the gaps throws or hangs while the file loads. */
+/** The same cause as in the terminal. The grader writes a location as text, and without `steps/`. */
+function causeOf({ step, source, exports = [] }: Attempt, given: string, { trouble }: RunResult): Marked['cause'] {
+  const [file, line] = trouble?.place?.split(':') ?? [];
+  const cause = findCause(
+    { step: step.number, path: `steps/${fileOf(step)}`, source, given, exports },
+    trouble && { place: { file: `steps/${file}`, line: Number(line) } },
+  );
+  return cause && { message: cause.message, place: cause.place && `${fileOf(step)}:${cause.place.line}` };
+}
+
+/** Adds no points if code outside the gaps throws or hangs while the file loads. */
 async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTests): Promise<Partial<Marked>> {
   const { source, starter, solution, gaps, asWritten, rubric } = attempt;
   const tried = gaps.filter(({ state }) => state !== 'unwritten');
@@ -66,8 +82,10 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   // An earlier step is at fault. Emptying a gap could hide that, because the compiler drops unused imports.
   if (asWritten.trouble !== undefined && solution !== undefined && (await run(solution, [])).trouble) return {};
   const loaded = asWritten.trouble === undefined ? asWritten : mark(await loadWith([]), rubric);
-  if (loaded.trouble !== undefined)
-    return SYNTAX_ERROR.test(loaded.trouble.message) ? creditInStarter(attempt, run) : {};
+  if (loaded.trouble !== undefined) {
+    const credit = loaded.trouble.isSyntax ? await creditInStarter(attempt, run) : {};
+    return credit.points === MAX_PARTIAL_POINTS ? credit : { ...credit, atLeast: true };
+  }
   const candidates = await filterInTurn(
     tried,
     async (gap) => gap.hasWork && (loaded === asWritten || (await loadWith([gap])).trouble === undefined),
@@ -88,7 +106,7 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   return {
     points: Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares)),
     gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
-    ...(solution === undefined && count > 1 && candidates.length > 0 && { atLeast: true }),
+    ...(correct === undefined && candidates.length > 0 && { atLeast: true }),
   };
 }
 
@@ -97,7 +115,7 @@ async function creditInStarter(attempt: Unfinished, run: RunTests): Promise<Part
   const marked = gapsIn(attempt.source).filter(({ closed }) => closed);
   const source = fillGaps(attempt.starter, ({ task }) => marked.find((gap) => gap.task === task)?.lines);
   if (source === attempt.source || source === attempt.starter) return {};
-  const { points, gaps, atLeast } = await scoreAttempt({ ...attempt, source }, run);
+  const { points, gaps } = await scoreAttempt({ ...attempt, source }, run);
   const states =
     gaps ??
     readGaps(source, attempt.starter).map(({ name }): GapResult => ({
@@ -107,8 +125,12 @@ async function creditInStarter(attempt: Unfinished, run: RunTests): Promise<Part
   const lineOf = (name: string): number | undefined => attempt.gaps.find((gap) => gap.name === name)?.todo?.line;
   return {
     points: Math.min(MAX_PARTIAL_POINTS, points),
-    gaps: states.map((gap) => (gap.line === undefined ? gap : { ...gap, line: lineOf(gap.name) ?? gap.line })),
-    ...(atLeast && { atLeast }),
+    // A gap may fail only because the starter lacks the learner's helpers.
+    gaps: states.map(({ name, state, line }) => ({
+      name,
+      state: state === 'failing' ? 'written' : state,
+      ...(line && { line: lineOf(name) ?? line }),
+    })),
   };
 }
 

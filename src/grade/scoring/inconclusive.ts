@@ -3,7 +3,6 @@ import { currentStarter } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isDoneHere, type StepResult } from '../result.ts';
 import { describeSandboxFailure } from '../../host/failure/describe.ts';
-import { classifySandboxErrors } from '../sandbox/classify-errors.ts';
 import type { Submission } from '../submissions/take-in.ts';
 
 const HEADER = /\* Step (\d\d): (.*)/;
@@ -15,7 +14,7 @@ export function whyInconclusive(result: StepResult, { files, garbled }: Submissi
   const otherStep = otherStepInHeader(ALL_STEPS[step - 1]!, files);
   if (otherStep !== undefined) return `${folder.slice(0, 2)} seems to be the file for step ${otherStep}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
-  const failure = classifySandboxErrors(failures.map((each) => each?.message ?? ''));
+  const failure = failures.flatMap((each) => each?.failure ?? []).find((each) => each.kind !== 'todo');
   if (failure !== undefined) return `${folder.slice(0, 2)} ${describeSandboxFailure(failure)}`;
   const isGarbled = garbled?.includes(fileOf(ALL_STEPS[step - 1]!));
   return isGarbled ? `${folder.slice(0, 2)} has a syntax error outside its gaps, so it has no score` : undefined;

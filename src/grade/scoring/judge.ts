@@ -13,7 +13,7 @@ import { compileKit, type Kit } from '../sandbox/bundle-tests.ts';
 import { inLanes } from './lanes.ts';
 import { mayBeMisplaced, withLooseHelpers, withMisplacedWork, ungradedFileNotes } from './misplaced-work.ts';
 import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
-import { isDoneHere, mark, noteFields, pointsOf, sum, type Marked, type Note, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, isDoneHere, mark, noteFields, POINTS, pointsOf, sum, type Marked, type Note, type RunResult, type StepResult, type SubmissionResult } from '../result.ts';
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
@@ -21,7 +21,7 @@ import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type
 import { FURTHER } from '../../runner/tests/outcome.ts';
 import { RUBRICS, untestedCriteria, type Rubric } from './rubrics.ts';
 import { locateTest } from '../../course/content/declared-tests.ts';
-import { readerOf } from '../../course/content/test-files.ts';
+import { readerOf, testedExports } from '../../course/content/test-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
 import { withoutProse } from './surrounding-prose.ts';
 import { scoreAttempt } from './gap-credit.ts';
@@ -223,6 +223,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     ...intakeNotes(submission),
     ...bench.steps.filter((step) => importsSolution(fileOf(step), own)).map(borrowingNote),
     ...doubts.flatMap((why, i) => (why === undefined ? [] : [{ text: why, feedback: `Step ${why}.`, steps: [steps[i]!.step] }])),
+    ...lowerBoundNotes(steps.filter(({ step }) => bench.reference.has(fileOf(ALL_STEPS[step - 1]!)))),
     ...authorshipNotes(authorship),
     ...releaseNotes(steps),
     ...missingEarlierNotes(steps),
@@ -256,6 +257,17 @@ function borrowingNote(step: Step): Note {
   return { text, feedback: `${text}.`, steps: [step.number] };
 }
 
+function lowerBoundNotes(results: readonly StepResult[]): Note[] {
+  const reason = 'a change outside the gaps kept the grader from judging each gap';
+  return results
+    .filter((result) => countedRun(result).atLeast && !result.inDoubt)
+    .map((result) => ({
+      text: `${labelOf(result.step)} earns at least ${pointsOf(result)} of ${POINTS} points: ${reason}, so check it by hand`,
+      feedback: `Your instructor may award more points: ${reason}.`,
+      steps: [result.step],
+    }));
+}
+
 function missingEarlierNotes(results: readonly StepResult[]): Note[] {
   const steps = results.filter(({ lacksEarlier }) => lacksEarlier).map(({ step }) => step);
   if (steps.length === 0) return [];
@@ -279,7 +291,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const solutions = bench.copies.get(file)!;
   const starters = solutions.length === 0 ? knownStarters(ROOT, step, text) : [];
   const scoreOn = (modules: Modules): Promise<Marked> =>
-    scoreAttempt({ step, source: text, starters, solutions, rubric: rubricOf(bench, step) }, async (source, only) => {
+    scoreAttempt({ step, source: text, starters, solutions, exports: testedExports(ROOT, step), rubric: rubricOf(bench, step) }, async (source, only) => {
       const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
       return explain(await runUnit(bench, cell, step, tested, only), tested);
     });
@@ -294,7 +306,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const refused = first.refusal ?? second.refusal;
   // Reports show the first run on a tie, but a failing earlier step keeps it from judging the gaps.
   const shown = first.points === second.points && first.gaps && second.gaps ? { ...first, gaps: second.gaps } : first;
-  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: shown, reference: second };
+  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: { ...shown, atLeast: shown.points < POINTS ? second.atLeast : undefined }, reference: second };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));
   const lacksEarlier = first.trouble !== undefined && missing.length > 0 && missing.every((name) => bench.reference.has(name));
   return lacksEarlier && refused === undefined ? { ...result, lacksEarlier } : result;

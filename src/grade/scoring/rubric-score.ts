@@ -6,7 +6,6 @@ import { startOfBlock } from '../../course/content/code-outline.ts';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { findTodos, type Todo } from '../../course/content/gaps.ts';
 import { blankComments } from '../../course/content/without-comments.ts';
-import { classifyTodo } from '../../host/failure/failure.ts';
 import { isDoneHere, mark, POINTS, type Marked, type RunResult, type TestResult } from '../result.ts';
 import { emptyValueOf } from './empty-value.ts';
 import type { Rubric } from './rubrics.ts';
@@ -41,8 +40,8 @@ export async function rubricScore({ source, starter, rubric, asWritten }: Versio
   return best;
 }
 
-export function reachedTodo({ message = '' }: Pick<TestResult, 'message'>): boolean {
-  return classifyTodo(message) !== undefined;
+export function reachedTodo({ failure }: Pick<TestResult, 'failure'>): boolean {
+  return failure?.kind === 'todo';
 }
 
 /** The file with gaps that do nothing. If a return type is unknown, there is a version for each idle answer. */

@@ -47,7 +47,7 @@ export function problemLines(problems: readonly Problem[], focus: Focus): Proble
 
 /** A test's result, as it is shown below these problems. */
 export function belowAdvice(test: TestOutcome, { replacesReason }: ProblemLines): TestOutcome {
-  return replacesReason && test.message !== undefined ? { ...test, message: withoutReason(test.message) } : test;
+  return replacesReason ? withoutReason(test) : test;
 }
 
 export function allLines({ advice, errors, earlier }: ProblemLines): Line[] {

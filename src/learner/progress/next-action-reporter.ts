@@ -2,13 +2,18 @@ import type { Reporter, TestCase } from 'vitest/node';
 import { ALL_STEPS, fileOf, testFileOf } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { withoutReason } from '../../runner/tests/explanation.ts';
-import { FURTHER } from '../../runner/tests/outcome.ts';
+import { FURTHER, type StepTestMeta } from '../../runner/tests/outcome.ts';
 import { textOf } from '../../terminal/line.ts';
 import { checkLanguage } from '../language/check-language.ts';
 import { problemLines } from '../language/problem-lines.ts';
 
+let runsStarted = 0;
+
 /** Vitest ends on its last failure, and only counts bonus tasks as skipped. This adds what to do next. */
 export const nextActionReporter: Reporter = {
+  onTestRunStart() {
+    runsStarted++;
+  },
   async onTestRunEnd(modules, _errors, reason) {
     if (reason === 'interrupted') return;
     // The steps' tests come in their order, and the learner's own tests last.
@@ -18,8 +23,11 @@ export const nextActionReporter: Reporter = {
     ];
     const tests = [...new Set(inOrder)].flatMap((module) => [...module.children.allTests()]);
     const failed = tests.find((test) => test.result().state === 'failed');
-    if (failed !== undefined) print(await describeFailure(failed));
-    else if (reason === 'passed') print(describeBonusTasks(tests));
+    if (failed === undefined) return print(reason === 'passed' ? describeBonusTasks(tests) : []);
+    const run = runsStarted;
+    const printed = describeFailure(failed).then((lines) => print(run === runsStarted ? lines : []));
+    // The language check takes longer than the tests, so Vitest's watch mode must not wait for it.
+    if (!failed.project.vitest.config.watch) await printed;
   },
 };
 
@@ -34,11 +42,12 @@ async function describeFailure(test: TestCase): Promise<string[]> {
     step &&
     problemLines(await checkLanguage(ROOT, step), { file: `steps/${fileOf(step)}`, source: '', gap: undefined });
   const message = String(test.result().errors?.[0]?.message ?? '').trim();
+  const failure = { ...(test.meta() as StepTestMeta).failure, message };
   return [
     ` Start with the first failure, in ${file}:`,
     ...(problems?.advice.map(textOf) ?? []),
     `  x ${test.name}`,
-    ...(problems?.replacesReason ? withoutReason(message) : message).split('\n').map((text) => `    ${text}`),
+    ...(problems?.replacesReason ? withoutReason(failure) : failure).message.split('\n').map((text) => `    ${text}`),
   ];
 }
 

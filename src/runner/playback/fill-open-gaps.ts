@@ -1,7 +1,8 @@
 import { dirname, join, relative } from 'node:path';
 import { helpersOf } from '../../course/source/imported-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { readPartialStep, isBegun } from '../../course/source/partial-step.ts';
+import { readPartialStep } from '../../course/source/partial-step.ts';
+import { filledSource } from '../tests/verdict.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
@@ -16,7 +17,7 @@ export interface FilledWorkspace {
 /** Fills the open gaps of `step` with the reference solution, if at least one gap is written. */
 export function fillOpenGaps(code: string, step: Step): FilledWorkspace | undefined {
   const partial = readPartialStep(ROOT, code, step);
-  if (partial === undefined || !isBegun(partial) || partial.open[0]?.isWithheld) return undefined;
+  if (partial === undefined || filledSource(partial) === undefined) return undefined;
   // A misnamed file can only be diagnosed in the learner's own folder.
   if (firstUnreadable(code, step) !== undefined) return undefined;
   // Nested one level, so that helpers next to the learner's folder can be copied too.

@@ -62,10 +62,9 @@ async function errorOf(task: Task, { setup }: typeof registered): Promise<readon
 function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string, loader: TestLoader): TestOutcome {
   const outcome = testOutcome(task.name, task.result.state, task.meta);
   if (errors.length === 0) return outcome;
-  const [error] = errors;
-  // Leave these to Vitest, which has its own formatting for thrown non-errors.
-  if (!(error instanceof Error)) throw new TypeError('a value other than an Error was thrown');
-  const place = [...causes(error as VitestError)]
+  // Like Vitest, this takes a thrown primitive for a message.
+  const error: VitestError = errors[0] instanceof Object ? errors[0] : { message: String(errors[0]) };
+  const place = [...causes(error)]
     // Firefox leaves the message out of a stack.
     .map(({ message = '', stack = '' }) =>
       placeIn(
@@ -76,5 +75,5 @@ function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string,
     )
     .find((found) => found !== undefined);
   const declared = (task.meta.check ?? 'paired') === 'paired' ? loader.placeInTest?.(error.stack ?? '') : undefined;
-  return { ...outcome, ...classify(error as VitestError), place, ...(declared && { declared }) };
+  return { ...outcome, ...classify(error, outcome), place, ...(declared && { declared }) };
 }

@@ -10,7 +10,7 @@ export interface Request extends Trial {
 }
 
 export interface Answer {
-  /** Missing if the run must be repeated in Vitest: a file failed to load, or a non-error was thrown. */
+  /** Missing if the run must be repeated in Vitest, because a file failed to load. */
   readonly outcome?: StepOutcome;
   /** The run may have changed global state, so this process must not be reused. */
   readonly spent: boolean;

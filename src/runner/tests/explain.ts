@@ -4,7 +4,7 @@ import { brief } from '../../platform/text/brief.ts';
 import type { Frame } from '../../course/source/stack-location.ts';
 import type { Ending } from './guarded-worker.ts';
 import type { EarlyFailure } from './heartbeat.ts';
-import type { TestOutcome, Trouble } from './outcome.ts';
+import type { FailureDetails, TestOutcome, Trouble } from './outcome.ts';
 import { printable } from '../../terminal/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { classifyTodo } from '../../host/failure/failure.ts';
@@ -12,7 +12,7 @@ import { describeError, describeTestFailure } from '../../host/failure/describe.
 
 /** A failure that is told before its run is over. */
 export function early({ test, name, message, details }: EarlyFailure): TestOutcome {
-  return { title: test, further: false, passed: false, ...classify({ name, message }), ...details };
+  return { title: test, further: false, passed: false, ...details, ...classify({ name, message }, details) };
 }
 
 export interface VitestError {
@@ -25,14 +25,16 @@ export interface VitestError {
 }
 
 export function* causes(error: VitestError): Generator<VitestError> {
-  if (error.cause !== undefined) yield* causes(error.cause);
+  if (error.cause) yield* causes(error.cause);
   yield error;
 }
 
 /** Turns what a test threw into a message for the learner and a failure for the code that handles it. */
-export function classify(error: VitestError): { readonly message: string } & Pick<TestOutcome, 'failure'> {
+export function classify(error: VitestError, { explanation, given }: FailureDetails = {}): { readonly message: string } & Pick<TestOutcome, 'failure' | 'explanation' | 'given'> {
   const message = explain(error);
-  return { message, failure: classifyTodo(message) };
+  // The parts quote the learner's values, which must not control the terminal.
+  const parts = JSON.parse(JSON.stringify({ explanation, given }), (_, value) => (typeof value === 'string' ? printable(value) : value));
+  return { message, failure: classifyTodo(message), ...parts };
 }
 
 function explain(error: VitestError): string {
@@ -58,9 +60,16 @@ function parseErrorIn(message: string, root: string): { what: string; file: stri
   return { what: esbuild[4]!, file: relative(root, resolve(root, esbuild[1]!)), line: Number(esbuild[2]), column: Number(esbuild[3]) };
 }
 
+/** Such an error has no line of the source. For a name that is declared twice, Vite has only the first. */
+export function isInGeneratedCode({ name, message = '' }: VitestError): boolean {
+  return name === 'SyntaxError' || name === 'RolldownError' || String(message).includes('already been declared');
+}
+
 /** Code that does not parse. */
-export function doesNotParse({ message = '' }: VitestError, root: string): Trouble | undefined {
+export function doesNotParse({ name, message = '' }: VitestError, root: string): Trouble | undefined {
   const error = parseErrorIn(printable(message), root);
+  // The rest of the bundler's message quotes generated code, which may include the reference solution.
+  if (error === undefined && name === 'RolldownError') return { message: `Syntax error: ${printable(message).split('\n')[1]}`, isSyntax: true };
   if (error === undefined) return undefined;
   const { what, file, line, column } = error;
   const place = { file: file.replaceAll('\\', '/'), line };
@@ -68,7 +77,7 @@ export function doesNotParse({ message = '' }: VitestError, root: string): Troub
   if (what.includes('diff marker') || text?.startsWith('<<<<<<<') === true) {
     return { message: `${place.file} ${CONFLICT}.`, place, diagnosis: { kind: 'merge-conflict', ...place } };
   }
-  return { message: `Syntax error: ${what}`, place, excerpt: text === undefined ? undefined : { text, column } };
+  return { message: `Syntax error: ${what}`, isSyntax: true, place, excerpt: text === undefined ? undefined : { text, column } };
 }
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */

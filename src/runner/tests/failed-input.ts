@@ -2,16 +2,11 @@
 import type { NodeHistory } from '../../recording/events/history.ts';
 import { plural } from '../../terminal/line.ts';
 import { printable } from '../../terminal/printable.ts';
-import { explanationIn } from './explanation.ts';
 import { firstFailure, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /** The `play` command that shows a failure, if it happened in a simulation. */
-export function replayOfFailure({ message = '', input }: TestOutcome): string | undefined {
-  return explanationIn(message)?.replay ?? input?.replay;
-}
-
-export function expectedBy({ message = '' }: Pick<TestOutcome, 'message'>): string | undefined {
-  return explanationIn(message)?.expected;
+export function replayOfFailure({ explanation, input }: TestOutcome): string | undefined {
+  return explanation?.replay ?? input?.replay;
 }
 
 export function hasEvents(test: TestOutcome): boolean {

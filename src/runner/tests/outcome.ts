@@ -7,6 +7,7 @@ import type { FailingEvent } from '../../recording/events/failing-event.ts';
 import type { ReplicaFrame } from '../../recording/replicas/frame.ts';
 import type { TrafficChart } from '../../recording/traffic-chart.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
+import type { Explanation } from './explanation.ts';
 
 /** How the title of a further task begins: shown, and not needed to go on. */
 export const FURTHER = 'bonus: ';
@@ -33,6 +34,10 @@ export type ExampleResult = 'passed' | 'failed' | 'failed alone';
 
 /** What the harness knows about a failure besides its error. */
 export interface FailureDetails {
+  /** The parts of the error's message. Absent if the error speaks for itself. */
+  readonly explanation?: Explanation | undefined;
+  /** The events that led to the failure, with or without an explanation. */
+  readonly given?: readonly string[];
   /** The gaps that the test declares, likeliest cause first. */
   readonly exercises?: readonly string[];
   /** What the reported input printed, and how to see its events. */
@@ -65,6 +70,8 @@ export interface TestOutcome extends FailureDetails {
   readonly declared?: Place;
   /** The line of the learner's code that threw, if one did. */
   readonly place?: Place;
+  /** The open gap whose reference solution threw instead. */
+  readonly inReference?: string;
 }
 
 /** What belongs to the input that a failing test reports. */
@@ -87,6 +94,7 @@ export interface FailedInput {
 export interface Trouble {
   readonly message: string;
   readonly place?: Place;
+  readonly isSyntax?: true;
   /** For a syntax error, the line of code and the index in it. */
   readonly excerpt?: { readonly text: string; readonly column: number };
   /** Why a file could not be loaded, and the step it belongs to. */

@@ -2,7 +2,7 @@ import { join, line, plural, type Line, textOf } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { lostImport, lostMethod } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
-import { besideLabel, explanationIn, explanationText, FURTHER_CASE, givenIn, INDENT, partOf, type Explanation } from './explanation.ts';
+import { besideLabel, explanationText, FURTHER_CASE, INDENT, partOf, type Explanation } from './explanation.ts';
 import { firstFailure, furtherTasks, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { printedFor } from './failed-input.ts';
 import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts';
@@ -74,8 +74,9 @@ export function failureLines(test: TestOutcome, telling: Telling = {}): Line[] {
 }
 
 /** The message of a step's test, and where to read that test. */
-export function testExplanation({ message = '', place, failure, declared }: TestOutcome, telling: Telling): Line[] {
-  const lines = explanation(message, place, telling, failure);
+export function testExplanation(test: TestOutcome, telling: Telling): Line[] {
+  const { declared } = test;
+  const lines = [...messageLines(fitted(test, telling), telling.width ?? Infinity), ...locationLines(test, telling), BLANK];
   if (declared === undefined) return lines;
   const source = join(line(TEST_LABEL), line(placeWithin(declared, (telling.width ?? Infinity) - TEST_LABEL.length), 'place'));
   return lines.toSpliced(-1, 0, source);
@@ -138,8 +139,7 @@ function excerptLines(number: number, { text, column }: NonNullable<Trouble['exc
 
 /** A failure message, and the line of the learner's code that threw. */
 export function explanation(message: string, place: Place | undefined, telling: Telling = {}, failure?: Failure): Line[] {
-  const { width = Infinity, keys = false } = telling;
-  return [...messageLines(fitted(message, width, keys), width), ...locationLines({ message, place, failure }, telling), BLANK];
+  return [...messageLines(message, telling.width ?? Infinity), ...locationLines({ message, place, failure }, telling), BLANK];
 }
 
 /** An event that wraps is indented, so that it does not read as two. */
@@ -152,8 +152,7 @@ function messageLines(message: string, width: number): Line[] {
 }
 
 /** A failure's "given" without its first event, without its first two, and so on. The last event always stays. */
-export function shorterGivens(message: string, width: number): Line[][] {
-  const given = givenIn(message);
+export function shorterGivens(given: readonly string[], width: number): Line[][] {
   const isFurther = given[0] === FURTHER_CASE;
   const events = isFurther ? given.slice(1) : given;
   return events.map((event, dropped) => {
@@ -164,7 +163,7 @@ export function shorterGivens(message: string, width: number): Line[][] {
 
 /** Where a failure happened, and whether an earlier step or a lost import caused it. */
 export function locationLines(
-  { message = '', place, failure }: Pick<TestOutcome, 'message' | 'place' | 'failure'>,
+  { message = '', place, failure, inReference }: Pick<TestOutcome, 'message' | 'place' | 'failure' | 'inReference'>,
   { width = Infinity, step }: Telling,
 ): Line[] {
   const lines: Line[] = [];
@@ -174,9 +173,11 @@ export function locationLines(
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
   if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
   if (step !== undefined) {
+    const lost = lostMethod(message);
     const besides = [
       ...lostImport(message, place?.file),
-      ...lostMethod(message),
+      ...lost,
+      ...(inReference === undefined || lost.length > 0 ? [] : [`Thrown by the reference solution for ${inReference}. Does it need state that your code has not set?`]),
       ...fromEarlier(failure, caller ?? place, step),
     ];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
@@ -208,8 +209,7 @@ export function partStartedBy(rendered: Line): keyof Explanation | undefined {
  * A failure as it is told on a screen: a reason is prose, and its line ends are for who has no width. Where
  * keys can be pressed, one of them opens the run.
  */
-function fitted(message: string, width: number, keys: boolean): string {
-  const told = explanationIn(message);
+function fitted({ message = '', explanation: told }: TestOutcome, { width = Infinity, keys = false }: Telling): string {
   if (told === undefined) return message;
   const because = width === Infinity ? told.because : told.because?.replaceAll('\n', ' ');
   const replay = keys && told.replay !== undefined ? `press v, or run: ${told.replay}` : told.replay;

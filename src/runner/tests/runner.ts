@@ -5,11 +5,9 @@ import { pathToFileURL } from 'node:url';
 import type { PoolOptions, TestCase, TestModule, Vitest } from 'vitest/node';
 import { codeFrom } from './code-plugin.ts';
 import { placeAmong, placeIn, type Place } from '../../course/source/stack-location.ts';
-import { withTodoAdvice } from '../../course/content/gap-state.ts';
-import { markerProblems } from '../../course/content/gaps.ts';
-import { currentTests, supportImportsSteps, type TestSuite } from '../../course/content/test-files.ts';
+import { currentTests, supportImportsSteps, testedExports, type TestSuite } from '../../course/content/test-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { gapStatesOf, readPartialStep, isBegun } from '../../course/source/partial-step.ts';
+import { givenCode, readPartialStep } from '../../course/source/partial-step.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import {
   CHAI_CONFIG,
@@ -19,17 +17,14 @@ import {
   runsTest,
 } from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
-import { causes, doesNotParse, early, ended, type VitestError, classify } from './explain.ts';
-import { missingExportIn } from './exports.ts';
+import { causes, doesNotParse, early, ended, isInGeneratedCode, type VitestError, classify } from './explain.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
 import {
   FURTHER,
-  holds,
   isDone,
-  isWaiting,
   maySkip,
   testOutcome,
   type StepOutcome,
@@ -39,9 +34,9 @@ import {
 } from './outcome.ts';
 import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
-import { partialOutcome } from './partial-outcome.ts';
+import { filledSource, judgeFile, type EarlyResults } from './verdict.ts';
 import { stepTests } from './step-tests.ts';
-import { findUnreadableStep, strayCopyProblem, unreadableTests, promiseIn } from './source-problems.ts';
+import { findSyntaxError, findUnreadableStep, strayCopyProblem, unreadableTests } from './source-problems.ts';
 import {
   describeEditedTests,
   editedTests,
@@ -70,7 +65,7 @@ export interface SecondOpinion {
 }
 
 /** One run, if it is not the plain one. */
-export interface RunOptions {
+export interface RunOptions extends EarlyResults {
   /** What is read in place of the step's file. */
   readonly source?: string;
   /** Environment variables of the child that runs the tests. */
@@ -81,21 +76,6 @@ export interface RunOptions {
   readonly only?: string;
   /** Leave out what comes after the first failure. */
   readonly untilFailure?: boolean;
-  /**
-   * Hears of the first failure of the step's own tasks while the other tests still run. Where in the
-   * code it happened is known at the end only.
-   */
-  readonly onFailure?: (test: TestOutcome) => void;
-  /**
-   * Hears that all tests of the step's own tasks have passed while those of further tasks still run.
-   * What the code printed is known at the end only.
-   */
-  readonly onPass?: (outcome: StepOutcome) => void;
-  /**
-   * Called instead of `onFailure` when the first failure is the TODO of an open gap. That is not a mistake, so it
-   * comes as a provisional outcome that names the gap to write next.
-   */
-  readonly onTodo?: (outcome: StepOutcome) => void;
   /** Hears that the verdict takes longer because the tests mostly stand in line for the processor. */
   readonly onBusy?: () => void;
   /** The result is not urgent, so the run gets a low priority and leaves the spare process alone. */
@@ -188,23 +168,24 @@ export class TestRunner {
 
   /** Runs the tests of one step. */
   async run(step: Step, options: RunOptions = {}): Promise<StepOutcome> {
-    const [{ onPass, onFailure }, other] = [options, this.#secondOpinion];
-    const source = options.source ?? readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '';
-    const warnings = markerProblems(source);
-    const gaps = gapStatesOf(this.#root, step, source);
-    const tested = await this.#runWritten(step, {
-      ...options,
-      onPass: onPass && ((passed) => other?.isNeeded(step) === true || onPass(passed)),
-      onFailure: onFailure && ((test) => onFailure(withTodoAdvice(test, gaps))),
-    });
-    warnings.push(...tested.tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)));
-    const editNotice = describeEditedTests(step, this.#editsOf(step));
-    const outcome = {
-      ...tested,
-      tests: tested.tests.map((test) => withTodoAdvice(test, gaps)),
-      ...(warnings.length > 0 && { warnings }),
-      ...(editNotice !== undefined && { editNotice }),
+    const [root, code, other] = [this.#root, this.#code, this.#secondOpinion];
+    const source = options.source ?? readIfThere(resolve(root, code, fileOf(step))) ?? '';
+    const file = {
+      step: step.number,
+      path: slashed(relative(root, resolve(root, code, fileOf(step)))),
+      source,
+      given: givenCode(root, step) ?? source,
+      exports: testedExports(root, step),
+      partial: options.source === undefined ? readPartialStep(root, code, step) : undefined,
+      otherCause: strayCopyProblem(root, code, step),
     };
+    const judged = await judgeFile(
+      file,
+      (filled, { onPass, onFailure }) => this.#runOnce(step, { ...options, source: filled ?? options.source, onPass, onFailure }),
+      { ...options, onPass: options.onPass && other?.isNeeded(step) ? undefined : options.onPass },
+    );
+    const editNotice = describeEditedTests(step, this.#editsOf(step));
+    const outcome = { ...judged, ...(editNotice !== undefined && { editNotice }) };
     // The second opinion reads the step's file, so it cannot judge another source. It also needs the course's tests.
     if (!isDone(outcome) || options.source !== undefined || editNotice !== undefined || other?.isNeeded(step) !== true)
       return outcome;
@@ -213,39 +194,16 @@ export class TestRunner {
     return { ...outcome, trouble };
   }
 
-  /** The reference stands in for open gaps beside written ones, so that each gap is tested as soon as it is written. */
-  async #runWritten(step: Step, options: RunOptions): Promise<StepOutcome> {
-    const far = options.source === undefined ? readPartialStep(this.#root, this.#code, step) : undefined;
-    if (far === undefined) return this.#runOnce(step, options);
-    const { onPass, onFailure, onTodo } = options;
-    const outcome = await this.#runOnce(step, {
-      ...options,
-      ...(isBegun(far) ? { source: far.completed } : {}),
-      onPass: onPass && ((passed) => onPass(partialOutcome(passed, far))),
-      onFailure: (test) => {
-        if (isWaiting(far, test)) onTodo?.(partialOutcome({ step: step.number, tests: [test], printed: '' }, far));
-        else onFailure?.(test);
-      },
-    });
-    // Somebody may do without the last one.
-    const whole = far.open.length === 1 && holds(outcome) ? await this.#runOnce(step, { ...options, onPass: undefined, onFailure: undefined }) : undefined;
-    return whole !== undefined && holds(whole) ? whole : partialOutcome(outcome, far);
-  }
-
   async #runOnce(step: Step, options: RunOptions): Promise<StepOutcome> {
     options.signal?.throwIfAborted();
     this.#standIn(step, options.source);
     this.#forgetChanged(step);
-    const cause =
-      this.#missingExport(step, options.source) ?? this.#promiseIn(step) ?? strayCopyProblem(this.#root, this.#code, step);
     let told: readonly string[] = [];
     const onEarly: WorkerOptions['onEarly'] = (sign) => {
       if (sign.rumorHasIt === 'pass') {
         told = sign.tests;
         options.onPass?.(passed(step, sign));
-      }
-      // A cause that we already know is told with the verdict, and better.
-      else if (cause === undefined) options.onFailure?.(this.#located(step, early(sign)));
+      } else options.onFailure?.(this.#located(step, early(sign)));
     };
     const file = slashed(resolve(this.#root, testFileOf(step)));
     const result = await this.#runFile(step, file, { ...options, onEarly });
@@ -254,13 +212,12 @@ export class TestRunner {
     const extras = cases.filter((test) => isSkipped(test) && this.#maySkip(step, test));
     const tests = cases.filter((test) => !extras.includes(test)).map((test) => this.#outcomeOf(step, test, told));
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
-    const failed = tests.some((test) => !test.passed && !test.skipped && !test.further);
-    const trouble = this.#troubleOf(step, result) ?? (failed ? cause : undefined);
     return {
       step: step.number,
       tests,
       printed,
-      trouble,
+      trouble: this.#troubleOf(step, result),
+      warnings: tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)),
       ...(extras.length > 0 && { skippedExtras: extras.map(({ name }) => name) }),
     };
   }
@@ -284,8 +241,7 @@ export class TestRunner {
   /** Runs the test files in the step's folder. Each has its own process, so a loop in one spares the others. */
   async runOwnTests(step: Step, options: Pick<RunOptions, 'source' | 'signal' | 'isBackground' | 'onBusy'> = {}): Promise<OwnResults> {
     const code = resolve(this.#root, this.#code);
-    const partial = readPartialStep(this.#root, this.#code, step);
-    this.#standIn(step, options.source ?? (partial !== undefined && isBegun(partial) ? partial.completed : undefined));
+    this.#standIn(step, options.source ?? filledSource(readPartialStep(this.#root, this.#code, step)));
     this.#forgetChanged(step);
     for (const file of ownTestSources(code, step)) this.invalidate(file);
     const files = ownTestsOf(code, step);
@@ -401,7 +357,7 @@ export class TestRunner {
     const outcome = testOutcome(test.name, hasPassed ? 'pass' : otherwise, test.meta() as StepTestMeta);
     const error = errors?.[0] as VitestError | undefined;
     if (error === undefined) return this.#located(step, outcome);
-    const failed = this.#located(step, { ...outcome, ...classify(error), place: this.#placeOf(error) });
+    const failed = this.#located(step, { ...outcome, ...classify(error, outcome), place: this.#placeOf(error) });
     // A check without a title in the specification has only `remainingChecks()` there.
     const { check = 'paired' } = test.meta() as StepTestMeta;
     if (failed.failure?.kind === 'todo' || (check !== 'paired' && failed.declared !== undefined)) return failed;
@@ -426,23 +382,14 @@ export class TestRunner {
     return `${slashed(this.#code)}/${fileOf(step)}`;
   }
 
-  #missingExport(step: Step, source: string | undefined): Trouble | undefined {
-    const tests = [testFileOf(step), checksFileOf(step)].map((name) => resolve(this.#root, name));
-    const name = missingExportIn(tests, fileOf(step), resolve(this.#root, this.#code, fileOf(step)), source);
-    return name === undefined ? undefined : { message: `${this.#nameOf(step)} must export a function named ${name}, because the tests call it.`, reset: true };
-  }
-
-  #promiseIn(step: Step): Trouble | undefined {
-    return promiseIn(readIfThere(resolve(this.#root, this.#code, fileOf(step))) ?? '', this.#nameOf(step));
-  }
-
   #troubleOf(step: Step, { module, unhandledErrors, ending }: FileResult): Trouble | undefined {
     const file = this.#nameOf(step);
     if (ending !== undefined) return { message: ended(ending, file), ...(ending.during === undefined ? {} : { stopped: true }) };
     const error = errorOutsideTests(module, unhandledErrors);
     if (error === undefined) return undefined;
     const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
-    const known = unreadable ?? unreadableTests(this.#root, step) ?? doesNotParse(error, this.#root);
+    const inOwnFiles = unreadable === undefined && isInGeneratedCode(error) ? findSyntaxError(this.#root, this.#code, step) : undefined;
+    const known = unreadable ?? unreadableTests(this.#root, step) ?? inOwnFiles ?? doesNotParse(error, this.#root);
     const testFiles = [testFileOf(step), checksFileOf(step)];
     const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
     const isInTests = trouble.diagnosis === undefined && testFiles.includes(trouble.place?.file ?? '');

@@ -1,6 +1,7 @@
 /** Problems in source files that explain a failed test run better than the tests can. */
 import { relative, resolve } from 'node:path';
-import { isFile } from '../../course/source/imported-files.ts';
+import { helpersOf, isFile } from '../../course/source/imported-files.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -8,7 +9,6 @@ import { checksFileOf, fileOf, prerequisitesOf, testFileOf, type Step } from '..
 import type { Trouble } from './outcome.ts';
 import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
 import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
-import { withoutText } from '../../course/content/without-comments.ts';
 import { describeStrayCopy } from '../../course/source/misplaced-files.ts';
 
 /** Finds the first missing or unloadable file in this step or an earlier one. Skips the files in `overrides`. */
@@ -55,16 +55,24 @@ export function strayCopyProblem(root: string, code: string, step: Step): Troubl
   return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
 }
 
-const ASYNC_CODE = /\bawait\s+[\w(]|\.then\(|\bnew Promise\b|\bqueueMicrotask\(/;
-
-/** The tests are synchronous, so code that waits for a promise would fail them with misleading messages. */
-export function promiseIn(source: string, file: string): Trouble | undefined {
-  const lines = withoutText(source).split('\n');
-  const line = lines.findIndex((text) => ASYNC_CODE.test(text)) + 1;
-  if (line === 0) return undefined;
-  const message =
-    'Your code uses a promise, but the tests are synchronous.\n' +
-    'Remove `await` and `.then`. To do something later, pass a callback to `this.world.after` ' +
-    'in step 08, or return a timer effect in earlier steps.';
-  return { message, place: { file, line }, promise: true };
+/** Compiles the learner's own files as the grader does, for an error that Vite or Node reports in generated code. */
+export function findSyntaxError(root: string, code: string, step: Step): Trouble | undefined {
+  const folder = resolve(root, code);
+  const files = [step, ...prerequisitesOf(step)].flatMap((each) => [
+    resolve(folder, fileOf(each)),
+    ...helpersOf(folder, each),
+  ]);
+  for (const file of files.filter((name) => /\.[jt]s$/.test(name))) {
+    const { code: compiled, complaints } = tryTransform(readIfThere(file) ?? '');
+    const { text, location } = complaints[0] ?? {};
+    if (compiled !== undefined || !location) continue;
+    const place = { file: slashed(relative(root, file)), line: location.line };
+    return {
+      message: `Syntax error: ${text}`,
+      isSyntax: true,
+      place,
+      excerpt: { text: location.lineText, column: location.column },
+    };
+  }
+  return undefined;
 }

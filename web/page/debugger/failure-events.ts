@@ -3,7 +3,7 @@ import { workers } from 'generated:page';
 import { button } from '../../../src/canvas/draw/controls.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
-import { expectedBy, hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
+import { hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
 import type { Exploration, Files, RunnerApi } from '../../protocol.ts';
 import { byId } from '../dom.ts';
@@ -76,7 +76,7 @@ export function openHuntEvents(command: string, onSearched: (result: Exploration
 function failureOf(step: number, test: TestOutcome): Failure {
   async function record(files: Files): Promise<Recorded> {
     const histories = await worker.call('inspectTest', files, step, test.input!.inspect!);
-    return { histories, expected: expectedBy(test) };
+    return { histories, expected: test.explanation?.expected };
   }
   return { owner: 'tests', title: test.title, record };
 }

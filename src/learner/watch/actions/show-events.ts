@@ -4,7 +4,7 @@ import { runForArguments } from '../../../course/scenario/wanted-run.ts';
 import { MAX_STATES } from '../../../explore/hunt/find-counterexample.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import { eventsOfRun } from '../../../runner/playback/show-run.ts';
-import { expectedBy, hasEvents, historiesIn, replayOfFailure } from '../../../runner/tests/failed-input.ts';
+import { hasEvents, historiesIn, replayOfFailure } from '../../../runner/tests/failed-input.ts';
 import { ownFailures, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { openFailure, withHistory } from '../../../view/events/navigation.ts';
 import { showEvents, type EventUpdate, type RecordedEvents } from '../../../view/events/show.ts';
@@ -118,9 +118,12 @@ async function recordTest({ state, host }: Session, signal: AbortSignal): Promis
   if (failure === undefined || !hasEvents(failure)) return undefined;
   const { title } = failure;
   const replay = replayOfFailure(failure);
-  if (replay !== undefined) return { title, ...(await recordReplay(state, replay, expectedBy(failure), signal)) };
+  if (replay !== undefined)
+    return { title, ...(await recordReplay(state, replay, failure.explanation?.expected, signal)) };
   const histories = historiesIn(await host.inspectTest(failure.input!.inspect!, signal));
-  return histories.length === 0 ? undefined : { title, navigation: openFailure(histories, expectedBy(failure)) };
+  return histories.length === 0
+    ? undefined
+    : { title, navigation: openFailure(histories, failure.explanation?.expected) };
 }
 
 async function recordReplay(

@@ -107,7 +107,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   const { early, outcome } = state.tests;
   const telling = { width: viewport.columns, keys: true, step: stepOf(state).number };
   const { above, below } = problemBlocks(state);
-  const givens = shorterGivens(shownFailure(state)?.message ?? '', viewport.columns);
+  const givens = shorterGivens(shownFailure(state)?.given ?? [], viewport.columns);
   const problems = problemsOf(state);
   if (early !== undefined)
     return [...above, ...explanationBlocks(failureLines(belowAdvice(early, problems), telling), givens), ...below];

@@ -9,7 +9,6 @@ import type { Problem } from '../../../course/language/problem.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import type { Recording } from '../../../recording/recording.ts';
 import type { RunFault } from '../../../runner/jobs/job.ts';
-import { explanationIn } from '../../../runner/tests/explanation.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-choice.ts';
 import { type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
 import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/tests/own-tests.ts';
@@ -205,5 +204,5 @@ export function untilSolved(start: WatchState): (state: WatchState) => boolean {
 
 /** The command that replays the run in which a test failed, if it failed in one. */
 export function replayOf(failure: TestOutcome | undefined): string | undefined {
-  return explanationIn(failure?.message ?? '')?.replay;
+  return failure?.explanation?.replay;
 }

@@ -4,12 +4,13 @@ import { judgeGap, judgeMistake, judgeRight, judgeStarter, messageProblems, seen
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
 const EXPLAINED = 'your code  did this\nexpected   that\nbecause    of it';
+const explanation = { did: 'did this', expected: 'that', because: 'of it' };
 
 function outcome(...tests: Partial<TestOutcome>[]): StepOutcome {
   return { step: 1, printed: '', tests: tests.map((test, i) => ({ title: `test ${i}`, further: false, passed: true, ...test })) };
 }
 
-const failed = (message = EXPLAINED, more: Partial<TestOutcome> = {}): Partial<TestOutcome> => ({ passed: false, message, ...more });
+const failed = (message = EXPLAINED, more: Partial<TestOutcome> = {}): Partial<TestOutcome> => ({ passed: false, message, explanation, ...more });
 
 const TODO = 'TODO step 01: do it';
 
@@ -66,5 +67,5 @@ test.each([
   ['names a library', `${EXPLAINED} says chai`, ['mentions "chai", an implementation detail of the tests']],
   ['says nothing', 'wrong', ['has neither a "your code / expected / because" explanation nor a source location']],
 ])('a message that %s', (_what, message, problems) => {
-  expect(messageProblems({ title: 't', further: false, passed: false, message })).toEqual(problems);
+  expect(messageProblems({ title: 't', further: false, passed: false, message, ...(message !== 'wrong' && { explanation }) })).toEqual(problems);
 });

@@ -5,7 +5,6 @@ import { play } from '../../../../src/cli/commands/play.ts';
 import { record, type RecordedRun } from '../../../../src/runner/playback/record.ts';
 import { argumentsOf, type Spot } from '../../../../src/course/scenario/replay.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
-import { explanationIn } from '../../../../src/runner/tests/explanation.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
 import { wantedRun } from '../../../../src/course/scenario/wanted-run.ts';
@@ -81,8 +80,8 @@ async function replayOf(step: Step, code: string, title: RegExp): Promise<Replay
 
   const { tests } = await runner.run(step, { source, patience: 60 });
   const seen = stories();
-  const message = tests.find((each) => !each.passed && title.test(each.title))?.message ?? '';
-  const replay = explanationIn(message)?.replay;
+  const { message = '', explanation } = tests.find((each) => !each.passed && title.test(each.title)) ?? {};
+  const replay = explanation?.replay;
   expect(replay, `a replay for ${title}, in: ${message}`).toBeDefined();
   const { request, spot } = wantedRun(parse(play, argumentsOf(replay!)), folder);
   const recording = await record(request);

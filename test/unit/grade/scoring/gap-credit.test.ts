@@ -214,3 +214,27 @@ test.each([
 ])('the empty value of %s is %s', (type, value) => {
   expect(emptyValueOf(type, 'type Ids = number[]; interface Tree { seen: Map<A, B>; next: Tree }')).toBe(value);
 });
+
+test.each([
+  ['a renamed field', 2, without(2, 'handle').replaceAll(/\bknown\b/g, 'store'), 1.8],
+  [
+    'a half-typed second helper',
+    3,
+    `${without(3, 'merge').replace('current === undefined', 'no(current)')}const no = (x) => !x;\nfunction keep(`,
+    0,
+  ],
+])('%s gives a lower bound and a note, and no gap is said to fail', async (_, number, source, points) => {
+  const step = ALL_STEPS[number - 1]!;
+  const files = new Map([[fileOf(step), source]]);
+  const result = await judge({ ...bench, steps: [step] }, { name: 'ann', path: 'ann', files, record: new Map() });
+  expect(result.note).toContain(`earns at least ${points} of 10 points`);
+  expect(result.steps[0]!.reference.gaps!.map(({ state }) => state)).toEqual(['written', 'unwritten']);
+});
+
+test('two gaps that divide their work differently from the solution are both correct', async () => {
+  const source = without(4, 'hear')
+    .replace('rumor.unnecessary++;', '')
+    .replace('!this.losesInterest(rumor)', 'true')
+    .replace('else if (this.losesInterest', 'else if (++rumor.unnecessary && this.losesInterest');
+  expect((await grade(4, source)).total).toBe(7.5);
+});

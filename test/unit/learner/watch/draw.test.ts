@@ -2,10 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { classifyTodo } from '../../../../src/host/failure/failure.ts';
 import { textOf, widthOf } from '../../../../src/terminal/line.ts';
-import { failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import { failing, explainedBy, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import type { TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 import { openPlayer, seek } from '../../../../src/view/playing/player.ts';
-import { explanationText } from '../../../../src/runner/tests/explanation.ts';
 
 const PROBLEM = {
   kind: 'type',
@@ -64,20 +63,23 @@ test('no screen overflows a window of any size', () => {
 describe('in ten rows', () => {
   test('a long account of what the code did leaves room for what was expected', () => {
     const message = `your code  did ${'this and that '.repeat(60)}\nexpected   less\nbecause    of that`;
-    const screen = openSession().resize(81, 10).after(failed({ message }), FINDINGS).screen();
+    const screen = openSession()
+      .resize(81, 10)
+      .after(failed({ explanation: undefined, message }), FINDINGS)
+      .screen();
     expect(screen).toMatch(/your code {2}did this[^]* …\n {4}expected {3}less\n/);
     expect(screen).toMatch(/↓ \d+ more lines/);
   });
 
   test('the evidence is shortened before the reason, and only between words', () => {
     const because = 'every word of this reason matters '.repeat(3).trim();
-    const message = explanationText({
+    const failure = explainedBy({
       given: ['unbreakable '.repeat(20)],
       did: 'unbreakable '.repeat(20),
       expected: 'less',
       because,
     });
-    const screen = openSession().resize(81, 10).after(failed({ message }), FINDINGS).screen();
+    const screen = openSession().resize(81, 10).after(failed(failure), FINDINGS).screen();
     expect(screen.replaceAll(/\s+/g, ' ')).toContain(`because ${because}`);
     expect(screen).toMatch(/given {6}unbreakable[^]*your code {2}unbreakable[^]*unbreakable …\n {4}expected/);
     expect(screen).toMatch(/↓ \d+ more line/);
@@ -87,8 +89,8 @@ describe('in ten rows', () => {
     'a long "given" after %j keeps its last events, and counts the others',
     (heading) => {
       const given = [...heading, ...Array.from({ length: 9 }, (_, index) => `event ${index + 1}`)];
-      const message = explanationText({ given, did: 'this', expected: 'that', because: 'a rule' });
-      const screen = openSession().resize(81, 10).after(failed({ message })).screen();
+      const failure = explainedBy({ given, did: 'this', expected: 'that', because: 'a rule' });
+      const screen = openSession().resize(81, 10).after(failed(failure)).screen();
       const [, note, dropped, first] = /given {6}(.*?) ?\(after (\d) events\) event (\d)/.exec(screen)!;
       expect([note, Number(first)]).toEqual([heading.join(), Number(dropped) + 1]);
       expect(screen).toMatch(/\n {15}event 9\n {4}your code[^]*because {4}a rule/);
@@ -97,14 +99,14 @@ describe('in ten rows', () => {
 
   test('a failure that is shown whole announces no more lines', () => {
     const text = 'word '.repeat(20);
-    const message = explanationText({
+    const failure = explainedBy({
       given: ['a round'],
       did: text,
       expected: 'less',
       because: text,
       replay: 'node rumor play 2',
     });
-    expect(openSession().resize(81, 10).after(failed({ message })).screen()).not.toMatch(/more line/);
+    expect(openSession().resize(81, 10).after(failed(failure)).screen()).not.toMatch(/more line/);
   });
 
   test('a passing step plays its run', () => {
@@ -138,7 +140,13 @@ describe('the header', () => {
 
   test.each(STEPS)('counts the tests of step $number in a narrow window', (step) => {
     const place = { file: `steps/${fileOf(step)}`, line: 123 };
-    const tests = Array.from({ length: 43 }, (_, i) => ({ ...FAILURE, passed: i < 29, message: 'no', place }));
+    const tests = Array.from({ length: 43 }, (_, i) => ({
+      ...FAILURE,
+      passed: i < 29,
+      explanation: undefined,
+      message: 'no',
+      place,
+    }));
     const watch = openSession({ step: step.number })
       .resize(40, 12)
       .after(tested({ ...RED, step: step.number, tests }));
@@ -191,8 +199,8 @@ describe('the result page', () => {
   });
 
   test('says that v opens the run that a failure names', () => {
-    const message = `${FAILURE.message}\nreplay     node rumor play 1 --seed 3`;
-    expect(openSession().after(failed({ message })).screen()).toContain(
+    const failure = explainedBy({ ...FAILURE.explanation!, replay: 'node rumor play 1 --seed 3' });
+    expect(openSession().after(failed(failure)).screen()).toContain(
       'replay     press v, or run: node rumor play 1 --seed 3',
     );
   });
@@ -219,7 +227,7 @@ describe('the result page', () => {
       const place = { file: `steps/${fileOf(STEPS[step - 1]!)}`, line: 12 };
       return openSession({ step: 4 })
         .resize(81, 10)
-        .after(failed({ message, failure: classifyTodo(message), place }, 4))
+        .after(failed({ explanation: undefined, message, failure: classifyTodo(message), place }, 4))
         .screen();
     };
     expect(screen('TODO step 01: pick', 1)).toContain(

@@ -10,20 +10,26 @@ import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { finish } from '../../view/films.ts';
+import { explanationText, type Explanation } from '../../../../src/runner/tests/explanation.ts';
 import type { Written } from '../../../../src/learner/model/standing.ts';
 import type { Host } from '../../../../src/learner/watch/session/page.ts';
 import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
 import type { Findings, Lesson, WatchState } from '../../../../src/learner/watch/session/state.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';
 
+export function explainedBy(explanation: Explanation) {
+  return { explanation, given: explanation.given, message: explanationText(explanation) };
+}
+
 export const FAILURE: TestOutcome = {
   title: 'never returns self',
   further: false,
   passed: false,
-  message:
-    'your code  selectPeers(0, [0, 1, 2, 3, 4, 5], 2, …) returned [0, 1]\n' +
-    'expected   others only, not 0\n' +
-    'because    a message to yourself spreads nothing, and this line is long enough to need two',
+  ...explainedBy({
+    did: 'selectPeers(0, [0, 1, 2, 3, 4, 5], 2, …) returned [0, 1]',
+    expected: 'others only, not 0',
+    because: 'a message to yourself spreads nothing, and this line is long enough to need two',
+  }),
   place: { file: 'steps/01-peer-selection/select-peers.ts', line: 17 },
 };
 const PASS: TestOutcome = { title: 'returns members', further: false, passed: true };

@@ -26,7 +26,7 @@ test('without events, e says where to find some', () => {
 test('ten rows show the start of a printed object, however long the failure is', () => {
   const printed = ['{', '  first: 1,', '  second: 2,', '  third: 3', '}'];
   const message = FAILURE.message!.replace('returned', 'and so on '.repeat(60));
-  const tests = [{ ...FAILURE, message, input: { printed, printedCount: printed.length } }];
+  const tests = [{ ...FAILURE, explanation: undefined, message, input: { printed, printedCount: printed.length } }];
   const driver = openSession().resize(81, 10);
   expect(driver.after(tested({ ...outcome, tests })).screen()).toMatch(/expected[^]*printed.*\{ first: 1, second/);
 });

@@ -5,11 +5,11 @@ import { ALL_STEPS, featuredScenario, STEPS } from '../../../../src/course/conte
 import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
 import { runToView, standardRun } from '../../../../src/learner/watch/actions/view-run.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { failing, FAILURE, openSession, tested } from './fake-session.ts';
+import { explainedBy, failing, FAILURE, openSession, tested } from './fake-session.ts';
 
 const IN_A_RUN = {
   ...FAILURE,
-  message: `${FAILURE.message}\nreplay     node rumor play 2 --seed 7 --round 4 --node 3`,
+  ...explainedBy({ ...FAILURE.explanation!, replay: 'node rumor play 2 --seed 7 --round 4 --node 3' }),
 };
 const after = (...tests: (typeof FAILURE)[]) => openSession({ step: 2 }).after(tested({ step: 2, printed: '', tests }));
 

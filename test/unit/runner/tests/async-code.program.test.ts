@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { rumor } from '../../support/cli.ts';
 import { solutionLine, solutionsWith } from '../../support/code-folder.ts';
-import { promiseIn } from '../../../../src/runner/tests/source-problems.ts';
 
 test('a step that fails because it waits for a promise is told so, with the line', async () => {
   const [file, call] = ['08-cluster/cluster.ts', "this.happen({ type: 'round' });"];
@@ -10,9 +9,4 @@ test('a step that fails because it waits for a promise is told so, with the line
   expect(code).toBe(1);
   expect(stdout).toMatch(new RegExp(`the tests are synchronous[^]*cluster.ts:${solutionLine(file, call)}`));
   expect(stdout).not.toContain('simulated');
-});
-
-test('does not mistake comments, strings or identifiers for promises', () => {
-  expect(promiseIn("// await it\nconsole.log('await ack', awaited, then());", 'a.ts')).toBeUndefined();
-  expect(promiseIn('let a;\nawait sleep(1);', 'a.ts')).toMatchObject({ place: { line: 2 }, promise: true });
 });

@@ -7,7 +7,7 @@ import { parsePartialStep } from '../../../../src/course/source/partial-step.ts'
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { gapsOf, gapToHint } from '../../../../src/runner/tests/hint-choice.ts';
 import { firstFailure, FAILING_EVENT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';
-import { partialOutcome } from '../../../../src/runner/tests/partial-outcome.ts';
+import { judgeFile } from '../../../../src/runner/tests/verdict.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 
 const runner = await TestRunner.open({ root: ROOT, code: 'solutions' });
@@ -56,7 +56,17 @@ test.each(HALF_WRITTEN)('step %i names %s when it %s', async (number, gap, _stat
   const laterOpen = fillGaps(written, (_, i) => (i > at ? todos[i]!.lines : undefined));
   for (const source of new Set([written, laterOpen])) {
     const partial = parsePartialStep(source, solution)!;
-    const outcome = partialOutcome(await runner.run(step, { source: partial.completed, untilFailure: true }), partial);
+    const file = {
+      step: number,
+      path: `solutions/${step.folder}/${step.file}`,
+      source,
+      given: solution,
+      exports: [],
+      partial,
+    };
+    const outcome = await judgeFile(file, (filled) =>
+      runner.run(step, { source: filled ?? source, untilFailure: true }),
+    );
     expect(firstFailure(outcome)!.message).toMatch(new RegExp(`^because .*\\b${gap}\\b`, 'm'));
     expect(gapToHint(outcome, source)).toBe(gap);
   }

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
+import { solutionOf } from '../../../../src/course/content/material.ts';
+import { findPastedCode } from '../../../../src/course/content/pasted-code.ts';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
+import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { findCause, judgeFile } from '../../../../src/runner/tests/verdict.ts';
+
+const causeIn = (source: string, exports = ['isNewer', 'merge']) =>
+  findCause({ step: 3, path: 'merge.ts', source, given: '', exports });
+
+test.each([
+  ['', 'isNewer'],
+  ['const isNewer = 1; export const merge = 1;', 'isNewer'],
+  ['export function isNewer() {}', 'merge'],
+])('%j lacks the export %s', (source, name) => {
+  expect(causeIn(source)?.message).toContain(`a function named ${name}`);
+});
+
+test.each([
+  'export const isNewer = 1;\nexport function merge() {}',
+  'const a = 1, merge = 2;\nexport { a as isNewer, merge };',
+  "export * from './mine.ts';",
+  'export const { isNewer, merge } = make();',
+])('nothing is missing in %j', (source) => {
+  expect(causeIn(source)).toBeUndefined();
+});
+
+test('does not mistake comments, strings or identifiers for promises', () => {
+  expect(causeIn("// await it\nconsole.log('await ack', awaited, then());", [])).toBeUndefined();
+  expect(causeIn('let a;\nawait sleep(1);', [])).toMatchObject({ place: { line: 2 }, promise: true });
+});
+
+test('deleting the named lines of a pasted function leaves its body', () => {
+  const given = solutionOf(ROOT, ALL_STEPS[2]!);
+  const pasted = ['```ts', 'export function isNewer(', 'update, current,', ') {', 'return true;', '}', '```'];
+  const source = fillGaps(starterOf(given, 3, 0), ({ lines }, gap) => (gap === 0 ? [...pasted, ...lines] : undefined));
+  const named = findPastedCode(source, given)!.message.split('Delete')[1]!.match(/\d+/g)!.map(Number);
+  const kept = source.split('\n').filter((_, index) => !named.includes(index + 1));
+  expect(kept.join('\n')).toBe(fillGaps(given, (_, gap) => (gap === 0 ? ['return true;'] : undefined)));
+});
+
+test.each(ALL_STEPS)('no alternative or known mistake of $folder is taken for pasted code', (step) => {
+  for (const { source, title } of [...alternativesOf(ROOT, step), ...mistakesOf(ROOT, step)]) {
+    expect(findPastedCode(source!, solutionOf(ROOT, step)), title).toBeUndefined();
+  }
+});
+
+test('an ordinary half-written step is run only once', async () => {
+  const given = solutionOf(ROOT, ALL_STEPS[3]!);
+  const source = starterOf(starterOf(given, 4, 2), 4, 3);
+  const partial = parsePartialStep(source, given)!;
+  const tested: unknown[] = [];
+  await judgeFile({ step: 4, path: '', source, given, exports: [], partial }, async (filled) => {
+    tested.push(filled);
+    return { step: 4, tests: [{ title: 'a', further: false, passed: true }], printed: '' };
+  });
+  expect(tested).toEqual([partial.completed]);
+});

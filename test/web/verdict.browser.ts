@@ -1,0 +1,162 @@
+/** Gives the same unusual files to the terminal, the browser edition and the grader. */
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { gapNames } from '../../src/course/content/gap-functions.ts';
+import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { createSandboxCheck } from '../../src/grade/hand-in/sandbox-check.ts';
+import { failureOf } from '../../src/grade/report/report.ts';
+import { isDoneHere } from '../../src/grade/result.ts';
+import { judge, setUp } from '../../src/grade/scoring/judge.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
+import { firstFailure, isDone, type StepOutcome } from '../../src/runner/tests/outcome.ts';
+import { TestRunner } from '../../src/runner/tests/runner.ts';
+import type { TestReport } from '../../web/protocol.ts';
+import { launch, startRunner } from './support.ts';
+
+const STEPS = ALL_STEPS.slice(0, 4);
+mkdirSync(join(ROOT, '.workshop'), { recursive: true });
+const folder = mkdtempSync(join(ROOT, '.workshop', 'verdict-'));
+const code = relative(ROOT, join(folder, 'steps'));
+const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
+const bench = await setUp(STEPS, { get: () => undefined, set: () => undefined });
+const browser = await launch();
+const call = await startRunner(browser);
+afterAll(async () => {
+  await Promise.all([browser.close(), runner.close()]);
+  rmSync(folder, { recursive: true });
+});
+
+/** The starter, with this code in the named gaps. */
+function written(step: number, answers: Record<string, string>): string {
+  const starter = starterOf(solutionOf(ROOT, STEPS[step - 1]!), step);
+  return fillGaps(starter, (_, index) => answers[gapNames(starter)[index]!]?.split('\n'));
+}
+
+function verdictOf(outcome: StepOutcome) {
+  const failed = firstFailure(outcome);
+  const cause = outcome.trouble?.message ?? (failed && `${failed.title}\n${failed.message}`);
+  const line = (outcome.trouble ?? failed)?.place?.line;
+  return { isDone: isDone(outcome), cause: cause?.replace(`.workshop/${basename(folder)}/`, ''), line };
+}
+
+async function verdictsOn(number: number, source: string) {
+  const step = STEPS[number - 1]!;
+  const files = new Map(STEPS.map((each) => [fileOf(each), each === step ? source : solutionOf(ROOT, each)]));
+  cpSync(join(ROOT, 'solutions'), join(ROOT, code), { recursive: true });
+  writeFileSync(join(ROOT, code, fileOf(step)), source);
+  const pageFiles = Object.fromEntries([...files].map(([name, text]) => [`steps/${name}`, text]));
+  const { own } = (await judge({ ...bench, steps: [step] }, { name: 'ann', path: 'ann', files })).steps[0]!;
+  const { text, place } = failureOf(own) ?? {};
+  return {
+    terminal: verdictOf(await runner.run(step)),
+    browser: verdictOf((await call<TestReport>('test', pageFiles, number)).outcome),
+    grader: { isDone: isDoneHere(own), cause: text, line: place && Number(place.split(':')[1]) },
+  };
+}
+
+const markedLine = (source: string) =>
+  source.split('\n').findIndex((line) => line.includes('// here')) + 1 || undefined;
+
+const isNewer = 'return !current || (update.version - current.version || update.writer - current.writer) > 0;';
+const merge = 'return incoming.filter((each) => isNewer(each, known.get(each.key)) && known.set(each.key, each));';
+const WHOLE = `function isNewer(update: Update, current: Update | undefined): boolean { // here\n  ${isNewer}\n}`;
+const DECAY = {
+  spread: 'return push(this.setup, this.hot.map((rumor) => rumor.update));',
+  hear: `this.learn(updates);
+    return updates.map(({ key, version, writer }) => {
+      const news = this.rumorAbout({ key, version, writer })?.fresh === true;
+      return { type: 'send', to: from, message: { type: 'feedback', key, version, writer, news } };
+    });`,
+};
+const COUNT = `const rumor = this.rumorAbout(feedback);
+  if (rumor) rumor.unnecessary = feedback.news ? 0 : rumor.unnecessary + 1;
+  this.hot = this.hot.filter(({ unnecessary }) => unnecessary < this.setup.k);`;
+
+test.each([
+  ['an unreached TODO', 4, written(4, { ...DECAY, judge: COUNT }), undefined],
+  ['two unreached TODOs', 4, written(4, DECAY).replace('this.judge(', `void ((feedback) => { ${COUNT} })(`), undefined],
+  [
+    'a string that only a bonus test throws',
+    4,
+    written(4, { ...DECAY, judge: `if (this.setup.decay !== 'feedback-counter') throw 'later';\n${COUNT}` }),
+    undefined,
+  ],
+  ['a thrown string', 3, written(3, { isNewer: "throw 'later';", merge }), "threw 'later'"],
+  ['a thrown object', 3, written(3, { isNewer: 'throw { code: 1 };', merge }), 'not an Error'],
+  ['a thrown null', 3, written(3, { isNewer: 'throw null;', merge }), 'not an Error'],
+  ['a thrown error', 3, written(3, { isNewer: "throw new Error('later'); // here" }), 'Error: later'],
+  [
+    'a missing export',
+    3,
+    written(3, { isNewer, merge }).replace('export function isNewer', 'function isNewer'),
+    'must export',
+  ],
+  ['an async callback', 3, written(3, { isNewer, merge: merge.replace('(each) =>', 'async $&') }), 'expected'],
+  [
+    'an await in a callback',
+    3,
+    written(3, { isNewer, merge: `${merge.replace('(each) =>', 'async $& await')} // here` }),
+    'uses a promise',
+  ],
+  [
+    'state that is kept between calls',
+    3,
+    `${written(3, { isNewer, merge: merge.replace('return', 'return news ??=') })}let news;`,
+    'expected',
+  ],
+  ['a function in its own gap', 3, written(3, { isNewer: WHOLE }), 'Delete lines'],
+  ['an exported function in its own gap', 3, written(3, { isNewer: `export ${WHOLE}`, merge }), 'Delete lines'],
+  [
+    'a method in its own gap',
+    4,
+    written(4, { spread: `private spread() { // here\n${DECAY.spread}\n}` }),
+    'Delete lines',
+  ],
+  ['an appended function', 3, `${written(3, { merge })}export ${WHOLE}`, 'move the body'],
+  ['a fenced function', 3, written(3, { isNewer: `\`\`\`ts\n${WHOLE}\n\`\`\`` }), 'Delete lines'],
+  ['a fenced body', 3, written(3, { isNewer: `\`\`\` // here\n${isNewer}\n\`\`\`` }), 'Markdown fence'],
+])('%s gets one verdict, cause and line', async (_, step, source, cause) => {
+  const { terminal, ...others } = await verdictsOn(step, source);
+  expect.soft(others).toEqual({ browser: terminal, grader: terminal });
+  expect(terminal).toEqual({
+    isDone: !cause,
+    cause: cause && expect.stringContaining(cause),
+    line: markedLine(source),
+  });
+});
+
+test.each([
+  `import { platform } from 'node:os'; // here\n${written(3, { isNewer: `platform();\n${isNewer}`, merge })}`,
+  written(3, { isNewer: `process.cwd(); // here\n${isNewer}`, merge }),
+])('code that needs Node is not done, and the browser says that it cannot run it (%#)', async (source) => {
+  const verdict = (cause: string) => ({
+    isDone: false,
+    cause: expect.stringContaining(cause),
+    line: markedLine(source),
+  });
+  expect(await verdictsOn(3, source)).toEqual({
+    terminal: verdict('not in the sandbox'),
+    browser: verdict('The browser edition cannot run'),
+    grader: verdict(source.includes('node:os') ? 'node:os' : 'process'),
+  });
+});
+
+test.each([
+  `${written(3, { merge })}function helper() {}\nfunction helper() {} // here`,
+  `${written(3, { merge })}const isNewer = 1; // here`,
+])('a name that is declared twice fails everywhere, without quoting the solution (%#)', async (source) => {
+  const { terminal, browser: inBrowser, grader } = await verdictsOn(3, source);
+  expect(terminal).toEqual({
+    isDone: false,
+    cause: expect.stringMatching(/^Syntax error: .*declared$/),
+    line: markedLine(source),
+  });
+  expect([inBrowser.cause, grader.cause]).toEqual([
+    expect.stringContaining('declared'),
+    expect.stringContaining('declared'),
+  ]);
+  expect(grader.line).toBe(terminal.line);
+});
