@@ -160,3 +160,11 @@ test.each([
   ]);
   expect(grader.line).toBe(terminal.line);
 });
+
+test.each(['export function helper() {}', "import type { NodeId } from '../../src/gossip/types.ts';"])(
+  '%s in a gap is done nowhere',
+  async (statement) => {
+    const verdicts = await verdictsOn(3, written(3, { isNewer: `${statement}\n${isNewer}`, merge }));
+    expect(Object.values(verdicts).map((verdict) => verdict.isDone)).toEqual([false, false, false]);
+  },
+);

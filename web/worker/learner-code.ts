@@ -1,5 +1,7 @@
 /** Compiles and loads the learner's files. No transformation moves a line, so stacks need no source map. */
 import { transform } from 'sucrase';
+import { bodyAround } from '../../src/course/content/code-outline.ts';
+import { blankText } from '../../src/course/content/without-comments.ts';
 import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
 import { applyOutputFilter } from '../../src/host/node/output.ts';
 import { noteLines } from '../../src/recording/events/event-recorder.ts';
@@ -103,6 +105,7 @@ function compile(path: string): Factory {
   const cached = compiled.get(path);
   if (cached?.source === source && cached.marksLines === marksLines) return cached.factory;
   try {
+    rejectNestedImports(source);
     const { code } = transform(source, { transforms: ['typescript', 'imports'], disableESTransforms: true });
     // The plain version is always compiled, because the added blocks would hide a redeclared parameter.
     let factory = createFactory(path, PARAMETERS, instrumentLoops(code));
@@ -113,5 +116,14 @@ function compile(path: string): Factory {
   } catch (error) {
     compileError = new CompileError(path, error);
     throw compileError;
+  }
+}
+
+/** Sucrase accepts `import` and `export` inside a function, but the terminal and the grader do not. */
+function rejectNestedImports(source: string): void {
+  const code = blankText(source);
+  for (const { index, 1: keyword } of code.matchAll(/^[ \t]*(import|export) +[\w{*;]/gm)) {
+    const body = bodyAround(code, index);
+    if (body !== undefined && body.end > index) throw new SyntaxError(`\`${keyword}\` is not allowed in a function`);
   }
 }

@@ -160,7 +160,7 @@ function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): 
   return { gap, hints: hintsForFile(ordered, files[`steps/${fileOf(step)}`]!) };
 }
 
-/** Such code may be correct in the terminal, so its error is no verdict. Safari has its own wording. */
+/** Code that uses Node's globals may pass in the terminal. Safari has its own wording. */
 function needsNode({ message = '', place }: Partial<Trouble> = {}): Trouble | undefined {
   const [, name] =
     /ReferenceError: (?:Can't find variable: )?(process|Buffer|global|setImmediate)\b/.exec(message) ?? [];

@@ -52,7 +52,7 @@ function bodyAfter(
   return { name, header, start, end: isClosed ? end : Math.max(start, code.indexOf(`\n${indent}}`, start)) };
 }
 
-/** With their parentheses. */
+/** A function's parameter list, with its parentheses. */
 export function parametersOf(code: string, body: Body | undefined): string {
   return body === undefined ? '' : code.slice(code.indexOf('(', body.header), code.lastIndexOf(')', body.start) + 1);
 }
@@ -85,7 +85,7 @@ export function startOfBlock(code: string, position: number): number {
   return 0;
 }
 
-function endOfBlock(code: string, position: number): number {
+export function endOfBlock(code: string, position: number): number {
   let depth = 0;
   for (let at = position; at < code.length; at++) {
     if (code[at] === '{') depth++;

@@ -1,5 +1,5 @@
 /** Recognizes an answer that was pasted with its function's header or a Markdown fence, and says what to delete. */
-import { bodiesOf, mentions, parametersOf, type Body } from './code-outline.ts';
+import { bodiesOf, bodyAround, endOfBlock, parametersOf, startOfBlock, type Body } from './code-outline.ts';
 import { readGaps, type GapState } from './gap-state.ts';
 import { gapsIn, lineAt } from './gaps.ts';
 import { blankComments, blankText } from './without-comments.ts';
@@ -7,11 +7,22 @@ import { blankComments, blankText } from './without-comments.ts';
 export interface PastedCode {
   readonly message: string;
   readonly line: number;
-  /** A second function beside the gap need not be why a test fails. */
-  readonly isInGap: boolean;
+  /** Only an `unused` function, outside the gap, cannot be why a test fails. */
+  readonly kind: 'in-gap' | 'conflicting' | 'unused';
+}
+
+/** A gap's function and a second one with its name. `fences` and `endMarker` are line numbers. */
+interface Duplicate {
+  readonly code: string;
+  readonly gap: GapState;
+  readonly original: Body;
+  readonly copy: Body;
+  readonly fences: readonly number[];
+  readonly endMarker: number;
 }
 
 const FENCE = /^\s*(?:`{3,}|~{3,})\w*\s*$/;
+const MAX_USES_TRIED = 50;
 const MAX_LINES_NAMED = 12;
 
 export function findPastedCode(source: string, given: string): PastedCode | undefined {
@@ -22,52 +33,65 @@ export function findPastedCode(source: string, given: string): PastedCode | unde
   for (const gap of readGaps(source, given)) {
     const bodies = bodiesOf(code, gap.name);
     if (bodies.length !== 2 || bodiesOf(blankText(given), gap.name).length !== 1) continue;
-    const marker = gapsIn(source).find(({ task }) => task === gap.task)?.from ?? 0;
-    const original = bodies.findLast(({ header }) => lineAt(code, header) < marker) ?? bodies[0]!;
-    const pasted = describeCopy(
-      code,
-      gap,
-      original,
-      bodies.find((body) => body !== original)!,
-      fences,
-    );
+    const { from = 0, lines = [] } = gapsIn(source).find(({ task }) => task === gap.task) ?? {};
+    const original = bodies.findLast(({ header }) => lineAt(code, header) < from) ?? bodies[0]!;
+    const other = bodies.find((body) => body !== original)!;
+    // Pasted code has any indentation, so only its braces tell where it ends.
+    const copy = { ...other, end: endOfBlock(code, other.start) };
+    const pasted = describeCopy({ code, gap, original, copy, fences, endMarker: from + lines.length });
     if (pasted !== undefined) return pasted;
   }
   if (fences.length === 0) return undefined;
   return {
     message: `A Markdown fence is not TypeScript. Delete ${nameLines(fences)}.`,
     line: fences[0]!,
-    isInGap: true,
+    kind: 'in-gap',
   };
 }
 
 /** Undefined if the second function may be a helper with the same name. */
-function describeCopy(
-  code: string,
-  { name, todo }: GapState,
-  original: Body,
-  copy: Body,
-  fences: readonly number[],
-): PastedCode | undefined {
-  const isInGap = copy.header > original.start && copy.header < original.end;
-  const around = code.slice(original.start, copy.header) + code.slice(copy.end, original.end);
-  const areTopLevel = [original, copy].every(({ header }) => /\S/.test(code[header]!));
-  if (isInGap ? mentions(around, name) > 0 : todo === undefined && !areTopLevel) return undefined;
+function kindOf({ code, gap, original, copy }: Duplicate): PastedCode['kind'] | undefined {
+  const uses = [...code.matchAll(new RegExp(String.raw`(?<![\w$]|[^.]\.)${gap.name}\b`, 'g'))]
+    .map(({ index }) => index)
+    .filter((at) => (at < copy.header || at > copy.end) && (at < original.header || at > original.start));
+  if (copy.header >= gap.start && copy.header < gap.end) {
+    const isCalledAt = (at: number): boolean => at < gap.end && bodyAround(code, at)?.header === original.header;
+    return uses.slice(0, MAX_USES_TRIED).some(isCalledAt) ? undefined : 'in-gap';
+  }
+  const scope = startOfBlock(code, copy.header);
+  if (scope === startOfBlock(code, original.header)) return 'conflicting';
+  if (scope !== 0 || uses.length > 0) return undefined;
+  // Outside its class, a method is a syntax error.
+  if (!/\b(?:function|const)\b/.test(code.slice(copy.header, copy.start))) return 'conflicting';
+  return gap.todo === undefined ? undefined : 'unused';
+}
 
+function describeCopy(duplicate: Duplicate): PastedCode | undefined {
+  const { code, gap, original, copy, fences, endMarker } = duplicate;
+  const { name, todo } = gap;
+  const kind = kindOf(duplicate);
+  if (kind === undefined) return undefined;
   const [line, opening, closing] = [lineAt(code, copy.header), lineAt(code, copy.start), lineAt(code, copy.end)];
   const originalLine = lineAt(code, original.header);
-  const header = Array.from({ length: opening - line + 1 }, (_, index) => line + index);
-  const hasOwnLines = /^ *\r?\n[^]*\n\s*$/.test(code.slice(copy.start, copy.end));
-  const extra = [...fences, ...(hasOwnLines ? [...header, closing] : []), ...(todo ? [todo.line] : [])];
-  const parameters = (body: Body): string => String(parametersOf(code, body).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g));
+  if (kind !== 'in-gap' && gap.state !== 'unwritten') {
+    const advice = `Keep the code that you want in the gap, and then delete lines ${line} to ${closing}.`;
+    return { message: `Lines ${originalLine} and ${line} both declare ${name}. ${advice}`, line, kind };
+  }
+  const wrapper = Array.from({ length: opening - line + 1 }, (_, index) => line + index);
+  // If the paste lacks its last brace, the matching one belongs to the provided code.
+  if (line > endMarker || closing < endMarker) wrapper.push(closing);
+  const body = code.slice(copy.start, copy.end).split('\n');
+  const hasOwnLines = body.length > 1 && (body[0]! + body.at(-1)!).trim() === '';
+  const extra = [...fences, ...(hasOwnLines ? wrapper : []), ...(todo ? [todo.line] : [])];
+  const parameters = (each: Body): string => String(parametersOf(code, each).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g));
   const sentences = [
     `Line ${line} declares ${name} a second time, but the gap takes only its body.`,
     hasOwnLines ? [] : 'Keep only the code between its braces.',
     extra.length === 0 ? [] : `Delete ${nameLines(extra)}.`,
-    isInGap ? [] : `Then move the body into the gap of the other ${name}${todo ? '' : ', in place of the code there'}.`,
+    kind === 'in-gap' ? [] : `Then move the body into the gap of the other ${name}.`,
     parameters(copy) === parameters(original) ? [] : `Use the parameter names of line ${originalLine}.`,
   ];
-  return { message: sentences.flat().join(' '), line, isInGap };
+  return { message: sentences.flat().join(' '), line, kind };
 }
 
 function nameLines(lines: readonly number[]): string {

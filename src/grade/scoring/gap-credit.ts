@@ -4,6 +4,7 @@
  */
 import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { fillGaps, findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
+import { findPastedCode } from '../../course/content/pasted-code.ts';
 import { fileOf, kindOf, type Step } from '../../course/content/steps.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
 import { findCause, withTodoAdvice } from '../../runner/tests/verdict.ts';
@@ -102,11 +103,12 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   // A preview without the solution leaves out the gaps that throw, so the grader must try that too.
   const kept = without(correct ?? untested, throwing);
   const withoutTries = await bestWithoutTries(attempt, kept, without(candidates, kept), run);
+  const isMisplaced = (findPastedCode(source, starter)?.kind ?? 'in-gap') !== 'in-gap';
   const shares = shareOfPoints(correct?.length ?? 0, count);
   return {
     points: Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares)),
     gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
-    ...(correct === undefined && candidates.length > 0 && { atLeast: true }),
+    ...((isMisplaced || (correct === undefined && candidates.length > 0)) && { atLeast: true }),
   };
 }
 

@@ -388,8 +388,11 @@ export class TestRunner {
     const error = errorOutsideTests(module, unhandledErrors);
     if (error === undefined) return undefined;
     const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
-    const inOwnFiles = unreadable === undefined && isInGeneratedCode(error) ? findSyntaxError(this.#root, this.#code, step) : undefined;
-    const known = unreadable ?? unreadableTests(this.#root, step) ?? inOwnFiles ?? doesNotParse(error, this.#root);
+    const parseError = doesNotParse(error, this.#root);
+    // An unclosed bracket is noticed only in the line that our plugin appends, which has no excerpt.
+    const isMisplaced = isInGeneratedCode(error) || (parseError?.isSyntax && parseError.excerpt === undefined);
+    const inOwnFiles = unreadable === undefined && isMisplaced ? findSyntaxError(this.#root, this.#code, step) : undefined;
+    const known = unreadable ?? unreadableTests(this.#root, step) ?? inOwnFiles ?? parseError;
     const testFiles = [testFileOf(step), checksFileOf(step)];
     const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
     const isInTests = trouble.diagnosis === undefined && testFiles.includes(trouble.place?.file ?? '');

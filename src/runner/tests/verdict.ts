@@ -20,7 +20,7 @@ export interface StepFile {
   readonly given: string;
   /** The names that the tests import from it. */
   readonly exports: readonly string[];
-  /** Without this, it is tested as written. */
+  /** A file without open gaps to fill is tested as written. */
   readonly partial?: PartialStep | undefined;
   /** A cause outside the file, such as work that was saved under another name. */
   readonly otherCause?: Trouble | undefined;
@@ -83,7 +83,7 @@ export function filledSource(partial: PartialStep | undefined): string | undefin
 export function findCause(file: StepFile, trouble?: Pick<Trouble, 'place'>): Trouble | undefined {
   const { path, source, given, exports, otherCause } = file;
   const pasted = findPastedCode(source, given);
-  const isPasteAtFault = trouble === undefined ? pasted?.isInGap : trouble.place?.file === path;
+  const isPasteAtFault = pasted?.kind !== 'unused' && (trouble === undefined || trouble.place?.file === path);
   if (pasted && isPasteAtFault) return { message: pasted.message, place: { file: path, line: pasted.line } };
   if (trouble !== undefined) return undefined;
 

@@ -33,10 +33,20 @@ test('does not mistake comments, strings or identifiers for promises', () => {
   expect(causeIn('let a;\nawait sleep(1);', [])).toMatchObject({ place: { line: 2 }, promise: true });
 });
 
-test('deleting the named lines of a pasted function leaves its body', () => {
+test('a helper with the name of an open gap is not taken for a pasted answer', () => {
+  const given = solutionOf(ROOT, ALL_STEPS[3]!);
+  const source = `${starterOf(given, 4, 2)}function judge() {\n}\n`;
+  expect(findPastedCode(source, given)?.kind).toBe('unused');
+  expect(findPastedCode(source.replace('return effects', 'return judge()'), given)).toBeUndefined();
+});
+
+test.each([
+  '```ts\nexport function isNewer(\nupdate, current,\n) {\nreturn true;\n}\n```',
+  '    function isNewer(update, current) {\nreturn true;\n}',
+  'function isNewer(update, current) {\nreturn true;',
+])('deleting the named lines of %j leaves its body', (pasted) => {
   const given = solutionOf(ROOT, ALL_STEPS[2]!);
-  const pasted = ['```ts', 'export function isNewer(', 'update, current,', ') {', 'return true;', '}', '```'];
-  const source = fillGaps(starterOf(given, 3, 0), ({ lines }, gap) => (gap === 0 ? [...pasted, ...lines] : undefined));
+  const source = fillGaps(starterOf(given, 3, 0), ({ lines }, gap) => (gap === 0 ? [pasted, ...lines] : undefined));
   const named = findPastedCode(source, given)!.message.split('Delete')[1]!.match(/\d+/g)!.map(Number);
   const kept = source.split('\n').filter((_, index) => !named.includes(index + 1));
   expect(kept.join('\n')).toBe(fillGaps(given, (_, gap) => (gap === 0 ? ['return true;'] : undefined)));
