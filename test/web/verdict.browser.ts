@@ -115,6 +115,14 @@ test.each([
     written(4, { spread: `private spread() { // here\n${DECAY.spread}\n}` }),
     'Delete lines',
   ],
+  [
+    'a function with its markers',
+    3,
+    written(3, {
+      isNewer: /export function isNewer[^]*?\n\}/.exec(written(3, { isNewer }))![0].replace('\n', ' // here\n'),
+    }),
+    'Delete lines 17, 18, 20 and 21.',
+  ],
   ['an appended function', 3, `${written(3, { merge })}export ${WHOLE}`, 'move the body'],
   ['a fenced function', 3, written(3, { isNewer: `\`\`\`ts\n${WHOLE}\n\`\`\`` }), 'Delete lines'],
   ['a fenced body', 3, written(3, { isNewer: `\`\`\` // here\n${isNewer}\n\`\`\`` }), 'Markdown fence'],

@@ -58,7 +58,7 @@ export class TrialsView {
       el(
         'div',
         {},
-        el('div', {}, el('b', {}, row.goal.label), el('span', { class: 'average' }, `average ${row.average}`)),
+        el('div', {}, row.goal.label, el('span', { class: 'average' }, `average ${row.average}`)),
         el('div', {}, marksOf(row), el('span', { class: classOf(row.isMet) }, row.tally)),
       );
     const cellOf = (row: GoalRow): HTMLElement =>

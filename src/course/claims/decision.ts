@@ -11,7 +11,7 @@ const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
   missed: (amount) => `missed ${counted(amount, 'node')}`,
   sent: (amount) => `took ${counted(amount, 'message')}`,
   falseDeaths: (amount) => `made ${counted(amount, 'mistake')}`,
-  allAware: (amount) => `needed until round ${amount}`,
+  allAware: (amount) => `took until round ${amount}`,
 };
 
 export interface Decision {

@@ -11,34 +11,34 @@ export interface PastedCode {
   readonly kind: 'in-gap' | 'conflicting' | 'unused';
 }
 
-/** A gap's function and a second one with its name. `fences` and `endMarker` are line numbers. */
+/** A gap's function and a second one with its name. The other fields are line numbers. */
 interface Duplicate {
   readonly code: string;
   readonly gap: GapState;
   readonly original: Body;
   readonly copy: Body;
   readonly fences: readonly number[];
-  readonly endMarker: number;
+  readonly markers: readonly number[];
 }
 
 const FENCE = /^\s*(?:`{3,}|~{3,})\w*\s*$/;
+const MARKER = /^\s*\/\/ --- your code (?:starts|ends) here/;
 const MAX_USES_TRIED = 50;
 const MAX_LINES_NAMED = 12;
 
 export function findPastedCode(source: string, given: string): PastedCode | undefined {
   const code = blankText(source);
-  const fences = blankComments(source)
-    .split('\n')
-    .flatMap((text, index) => (FENCE.test(text) ? index + 1 : []));
+  const fences = linesMatching(blankComments(source), FENCE);
+  const markers = linesMatching(source, MARKER);
   for (const gap of readGaps(source, given)) {
     const bodies = bodiesOf(code, gap.name);
     if (bodies.length !== 2 || bodiesOf(blankText(given), gap.name).length !== 1) continue;
-    const { from = 0, lines = [] } = gapsIn(source).find(({ task }) => task === gap.task) ?? {};
+    const { from = 0 } = gapsIn(source).find(({ task }) => task === gap.task) ?? {};
     const original = bodies.findLast(({ header }) => lineAt(code, header) < from) ?? bodies[0]!;
     const other = bodies.find((body) => body !== original)!;
     // Pasted code has any indentation, so only its braces tell where it ends.
     const copy = { ...other, end: endOfBlock(code, other.start) };
-    const pasted = describeCopy({ code, gap, original, copy, fences, endMarker: from + lines.length });
+    const pasted = describeCopy({ code, gap, original, copy, fences, markers });
     if (pasted !== undefined) return pasted;
   }
   if (fences.length === 0) return undefined;
@@ -54,7 +54,7 @@ function kindOf({ code, gap, original, copy }: Duplicate): PastedCode['kind'] | 
   const uses = [...code.matchAll(new RegExp(String.raw`(?<![\w$]|[^.]\.)${gap.name}\b`, 'g'))]
     .map(({ index }) => index)
     .filter((at) => (at < copy.header || at > copy.end) && (at < original.header || at > original.start));
-  if (copy.header >= gap.start && copy.header < gap.end) {
+  if (copy.header >= original.start && copy.header < gap.end) {
     const isCalledAt = (at: number): boolean => at < gap.end && bodyAround(code, at)?.header === original.header;
     return uses.slice(0, MAX_USES_TRIED).some(isCalledAt) ? undefined : 'in-gap';
   }
@@ -67,7 +67,7 @@ function kindOf({ code, gap, original, copy }: Duplicate): PastedCode['kind'] | 
 }
 
 function describeCopy(duplicate: Duplicate): PastedCode | undefined {
-  const { code, gap, original, copy, fences, endMarker } = duplicate;
+  const { code, gap, original, copy, fences, markers } = duplicate;
   const { name, todo } = gap;
   const kind = kindOf(duplicate);
   if (kind === undefined) return undefined;
@@ -78,8 +78,9 @@ function describeCopy(duplicate: Duplicate): PastedCode | undefined {
     return { message: `Lines ${originalLine} and ${line} both declare ${name}. ${advice}`, line, kind };
   }
   const wrapper = Array.from({ length: opening - line + 1 }, (_, index) => line + index);
-  // If the paste lacks its last brace, the matching one belongs to the provided code.
-  if (line > endMarker || closing < endMarker) wrapper.push(closing);
+  const ownMarkers = markers.filter((each) => each > line && each < closing);
+  // If the paste lacks its last brace, the matching one is provided code, below the gap's end marker.
+  if (ownMarkers.length % 2 === 0) wrapper.push(...ownMarkers, closing);
   const body = code.slice(copy.start, copy.end).split('\n');
   const hasOwnLines = body.length > 1 && (body[0]! + body.at(-1)!).trim() === '';
   const extra = [...fences, ...(hasOwnLines ? wrapper : []), ...(todo ? [todo.line] : [])];
@@ -92,6 +93,10 @@ function describeCopy(duplicate: Duplicate): PastedCode | undefined {
     parameters(copy) === parameters(original) ? [] : `Use the parameter names of line ${originalLine}.`,
   ];
   return { message: sentences.flat().join(' '), line, kind };
+}
+
+function linesMatching(text: string, pattern: RegExp): number[] {
+  return text.split('\n').flatMap((line, index) => (pattern.test(line) ? index + 1 : []));
 }
 
 function nameLines(lines: readonly number[]): string {

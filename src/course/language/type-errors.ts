@@ -126,7 +126,7 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
   [
     'type',
     /^Function lacks ending return|^A function whose declared type is neither/,
-    () => 'this function can end without `return`; return a value on every path, such as `[]` for no effects',
+    () => 'this function can end without `return`; return a value on every path, such as `[]` if it returns an array',
   ],
   [
     'type',

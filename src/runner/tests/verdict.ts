@@ -63,8 +63,10 @@ export async function judgeFile(file: StepFile, run: Runner, early: EarlyResults
 
   const hasFailed = outcome.trouble !== undefined || required(outcome).some((test) => !test.passed && !test.skipped);
   const cause = hasFailed ? findCause(file, outcome.trouble) : undefined;
-  const pasted = cause === undefined && outcome.gaps !== undefined ? findPastedCode(source, given) : undefined;
-  const warnings = [...markerProblems(source), ...(pasted ? [pasted.message] : []), ...(outcome.warnings ?? [])];
+  const pasted = hasFailed || outcome.gaps !== undefined ? findPastedCode(source, given) : undefined;
+  // Pasted code may bring its own markers, which its advice covers.
+  const problems = pasted === undefined ? markerProblems(source) : [pasted.message];
+  const warnings = [...problems.filter((text) => text !== cause?.message), ...(outcome.warnings ?? [])];
   return {
     ...outcome,
     tests: outcome.tests.map((test) => withTodoAdvice(test, gaps)),

@@ -123,8 +123,7 @@ describe('whatever the code does, there is a verdict', () => {
     const outcome = await inBody("if (fanout === 1) throw 'oops';\nif (fanout === 2) throw null;\nif (fanout === 3) throw { code: 7 };");
     expect(isDone(outcome)).toBe(false);
     const messages = outcome.tests.map(({ message }) => message);
-    // Vitest makes a text of null.
-    for (const thrown of ["'oops'", "'null'", '{ code: 7 }']) expect(messages).toContain(`the code threw ${thrown}, which is not an Error`);
+    for (const thrown of ["'oops'", 'null', '{ code: 7 }']) expect(messages).toContain(`the code threw ${thrown}, which is not an Error`);
   });
 
   test('an error in a node that is simulated is told with its line', () => expectLineInSimulatedNode(runner));
