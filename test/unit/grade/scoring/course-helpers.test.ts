@@ -27,7 +27,8 @@ test("reference code runs on the solutions' helpers, and a student's on their ow
   expect(stdout, stderr).not.toBe('');
   const { submissions } = JSON.parse(stdout);
   expect(submissions).toMatchObject([{ total: 10 }, { total: 10 }, { total: 0 }]);
-  expect(submissions[2].note).toBe(
+  expect(submissions[2].note.split('; ')).toEqual([
+    expect.stringContaining('02 earns at least 0 of 10 points'),
     '02: tested on the reference solutions of the earlier steps, which the submission lacks',
-  );
+  ]);
 });
