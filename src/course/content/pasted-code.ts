@@ -86,7 +86,7 @@ function describeCopy(duplicate: Duplicate): PastedCode | undefined {
   const extra = [...fences, ...(hasOwnLines ? wrapper : []), ...(todo ? [todo.line] : [])];
   const parameters = (each: Body): string => String(parametersOf(code, each).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g));
   const sentences = [
-    `Line ${line} declares ${name} a second time, but the gap takes only its body.`,
+    `${name} is declared a second time on line ${line}, but the gap takes only its body.`,
     hasOwnLines ? [] : 'Keep only the code between its braces.',
     extra.length === 0 ? [] : `Delete ${nameLines(extra)}.`,
     kind === 'in-gap' ? [] : `Then move the body into the gap of the other ${name}.`,
