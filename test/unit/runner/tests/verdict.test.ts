@@ -46,7 +46,7 @@ test.each([
   'function isNewer(update, current) {\nreturn true;',
 ])('deleting the named lines of %j leaves its body', (pasted) => {
   const given = solutionOf(ROOT, ALL_STEPS[2]!);
-  const source = fillGaps(starterOf(given, 3, 0), ({ lines }, gap) => (gap === 0 ? [pasted, ...lines] : undefined));
+  const source = fillGaps(starterOf(given, 3, 0), ({ lines }, gap) => (gap === 0 ? [...lines, pasted] : undefined));
   const named = findPastedCode(source, given)!.message.split('Delete')[1]!.match(/\d+/g)!.map(Number);
   const kept = source.split('\n').filter((_, index) => !named.includes(index + 1));
   expect(kept.join('\n')).toBe(fillGaps(given, (_, gap) => (gap === 0 ? ['return true;'] : undefined)));
