@@ -68,6 +68,13 @@ const screens = Number((await expectText('#tour-count', '1 of ')).split(' ').at(
 await run('matchMedia = () => ({ matches: true })');
 for (let number = 1; number <= screens; number++) {
   await expectText('#tour[data-state=ended] #tour-count', `${number} of `);
+  // The first press answers an attack or a decision that the reader has skipped.
+  const isDecision = await run('return document.querySelector("#tour .trial-goals") !== null');
+  const isAttack = await run('return document.querySelector("#tour-guesses").textContent.includes("Crash")');
+  if (isDecision || isAttack) {
+    await click('#tour-next');
+    await expectText('#tour[data-state=ended] #tour-outcome', isDecision ? 'meets the goals' : 'still reached');
+  }
   if (number < screens) await click('#tour-next');
 }
 assert.equal(await run('return document.body.dataset.errors'), '');
