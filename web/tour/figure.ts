@@ -24,7 +24,7 @@ interface Subject {
   readonly baseline?: Run | undefined;
   /** A goal's label, and the share of its limit that the run used. */
   readonly cost?: { readonly label: string; readonly share: number } | undefined;
-  /** It stays on its first frame. */
+  /** The picture stays on its first frame. */
   readonly isHeld: boolean;
   /** Called whenever the picture starts or stops. */
   readonly onChange: () => void;

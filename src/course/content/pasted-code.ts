@@ -7,11 +7,11 @@ import { blankComments, blankText } from './without-comments.ts';
 export interface PastedCode {
   readonly message: string;
   readonly line: number;
-  /** Only an `unused` function, outside the gap, cannot be why a test fails. */
+  /** An `unused` function is outside the gap and never called, so it does not explain a failure. */
   readonly kind: 'in-gap' | 'conflicting' | 'unused';
 }
 
-/** A gap's function and a second one with its name. The other fields are line numbers. */
+/** A gap's function and a second one with its name. `fences` and `markers` are line numbers. */
 interface Duplicate {
   readonly code: string;
   readonly gap: GapState;

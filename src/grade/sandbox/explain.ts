@@ -63,7 +63,7 @@ function mapOf(module: Compiled, map: string): SourceMap {
   return known;
 }
 
-/** The guest can forge any of these, so none may earn points by itself. */
+/** The guest can forge any message, so no classification may earn points by itself. */
 function classify(text: string): { message: string } & Pick<TestResult, 'failure'> {
   const message = clean(text);
   return { message, failure: classifyTodo(message) ?? classifySandboxErrors([message]) };

@@ -290,8 +290,10 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   if (bench.starters.get(file)!.includes(normalised(text))) return absent(bench, step, 'untouched', submission);
   const solutions = bench.copies.get(file)!;
   const starters = solutions.length === 0 ? knownStarters(ROOT, step, text) : [];
+  const exports = testedExports(ROOT, step);
+  const attempt = { step, source: text, starters, solutions, exports, rubric: rubricOf(bench, step) };
   const scoreOn = (modules: Modules): Promise<Marked> =>
-    scoreAttempt({ step, source: text, starters, solutions, exports: testedExports(ROOT, step), rubric: rubricOf(bench, step) }, async (source, only) => {
+    scoreAttempt(attempt, async (source, only) => {
       const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
       return explain(await runUnit(bench, cell, step, tested, only), tested);
     });
@@ -306,7 +308,15 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const refused = first.refusal ?? second.refusal;
   // Reports show the first run on a tie, but a failing earlier step keeps it from judging the gaps.
   const shown = first.points === second.points && first.gaps && second.gaps ? { ...first, gaps: second.gaps } : first;
-  const result: StepResult = { step: step.number, folder: step.folder, state: refused === undefined ? 'graded' : 'refused', own: { ...shown, atLeast: shown.points < POINTS ? second.atLeast : undefined }, reference: second };
+  // The run on the reference solutions decides whether the gaps could be judged.
+  const atLeast = shown.points < POINTS ? second.atLeast : undefined;
+  const result: StepResult = {
+    step: step.number,
+    folder: step.folder,
+    state: refused === undefined ? 'graded' : 'refused',
+    own: { ...shown, atLeast },
+    reference: second,
+  };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));
   const lacksEarlier = first.trouble !== undefined && missing.length > 0 && missing.every((name) => bench.reference.has(name));
   return lacksEarlier && refused === undefined ? { ...result, lacksEarlier } : result;

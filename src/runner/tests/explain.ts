@@ -30,11 +30,17 @@ export function* causes(error: VitestError): Generator<VitestError> {
 }
 
 /** Turns what a test threw into a message for the learner and a failure for the code that handles it. */
-export function classify(error: VitestError, { explanation, given }: FailureDetails = {}): { readonly message: string } & Pick<TestOutcome, 'failure' | 'explanation' | 'given'> {
+export function classify(
+  error: VitestError,
+  { explanation, given }: FailureDetails = {},
+): { readonly message: string } & Pick<TestOutcome, 'failure' | 'explanation' | 'given'> {
   const message = explain(error);
-  // The parts quote the learner's values, which must not control the terminal.
-  const parts = JSON.parse(JSON.stringify({ explanation, given }), (_, value) => (typeof value === 'string' ? printable(value) : value));
-  return { message, failure: classifyTodo(message), ...parts };
+  return { message, failure: classifyTodo(message), ...withPrintableStrings({ explanation, given }) };
+}
+
+/** A failure quotes the learner's values, which must not control the terminal. */
+function withPrintableStrings<T>(data: T): T {
+  return JSON.parse(JSON.stringify(data), (_, value) => (typeof value === 'string' ? printable(value) : value));
 }
 
 function explain(error: VitestError): string {
@@ -69,7 +75,10 @@ export function isInGeneratedCode({ name, message = '' }: VitestError): boolean 
 export function doesNotParse({ name, message = '' }: VitestError, root: string): Trouble | undefined {
   const error = parseErrorIn(printable(message), root);
   // The rest of the bundler's message quotes generated code, which may include the reference solution.
-  if (error === undefined && name === 'RolldownError') return { message: `Syntax error: ${printable(message).split('\n')[1]}`, isSyntax: true };
+  if (error === undefined && name === 'RolldownError') {
+    const [, reason] = printable(message).split('\n');
+    return { message: `Syntax error: ${reason}`, isSyntax: true };
+  }
   if (error === undefined) return undefined;
   const { what, file, line, column } = error;
   const place = { file: file.replaceAll('\\', '/'), line };

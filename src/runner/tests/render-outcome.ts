@@ -177,12 +177,16 @@ export function locationLines(
     const besides = [
       ...lostImport(message, place?.file),
       ...lost,
-      ...(inReference === undefined || lost.length > 0 ? [] : [`Thrown by the reference solution for ${inReference}. Does it need state that your code has not set?`]),
+      ...(inReference === undefined || lost.length > 0 ? [] : [describeReferenceError(inReference)]),
       ...fromEarlier(failure, caller ?? place, step),
     ];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }
   return lines;
+}
+
+function describeReferenceError(gap: string): string {
+  return `Thrown by the reference solution for ${gap}. Does it need state that your code has not set?`;
 }
 
 export function describeCycle([first, ...others]: readonly string[]): string {

@@ -181,7 +181,8 @@ export class TestRunner {
     };
     const judged = await judgeFile(
       file,
-      (filled, { onPass, onFailure }) => this.#runOnce(step, { ...options, source: filled ?? options.source, onPass, onFailure }),
+      (filled, { onPass, onFailure }) =>
+        this.#runOnce(step, { ...options, source: filled ?? options.source, onPass, onFailure }),
       { ...options, onPass: options.onPass && other?.isNeeded(step) ? undefined : options.onPass },
     );
     const editNotice = describeEditedTests(step, this.#editsOf(step));
@@ -391,7 +392,8 @@ export class TestRunner {
     const parseError = doesNotParse(error, this.#root);
     // An unclosed bracket is noticed only in the line that our plugin appends, which has no excerpt.
     const isMisplaced = isInGeneratedCode(error) || (parseError?.isSyntax && parseError.excerpt === undefined);
-    const inOwnFiles = unreadable === undefined && isMisplaced ? findSyntaxError(this.#root, this.#code, step) : undefined;
+    const inOwnFiles =
+      unreadable === undefined && isMisplaced ? findSyntaxError(this.#root, this.#code, step) : undefined;
     const known = unreadable ?? unreadableTests(this.#root, step) ?? inOwnFiles ?? parseError;
     const testFiles = [testFileOf(step), checksFileOf(step)];
     const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
