@@ -1,7 +1,7 @@
 /** The functions that contain a step's gaps, and the order in which to write them. */
 import { memoize } from '../../platform/text/memoize.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
-import { bodyAround } from './code-outline.ts';
+import { bodiesOf, bodyAround } from './code-outline.ts';
 import { gapsIn, lineAt, type Gap } from './gaps.ts';
 import { ALL_STEPS } from './steps.ts';
 import { blankText, withoutComments } from './without-comments.ts';
@@ -35,6 +35,13 @@ function commentAbove(lines: readonly string[], at: number): string {
 /** The functions with a gap, in the order of the file. */
 export function gapNames(code: string): string[] {
   return namedGaps(code).map(({ name }) => name);
+}
+
+/** A function or method with its header, even if the gap's markers were deleted. */
+export function findFunction(source: string, name: string): { line: number; text: string } | undefined {
+  const code = blankText(source);
+  const [body] = bodiesOf(code, name);
+  return body && { line: lineAt(code, body.header), text: source.slice(body.header, code.indexOf('}', body.end) + 1) };
 }
 
 /** Whether a gap's comment has a bonus task. The reference solves those, but not the ones that only a lesson has. */

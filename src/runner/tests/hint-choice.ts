@@ -1,4 +1,5 @@
 /** Chooses the gap to give hints for. Nothing here does I/O, so it also runs in a browser. */
+import { findFunction } from '../../course/content/gap-functions.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { parsePartialStep } from '../../course/source/partial-step.ts';
 import { holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
@@ -83,11 +84,4 @@ function contains(step: number, source: string, name: string, place: TestOutcome
   if (!place?.file.endsWith(fileOf(ALL_STEPS[step - 1]!))) return false;
   const found = findFunction(source, name);
   return found !== undefined && place.line >= found.line && place.line < found.line + found.text.split('\n').length;
-}
-
-/** Finds a function or method by its name and indentation, so it works even if the gap markers were deleted. */
-export function findFunction(source: string, name: string): { line: number; text: string } | undefined {
-  const pattern = String.raw`^([ \t]*)(?:(?:export|private|function|const) )*${name}\b.*\{\r?\n[^]*?^\1\}`;
-  const match = new RegExp(pattern, 'm').exec(source);
-  return match ? { line: source.slice(0, match.index).split('\n').length, text: match[0] } : undefined;
 }
