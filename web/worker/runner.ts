@@ -6,7 +6,7 @@ import { hintsOf } from '../../src/course/content/hints.ts';
 import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
-import { classifyTodo } from '../../src/host/failure/failure.ts';
+import { classifyMissingName, classifyTodo } from '../../src/host/failure/failure.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { tryApplication } from '../../src/runner/playback/try-application.ts';
@@ -36,6 +36,8 @@ import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks }
 import { compare, measure, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
+
+const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
 let isCancelled = false;
 
@@ -160,11 +162,10 @@ function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): 
   return { gap, hints: hintsForFile(ordered, files[`steps/${fileOf(step)}`]!) };
 }
 
-/** Code that uses Node's globals may pass in the terminal. Safari has its own wording. */
-function needsNode({ message = '', place }: Partial<Trouble> = {}): Trouble | undefined {
-  const [, name] =
-    /ReferenceError: (?:Can't find variable: )?(process|Buffer|global|setImmediate)\b/.exec(message) ?? [];
-  return name === undefined ? undefined : { message: describeNodeOnly(name), place };
+/** Code that uses Node's globals may pass in the terminal. */
+function needsNode({ missing, place }: Partial<Trouble> = {}): Trouble | undefined {
+  if (missing?.kind !== 'variable' || !NODE_GLOBALS.includes(missing.name)) return undefined;
+  return { message: describeNodeOnly(missing.name), place };
 }
 
 function troubleOf(error: unknown): Trouble {
@@ -172,5 +173,6 @@ function troubleOf(error: unknown): Trouble {
     return { message: error.message, isSyntax: true, place: { file: error.path, line: 1 } };
   if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.` };
   const stack = error instanceof Error ? error.stack : undefined;
-  return { message: String(error), failure: classifyTodo(String(error)), place: placeIn(stack ?? '', '/steps', ROOT) };
+  const [message, place] = [String(error), placeIn(stack ?? '', '/steps', ROOT)];
+  return { message, place, failure: classifyTodo(message), missing: classifyMissingName(message) };
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { MissingName } from '../../host/failure/failure.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { knownStarters } from './edition.ts';
@@ -7,15 +8,17 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, labelOf } from '../content/steps.ts';
 import { findImports } from './imports.ts';
 
-/**
- * "Organise imports" on save takes away the imports that a starter does not use yet. Then right code
- * meets a name that is not there any more, and this says where it was.
- */
-export function lostImport(message: string, file: string | undefined): string[] {
-  const name = /ReferenceError: (\w+) is not defined/.exec(message)?.[1];
+/** Says how to restore a name that a starter provided. `file` is where the code used it. */
+export function adviceOnMissing(missing: MissingName | undefined, file?: string, root = ROOT): string[] {
+  if (missing === undefined) return [];
+  return missing.kind === 'method' ? lostMethod(missing.name, root) : lostImport(missing.name, file, root);
+}
+
+/** On save, "Organize Imports" removes the imports that a starter does not use yet. */
+function lostImport(name: string, file: string | undefined, root: string): string[] {
   const step = ALL_STEPS.find((each) => file?.endsWith(fileOf(each)));
-  if (name === undefined || step === undefined) return [];
-  const solution = solutionIfGiven(ROOT, step) ?? '';
+  if (step === undefined) return [];
+  const solution = solutionIfGiven(root, step) ?? '';
   const lost = findImports(solution).find(({ bindings }) => bindings.some(({ local }) => local === name));
   return lost === undefined ? [] : [`Your editor may have removed this import on save. Add it back: ${solution.slice(lost.start, lost.end)};`];
 }
@@ -23,9 +26,7 @@ export function lostImport(message: string, file: string | undefined): string[] 
 const INTERFACE = /^(?:export )?interface .*\{\s*$[^]*?^\}/gm;
 
 /** A step that was rewritten from an empty file passes its own tests without the methods that only later steps call. */
-export function lostMethod(message: string, root = ROOT): string[] {
-  const name = /\.(\w+)\)? is not a function/.exec(message)?.[1];
-  if (name === undefined) return [];
+function lostMethod(name: string, root: string): string[] {
   const provided = new RegExp(`^(?:  |export function )${name}\\(.*\\{$`, 'm');
   // A call of the earlier step's method with the same name does not define it.
   const defined = new RegExp(`(?<![\\w.])${name}\\b`);

@@ -28,11 +28,11 @@ const ADDED_IN: readonly (readonly [version: number, failure: RegExp])[] = [
 ];
 
 /**
- * Finds a limitation of the sandbox among a run's error messages. Only text leaves the sandbox, so this is the one
+ * Finds a limitation of the sandbox in an error message. Only text leaves the sandbox, so this is the one
  * place that reads it. The sandbox's own errors are matched by the constants they are built from.
  */
-export function classifySandboxErrors(messages: readonly string[]): SandboxFailure | undefined {
-  const text = messages.join(' ').replaceAll(/\s+/g, ' ');
+export function classifySandboxError(message: string): SandboxFailure | undefined {
+  const text = message.replaceAll(/\s+/g, ' ');
   if (text.includes(CONFLICT)) return { kind: 'merge-conflict' };
   if (text.includes(NOT_HANDED_IN)) return { kind: 'missing-import' };
   const [version] = ADDED_IN.find(([added, pattern]) => added > NODE_MAJOR && pattern.test(text)) ?? [];

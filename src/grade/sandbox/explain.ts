@@ -7,7 +7,7 @@ import { explanationText, partOf } from '../../runner/tests/explanation.ts';
 import type { RunResult, TestResult } from '../result.ts';
 import { describeError } from '../../host/failure/describe.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
-import { classifySandboxErrors } from './classify-errors.ts';
+import { classifySandboxError } from './classify-errors.ts';
 
 const MOST_MESSAGE = 2500;
 
@@ -66,7 +66,7 @@ function mapOf(module: Compiled, map: string): SourceMap {
 /** The guest can forge any message, so no classification may earn points by itself. */
 function classify(text: string): { message: string } & Pick<TestResult, 'failure'> {
   const message = clean(text);
-  return { message, failure: classifyTodo(message) ?? classifySandboxErrors([message]) };
+  return { message, failure: classifyTodo(message) ?? classifySandboxError(message) };
 }
 
 /** Text from a stranger, not too long, and without replays that need a file we do not have. */

@@ -38,6 +38,20 @@ export function classifyTodo(thrown: string): TodoFailure | undefined {
   return match === null ? undefined : { kind: 'todo', step: Number(match[1]), text: match[0] };
 }
 
+/** A name that the code used, but that does not exist. */
+export interface MissingName {
+  readonly kind: 'variable' | 'method';
+  readonly name: string;
+}
+
+/** Engines report these only as text, and Safari has its own wording. Call this where the error is caught. */
+export function classifyMissingName(thrown: string): MissingName | undefined {
+  const variable = /ReferenceError: (?:(\w+) is not defined|Can't find variable: (\w+))/.exec(thrown);
+  if (variable !== null) return { kind: 'variable', name: variable[1] ?? variable[2]! };
+  const method = /\.(\w+)\)? is not a function/.exec(thrown);
+  return method === null ? undefined : { kind: 'method', name: method[1]! };
+}
+
 /** Whether an error message is itself a TODO, possibly one the learner wrote, rather than a message quoting one. */
 export function isBareTodo(thrown: string): boolean {
   return thrown.startsWith('TODO ');

@@ -14,7 +14,8 @@ import { checkSize } from '../../course/scenario/size-limits.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { record, type RecordedRun } from './record.ts';
 import { keepSpareRecorder } from './spare-recorder.ts';
-import { lostImport, lostMethod } from '../../course/source/lost-import.ts';
+import { classifyMissingName } from '../../host/failure/failure.ts';
+import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../terminal/printable.ts';
 import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 
@@ -117,8 +118,8 @@ export function tellAbout({ film, fault, note, printed }: RecordedRun, shown: bo
   if (fault !== undefined && !shown) lines.push(line(`Nothing to show: ${fault.sentence}`));
   if (fault === undefined && film?.frames.length === 1) lines.push(line('Nothing to show: nothing happens in this run. Does the scenario include a write?'));
   if (fault?.place !== undefined) lines.push(line(`  at ${fault.place}`));
-  if (fault !== undefined) lines.push(...lostMethod(fault.sentence).map((each) => line(`  ${each}`)));
-  if (fault !== undefined) lines.push(...lostImport(fault.sentence, fault.place?.replace(/:\d+$/, '')).map((each) => line(`  ${each}`)));
+  const advice = adviceOnMissing(fault && classifyMissingName(fault.sentence), fault?.place?.replace(/:\d+$/, ''));
+  lines.push(...advice.map((each) => line(`  ${each}`)));
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);
 }
 

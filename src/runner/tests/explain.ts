@@ -7,7 +7,7 @@ import type { EarlyFailure } from './heartbeat.ts';
 import type { FailureDetails, TestOutcome, Trouble } from './outcome.ts';
 import { printable } from '../../terminal/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
-import { classifyTodo } from '../../host/failure/failure.ts';
+import { classifyMissingName, classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';
 
 /** A failure that is told before its run is over. */
@@ -33,9 +33,10 @@ export function* causes(error: VitestError): Generator<VitestError> {
 export function classify(
   error: VitestError,
   { explanation, given }: FailureDetails = {},
-): { readonly message: string } & Pick<TestOutcome, 'failure' | 'explanation' | 'given'> {
+): { readonly message: string } & Pick<TestOutcome, 'failure' | 'missing' | 'explanation' | 'given'> {
   const message = explain(error);
-  return { message, failure: classifyTodo(message), ...withPrintableStrings({ explanation, given }) };
+  const missing = classifyMissingName(message);
+  return { message, failure: classifyTodo(message), missing, ...withPrintableStrings({ explanation, given }) };
 }
 
 /** A failure quotes the learner's values, which must not control the terminal. */

@@ -1,7 +1,7 @@
 import type { Place } from '../../course/source/stack-location.ts';
 import type { PartialStep } from '../../course/source/partial-step.ts';
 import type { Diagnosis } from '../../course/source/diagnosis.ts';
-import type { Failure } from '../../host/failure/failure.ts';
+import type { Failure, MissingName } from '../../host/failure/failure.ts';
 import type { CardField } from '../../recording/cards/card.ts';
 import type { FailingEvent } from '../../recording/events/failing-event.ts';
 import type { ReplicaFrame } from '../../recording/replicas/frame.ts';
@@ -62,6 +62,7 @@ export interface TestOutcome extends FailureDetails {
   /** The explanation of a failure: a few lines for the learner. */
   readonly message?: string;
   readonly failure?: Failure;
+  readonly missing?: MissingName;
   /** It did not run, because of `.only`, `.skip` or `.todo`. */
   readonly skipped?: true;
   /** Its check has lost its title in the specification. */
@@ -101,6 +102,7 @@ export interface Trouble {
   readonly diagnosis?: Diagnosis;
   readonly inStep?: number;
   readonly failure?: Failure;
+  readonly missing?: MissingName;
   /** A reset of the step would mend it. */
   readonly reset?: true;
   /** The tests were under way, and had to be stopped. */

@@ -1,6 +1,6 @@
 import { join, line, plural, type Line, textOf } from '../../terminal/line.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { lostImport, lostMethod } from '../../course/source/lost-import.ts';
+import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationText, FURTHER_CASE, INDENT, partOf, type Explanation } from './explanation.ts';
 import { firstFailure, furtherTasks, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
@@ -114,14 +114,15 @@ function listed(names: readonly string[]): string {
 }
 
 /** Why the tests could not be run. */
-export function troubleLines(step: number, { message, place, reset, failure, excerpt }: Trouble, telling: Telling = {}): Line[] {
+export function troubleLines(step: number, trouble: Trouble, telling: Telling = {}): Line[] {
+  const { message, place, reset, excerpt } = trouble;
   if (excerpt !== undefined && place !== undefined) {
     const lines = (text: string, at?: Place): Line[] => explanation(text, at, telling).slice(0, -1);
     const [heading, located] = [lines(message), lines(message, place)];
     return [...heading, ...excerptLines(place.line, excerpt, telling.width), ...located.slice(heading.length), line(`    ${PRIMER}`, 'dim'), BLANK];
   }
   const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
-  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling, failure);
+  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling, trouble);
 }
 
 /** A line of code with a caret below it. A long line is cut on either side of the caret, because it must not wrap. */
@@ -138,8 +139,8 @@ function excerptLines(number: number, { text, column }: NonNullable<Trouble['exc
 }
 
 /** A failure message, and the line of the learner's code that threw. */
-export function explanation(message: string, place: Place | undefined, telling: Telling = {}, failure?: Failure): Line[] {
-  return [...messageLines(message, telling.width ?? Infinity), ...locationLines({ message, place, failure }, telling), BLANK];
+export function explanation(message: string, place: Place | undefined, telling: Telling = {}, cause?: Trouble): Line[] {
+  return [...messageLines(message, telling.width ?? Infinity), ...locationLines({ ...cause, place }, telling), BLANK];
 }
 
 /** An event that wraps is indented, so that it does not read as two. */
@@ -163,7 +164,7 @@ export function shorterGivens(given: readonly string[], width: number): Line[][]
 
 /** Where a failure happened, and whether an earlier step or a lost import caused it. */
 export function locationLines(
-  { message = '', place, failure, inReference }: Pick<TestOutcome, 'message' | 'place' | 'failure' | 'inReference'>,
+  { missing, place, failure, inReference }: Pick<TestOutcome, 'missing' | 'place' | 'failure' | 'inReference'>,
   { width = Infinity, step }: Telling,
 ): Line[] {
   const lines: Line[] = [];
@@ -173,9 +174,8 @@ export function locationLines(
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
   if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
   if (step !== undefined) {
-    const lost = lostMethod(message);
+    const lost = adviceOnMissing(missing, place?.file);
     const besides = [
-      ...lostImport(message, place?.file),
       ...lost,
       ...(inReference === undefined || lost.length > 0 ? [] : [describeReferenceError(inReference)]),
       ...fromEarlier(failure, caller ?? place, step),

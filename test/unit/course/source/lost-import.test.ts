@@ -1,9 +1,17 @@
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lostImport, lostMethod } from '../../../../src/course/source/lost-import.ts';
+import { classifyMissingName } from '../../../../src/host/failure/failure.ts';
+import { adviceOnMissing } from '../../../../src/course/source/lost-import.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+
+const lostImport = (message: string, file?: string) => adviceOnMissing(classifyMissingName(message), file);
+const lostMethod = (message: string, root: string) => adviceOnMissing(classifyMissingName(message), undefined, root);
+
+test("Safari's wording gets the same advice", () => {
+  expect(lostImport("ReferenceError: Can't find variable: selectPeers", '02-push/push.ts')[0]).toContain('Add it back');
+});
 
 test('a name that the starter imported is told with its import', () => {
   expect(lostImport('ReferenceError: selectPeers is not defined', 'steps/02-push/push.ts')).toEqual([
