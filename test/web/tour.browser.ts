@@ -49,6 +49,11 @@ async function reach(page: Page, number: number): Promise<void> {
   await page.waitForSelector(`#tour[data-state=ended] #tour-count:text-matches("^${number} ")`);
 }
 
+async function pressFor(page: Page, key: string, screen: number): Promise<void> {
+  await page.keyboard.press(key);
+  await reach(page, screen);
+}
+
 test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whatever the saved code', async (viewport) => {
   const page = await openPhone('#home', ['export function selectPeers('], viewport);
   const stored = () => page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
@@ -88,10 +93,9 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.reload();
   await expectText(page, '#tour-verdict', 'You guessed about 50. The answer is under 20.');
   // A key that arrives before a picture has ended only finishes that picture.
-  for (const [key, screen] of Object.entries({ PageDown: 11, ArrowRight: 12, ArrowLeft: 11 })) {
-    await page.keyboard.press(key);
-    await reach(page, screen);
-  }
+  await pressFor(page, 'PageDown', 11);
+  await pressFor(page, 'ArrowRight', 12);
+  await pressFor(page, 'ArrowLeft', 11);
   await page.goBack();
   await reach(page, 12);
 
@@ -103,6 +107,11 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await expectText(page, '#tour figure', 'over the limit');
   await page.locator('#tour-slider').fill('3');
   await expectText(page, '#tour-verdict', 'This meets the goal');
+  await reach(page, 23);
+  await pressFor(page, 'PageDown', 24);
+  await pressFor(page, 'ArrowLeft', 23);
+  await pressFor(page, 'ArrowLeft', 22);
+  await pressFor(page, 'PageDown', 23);
   await page.reload();
   await expectText(page, '#tour-value', '4 in a row');
   await axeIn(page);

@@ -135,14 +135,14 @@ function move(by: number, choice?: string): void {
 export function showScreen(screen: Screen | undefined): void {
   const { choice } = currentRoute();
   if (screen === shown?.screen && choice === shown?.choice) return;
-  const isNew = screen !== shown?.screen;
+  const previous = shown?.screen;
   if (shown?.screen.decision) trialsOf(shown.screen.decision).stop();
   shown = undefined;
   for (const figure of figures) figure.clear();
   if (screen === undefined) return;
   choices.set(screen, choice);
   showPlace(screen, choice);
-  if (isNew) showText(screen);
+  if (screen !== previous) showText(screen, previous);
   void play({ screen, choice, value: showSlider(screen, choice), status: 'loading' });
 }
 
@@ -167,7 +167,7 @@ function showPlace(screen: Screen, choice: string | undefined): void {
   byId('tour-more').hidden = isLast(screen) || SCREENS[index + 1]!.chapter === chapter;
 }
 
-function showText(screen: Screen): void {
+function showText(screen: Screen, previous: Screen | undefined): void {
   const { text, guesses, attributes, decision, options } = screen;
   byId('tour-figures').replaceChildren(...screen.figures.map((_, index) => figures[index]!.element));
   byId('tour-text').replaceChildren(
@@ -185,7 +185,9 @@ function showText(screen: Screen): void {
   byId('tour-next').textContent = isLast(screen) ? 'Write it yourself' : onward;
   // In a frame, focusing would take the keyboard from the page around it.
   const ownsKeyboard = window === window.top || document.hasFocus();
-  const control = decision ? slider : byId('tour-next');
+  // On the way back, another press of Left must not change the reader's value.
+  const isGoingBack = previous !== undefined && previous === SCREENS[SCREENS.indexOf(screen) + 1];
+  const control = decision && !isGoingBack ? slider : byId('tour-next');
   if (ownsKeyboard && document.activeElement !== byId('tour-back')) control.focus({ preventScroll: true });
 }
 
