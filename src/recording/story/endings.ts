@@ -185,12 +185,17 @@ function describeDetected({ crashes, live }: RunFacts): string[] {
   return [`By round ${round}, all ${live} live nodes know that ${names} ${nodes.length === 1 ? 'is' : 'are'} dead.`];
 }
 
-function describeSurvival({ followed: [subject], frames, refutations, hidesCauses }: Recording): string {
+function describeSurvival({ followed: [subject], frames, refutations, hidesCauses, scenario }: Recording): string {
   if (subject !== undefined && hidesCauses !== true) {
     const { length } = refutations.filter(({ node }) => node === subject);
     if (frames.some((frame) => isDown(frame, subject))) {
       return `Node ${subject} is back after its crash, and no live node considers it dead.`;
     }
+    const restart = scenario.faults.findLast(
+      (fault) => fault.type === 'restart' && fault.node === subject && fault.at < frames.length,
+    );
+    if (restart && length === 0)
+      return `Node ${subject} restarted in round ${restart.at}, and no live node was declared dead.`;
     if (length > 0) return `Node ${subject} refuted ${counted(length, 'suspicion')} and was never declared dead.`;
   }
   return 'No live node was declared dead.';

@@ -389,7 +389,8 @@ function rulesFor(trace: Event[], scenario: Scenario, round: number): Rule[] {
       },
     ],
     ['Node # refuted .* never declared dead', (peer) => ever('believes', { peer, belief: 'dead' }).length === 0],
-    ['No live node was declared dead', () => now.wronged === 0 && now.falselyDead === 0],
+    ['Node # restarted in round #', (node, round) => ever('restarted', { node, round }).length > 0],
+    ['[Nn]o live node was declared dead', () => now.wronged === 0 && now.falselyDead === 0],
     [
       'floods the network: it sends # (\\S+) messages',
       (count, kind) => ever('round').some((event) => all('sent', { round: event.round, kind }).length === count),
