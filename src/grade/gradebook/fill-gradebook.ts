@@ -109,7 +109,7 @@ export function fill(
       else absent.push(name);
     } else if (columns.editable !== undefined && NO.test(row[columns.editable]?.text ?? ''))
       skipped.push(`${nameIn(row, columns)} (the grade is locked or overridden in Moodle)`);
-    else if (result.total === null) skipped.push(`${name} (could not be read)`);
+    else if (result.total === null) skipped.push(`${name} (could not be scored)`);
     else if (![NO_SCORE, SCORE, BLACKBOARD_STATUS].some((pattern) => pattern.test(previous)))
       skipped.push(`${name} (the gradebook says ${previous})`);
     else {

@@ -67,7 +67,7 @@ test('fills one Canvas column, matches names without separators, and skips excus
     count: 1,
     column: 'Gossip (78)',
     outOf: undefined,
-    skipped: ['müllerjürgen (the gradebook says EX)', 'oneillcid (could not be read)'],
+    skipped: ['müllerjürgen (the gradebook says EX)', 'oneillcid (could not be scored)'],
   });
 });
 
