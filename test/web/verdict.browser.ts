@@ -124,6 +124,20 @@ test.each([
     'Delete lines 17, 18, 20 and 21.',
   ],
   ['an appended function', 3, `${written(3, { merge })}export ${WHOLE}`, 'move the body'],
+  [
+    'an arrow function without braces',
+    3,
+    written(3, { isNewer: 'const isNewer = (a, b) => !b; // here' }),
+    'its header',
+  ],
+  [
+    'a second copy of the file',
+    3,
+    written(3, {}) + written(3, { isNewer, merge }).replace(/^import .*/m, '$& // here'),
+    'Delete lines 1 to',
+  ],
+  ['a function in another gap', 3, written(3, { merge: `export ${WHOLE}\n${merge}` }), 'move the body'],
+  ['a fence after code', 3, written(3, { isNewer: `${isNewer}\`\`\` // here` }), 'Remove the backticks'],
   ['a fenced function', 3, written(3, { isNewer: `\`\`\`ts\n${WHOLE}\n\`\`\`` }), 'Delete lines'],
   ['a fenced body', 3, written(3, { isNewer: `\`\`\` // here\n${isNewer}\n\`\`\`` }), 'Markdown fence'],
 ])('%s gets one verdict, cause and line', async (_, step, source, cause) => {

@@ -66,7 +66,8 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
 }
 
 async function addProblems(lesson: Lesson, report: TestReport, isCurrent: () => boolean): Promise<void> {
-  if (report.outcome.trouble?.isSyntax && isPageWhole()) return;
+  const { isPasted, isSyntax } = report.outcome.trouble ?? {};
+  if (isPasted || (isSyntax && isPageWhole())) return;
   const problems = await language.call('problems', currentFiles(), lesson.path).catch(() => []);
   if (isCurrent()) showProblems(lesson, report, problems);
 }

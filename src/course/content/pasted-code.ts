@@ -1,6 +1,7 @@
 /** Recognizes an answer that was pasted with its function's header or a Markdown fence, and says what to delete. */
-import { bodiesOf, bodyAround, endOfBlock, parametersOf, startOfBlock, type Body } from './code-outline.ts';
-import { readGaps, type GapState } from './gap-state.ts';
+import { bodiesOf, bodyAround, endOfBlock, mentions, parametersOf, startOfBlock, type Body } from './code-outline.ts';
+import { gapNames } from './gap-functions.ts';
+import { isUnwritten, readGaps, type GapState } from './gap-state.ts';
 import { gapsIn, lineAt } from './gaps.ts';
 import { blankComments, blankText } from './without-comments.ts';
 
@@ -22,16 +23,26 @@ interface Duplicate {
 }
 
 const FENCE = /^\s*(?:`{3,}|~{3,})\w*\s*$/;
+const TRAILING_FENCE = /[;})]\s*```\s*$/;
 const MARKER = /^\s*\/\/ --- your code (?:starts|ends) here/;
 const MAX_USES_TRIED = 50;
 const MAX_LINES_NAMED = 12;
 
 export function findPastedCode(source: string, given: string): PastedCode | undefined {
   const code = blankText(source);
+  const secondFile = findSecondFile(source, given);
+  if (secondFile !== undefined) return secondFile;
+  const [trailing] = linesMatching(blankComments(source), TRAILING_FENCE);
+  if (trailing !== undefined) {
+    const message = `A Markdown fence is not TypeScript. Remove the backticks at the end of line ${trailing}.`;
+    return { message, line: trailing, kind: 'in-gap' };
+  }
   const fences = linesMatching(blankComments(source), FENCE);
   const markers = linesMatching(source, MARKER);
   for (const gap of readGaps(source, given)) {
     const bodies = bodiesOf(code, gap.name);
+    const arrow = bodies.length === 1 ? findBracelessCopy(code, gap) : undefined;
+    if (arrow !== undefined) return arrow;
     if (bodies.length !== 2 || bodiesOf(blankText(given), gap.name).length !== 1) continue;
     const { from = 0 } = gapsIn(source).find(({ task }) => task === gap.task) ?? {};
     const original = bodies.findLast(({ header }) => lineAt(code, header) < from) ?? bodies[0]!;
@@ -49,8 +60,52 @@ export function findPastedCode(source: string, given: string): PastedCode | unde
   };
 }
 
+/** A second copy of the file repeats its opening, usually an import, below some code, and declares every gap again. */
+function findSecondFile(source: string, given: string): PastedCode | undefined {
+  const code = blankText(source);
+  const firstExport = code.search(/^export /m);
+  const [opening = 'import'] = /^(?:import|export \w+ \w+)/m.exec(blankText(given)) ?? [];
+  const openings = [...code.matchAll(new RegExp(`^[ \t]*${opening} `, 'gm'))];
+  const start = openings.find(({ index }) => index > firstExport)?.index;
+  if (start === undefined || firstExport === -1) return undefined;
+  const names = gapNames(given);
+  const isRepeated = (name: string): boolean => bodiesOf(code, name).length > bodiesOf(blankText(given), name).length;
+  if (names.length === 0 || !names.every(isRepeated)) return undefined;
+
+  const line = lineAt(code, start);
+  const end = code.slice(0, start).trimEnd().length;
+  const [first, second] = [`lines 1 to ${lineAt(code, end)}`, `everything below line ${lineAt(code, end)}`];
+  const [above, below] = [source.slice(0, end), source.slice(end)];
+  // Deleting one half is safe only if the other has all of the provided code.
+  const exports = blankText(given).match(/^export \w+ \w+/gm) ?? [];
+  const areWhole = exports.every((each) => above.includes(each) && below.includes(each));
+  let advice = `Keep one copy: delete either ${first}, or ${second}.`;
+  if (!areWhole || startOfBlock(code, start) !== 0)
+    advice = "Undo the paste, and copy only each function's body into its gap.";
+  else if (isUnwritten(above, given)) advice = `Delete ${first}, whose gaps are empty.`;
+  else if (isUnwritten(below, given)) advice = `Delete ${second}, where the gaps are empty.`;
+  return { message: `A second copy of this file starts on line ${line}. ${advice}`, line, kind: 'conflicting' };
+}
+
+/** An arrow function with the gap's name, which returns an expression and is never used. */
+function findBracelessCopy(code: string, { name, start, end }: GapState): PastedCode | undefined {
+  const inGap = code.slice(start, end);
+  if (mentions(inGap, name) !== 1) return undefined;
+  const header = new RegExp(String.raw`\b(?:export )?const ${name}\b[^=;]*= *\([^()]*\)[^=;()]*=>(?!\s*\{)`).exec(
+    inGap,
+  );
+  if (header === null) return undefined;
+  const line = lineAt(code, start + header.index);
+  const advice = 'Delete its header, up to and including `=>`, and put `return` directly before the expression.';
+  return { message: `${describeSecond(name, line)} ${advice}`, line, kind: 'in-gap' };
+}
+
+function describeSecond(name: string, line: number): string {
+  return `${name} is declared a second time on line ${line}, but the gap takes only its body.`;
+}
+
 /** Undefined if the second function may be a helper with the same name. */
-function kindOf({ code, gap, original, copy }: Duplicate): PastedCode['kind'] | undefined {
+function kindOf({ code, gap, original, copy, markers }: Duplicate): PastedCode['kind'] | undefined {
   const uses = [...code.matchAll(new RegExp(String.raw`(?<![\w$]|[^.]\.)${gap.name}\b`, 'g'))]
     .map(({ index }) => index)
     .filter((at) => (at < copy.header || at > copy.end) && (at < original.header || at > original.start));
@@ -60,10 +115,13 @@ function kindOf({ code, gap, original, copy }: Duplicate): PastedCode['kind'] | 
   }
   const scope = startOfBlock(code, copy.header);
   if (scope === startOfBlock(code, original.header)) return 'conflicting';
-  if (scope !== 0 || uses.length > 0) return undefined;
+  const isInGap = markers.filter((line) => line < lineAt(code, copy.header)).length % 2 === 1;
+  // These keywords are syntax errors in another function's gap.
+  if (/^\s*(?:export|private) /.test(code.slice(copy.header, copy.start)) && isInGap) return 'conflicting';
+  if (scope !== 0) return undefined;
   // Outside its class, a method is a syntax error.
   if (!/\b(?:function|const)\b/.test(code.slice(copy.header, copy.start))) return 'conflicting';
-  return gap.todo === undefined ? undefined : 'unused';
+  return gap.todo === undefined || uses.length > 0 ? undefined : 'unused';
 }
 
 function describeCopy(duplicate: Duplicate): PastedCode | undefined {
@@ -86,7 +144,7 @@ function describeCopy(duplicate: Duplicate): PastedCode | undefined {
   const extra = [...fences, ...(hasOwnLines ? wrapper : []), ...(todo ? [todo.line] : [])];
   const parameters = (each: Body): string => String(parametersOf(code, each).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g));
   const sentences = [
-    `${name} is declared a second time on line ${line}, but the gap takes only its body.`,
+    describeSecond(name, line),
     hasOwnLines ? [] : 'Keep only the code between its braces.',
     extra.length === 0 ? [] : `Delete ${nameLines(extra)}.`,
     kind === 'in-gap' ? [] : `Then move the body into the gap of the other ${name}.`,

@@ -98,8 +98,8 @@ export const parsePartialStep = memoize((code: string, solution: string): Partia
     if (state !== 'unwritten' || todo!.line < gap.from || todo!.line >= gap.from + gap.lines.length) continue;
     const solved = reference.get(gap.task);
     if (solved === undefined) return undefined;
-    completed[gap.from - 1] = onOneLine(solved);
-    completed.fill('', gap.from, gap.from - 1 + gap.lines.length);
+    completed.fill('', gap.from - 1, gap.from - 1 + gap.lines.length);
+    completed[todo!.line - 1] = onOneLine(solved);
     open.push({ about: gap.about, name, line: todo!.line, todo: todo!.message });
   }
   return { gaps: names, open: inWritingOrder(open), completed: withOwnTimer(completed.join('\n'), open) };

@@ -60,6 +60,7 @@ export function aroundResult(
   step: Step,
   outcome: StepOutcome,
 ): { above: Line[]; shown: StepOutcome; below: Line[] } {
+  if (outcome.trouble?.isPasted) return { above: [], shown: outcome, below: [] };
   const file = `steps/${fileOf(step)}`;
   const source = problems.length === 0 ? '' : (readIfThere(join(ROOT, file)) ?? '');
   const lines = problemLines(problems, { file, source, gap: gapToHint(outcome, source) });

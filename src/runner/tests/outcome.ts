@@ -96,6 +96,8 @@ export interface Trouble {
   readonly message: string;
   readonly place?: Place;
   readonly isSyntax?: true;
+  /** The cause is pasted code, so any type errors are probably its symptoms. */
+  readonly isPasted?: true;
   /** For a syntax error, the line of code and the index in it. */
   readonly excerpt?: { readonly text: string; readonly column: number };
   /** Why a file could not be loaded, and the step it belongs to. */

@@ -86,7 +86,9 @@ export function findCause(file: StepFile, trouble?: Pick<Trouble, 'place'>): Tro
   const { path, source, given, exports, otherCause } = file;
   const pasted = findPastedCode(source, given);
   const isPasteAtFault = pasted?.kind !== 'unused' && (trouble === undefined || trouble.place?.file === path);
-  if (pasted && isPasteAtFault) return { message: pasted.message, place: { file: path, line: pasted.line } };
+  if (pasted && isPasteAtFault) {
+    return { message: pasted.message, place: { file: path, line: pasted.line }, isPasted: true };
+  }
   if (trouble !== undefined) return undefined;
 
   const exported = exportedNames(source) ?? exports;

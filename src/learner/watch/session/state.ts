@@ -178,7 +178,8 @@ export function hintGap(state: WatchState): string | undefined {
 
 export function problemsOf(state: WatchState): ProblemLines {
   const focus = { file: `steps/${fileOf(stepOf(state))}`, source: state.saved.source, gap: hintGap(state) };
-  return problemLines(state.findings.problems ?? [], focus);
+  const { problems = [] } = state.findings;
+  return problemLines(state.tests.outcome?.trouble?.isPasted ? [] : problems, focus);
 }
 
 /** The title of the failing test that the hints are about. */

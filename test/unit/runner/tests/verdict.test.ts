@@ -69,3 +69,35 @@ test('an ordinary half-written step is run only once', async () => {
   });
   expect(tested).toEqual([partial.completed]);
 });
+
+test.each(ALL_STEPS)('of two copies of $folder, only one without work is named for deletion', (step) => {
+  const given = solutionOf(ROOT, step);
+  const starter = starterOf(given, step.number);
+  const lastLine = (text: string) => text.trimEnd().split('\n').length;
+  const adviceOn = (source: string) => findPastedCode(source, given)?.message;
+  expect(adviceOn(starter + given)).toContain(`Delete lines 1 to ${lastLine(starter)},`);
+  expect(adviceOn(given + starter)).toContain(`Delete everything below line ${lastLine(given)},`);
+  expect(adviceOn(given + given)).toContain('Keep one copy');
+  expect(adviceOn(fillGaps(starter, (_, gap) => (gap === 0 ? [given] : undefined)))).toContain('Undo the paste');
+});
+
+test.each([
+  'const merge = (each) => each;\nreturn incoming.map(merge);',
+  'const merge = (incoming).map((each) => each);',
+])('%j is not taken for a pasted arrow function', (code) => {
+  const given = solutionOf(ROOT, ALL_STEPS[2]!);
+  const source = fillGaps(given, (_, gap) => (gap === 1 ? [code] : undefined));
+  expect(findPastedCode(source, given)).toBeUndefined();
+});
+
+test("a note above a TODO is not blamed for the reference solution's error", () => {
+  const given = solutionOf(ROOT, ALL_STEPS[2]!);
+  const source = starterOf(given, 3, 0).replace('throw new', '// later\nthrow new');
+  const { open, completed } = parsePartialStep(source, given)!;
+  expect(completed.split('\n')[open[0]!.line - 1]).toContain('update.version');
+});
+
+test('a method below its class is recognized, although other code has its name', () => {
+  const given = solutionOf(ROOT, ALL_STEPS[7]!);
+  expect(findPastedCode(`${starterOf(given, 8)}leave(): void {\n}\n`, given)?.kind).toBe('conflicting');
+});
