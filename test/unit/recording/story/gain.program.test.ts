@@ -209,3 +209,8 @@ test('a card is left out when a second change in the same millisecond contradict
 test('only code that is known to pass is compared', () => {
   expect(['solutions', 'steps', 'elsewhere'].map((code) => isKnownToPass(ROOT, code, 6))).toEqual([true, false, false]);
 });
+
+test('a harmless restart is named in the ending', async () => {
+  const { film } = await record(requestFor('7 --nodes 8 --restart 3@30'));
+  expect(storyOf(film!).ending).toBe('Node 3 restarted in round 30, and no live node was declared dead.');
+});
