@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
-import { styledSolution } from '../../src/course/content/variants.ts';
+import { mistakesOf, styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import type { Page } from '../slides/driver.ts';
@@ -240,4 +240,12 @@ test("step 08 ends on the finale, run on the learner's code, and then the takeaw
   const page = await openPhone('#8', answersUpTo(8));
   await expectText(page, '#guide .conclusion', 'all 97 live nodes');
   expect(await page.innerText('#guide')).toMatch(/Your code[^]*all 97[^]*Those need consensus/);
+});
+
+test('a step 09 that exceeds its byte budget offers a chart of its traffic', async () => {
+  const { source } = mistakesOf(ROOT, ALL_STEPS[8]!).find(({ title }) => title.startsWith('Sends everything when'))!;
+  const page = await openPhone('#9', [...answersUpTo(8), source!]);
+  await page.tap('button:text-is("Result")');
+  await page.tap('text=Show traffic');
+  await expectText(page, '#dialog', 'sent in each round');
 });

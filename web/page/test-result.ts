@@ -40,7 +40,7 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
     : message.split('\n').map((text) => el('p', {}, text));
   const failure = card(failed.skipped ? `Skipped: ${title}` : title, ...parts);
   const events = hasEvents(failed) ? eventsButton(lesson, failed, replays) : historyButton(failed);
-  failure.prepend(el('div', { class: 'failure-actions' }, sourceButton(lesson, failed), events));
+  failure.prepend(el('div', { class: 'failure-actions' }, sourceButton(lesson, failed), trafficButton(failed), events));
   return [failure, counts];
 }
 
@@ -49,10 +49,15 @@ function sourceButton(lesson: Lesson, test: TestOutcome): HTMLElement | string {
   return declared === undefined ? '' : button('Read this test', () => showSource(declared.file, declared.line));
 }
 
+function trafficButton({ title, input }: TestOutcome): HTMLElement | string {
+  const picture = input?.picture;
+  if (picture === undefined || !('traffic' in picture)) return '';
+  return button('Show traffic', () => showDialog(title, renderTraffic(picture.traffic)));
+}
+
 function historyButton({ title, input }: TestOutcome): HTMLElement | string {
   const picture = input?.picture;
-  if (picture === undefined) return '';
-  if ('traffic' in picture) return button('Show traffic', () => showDialog(title, renderTraffic(picture.traffic)));
+  if (picture === undefined || !('frames' in picture)) return '';
   return button('Show events', () => showDialog(title, renderFrames(picture.frames)), 'show-events');
 }
 
