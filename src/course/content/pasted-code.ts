@@ -84,7 +84,7 @@ function findSecondFile(source: string, given: string): PastedCode | undefined {
     advice = "Undo the paste, and copy only each function's body into its gap.";
   else if (isUnwritten(above, given)) advice = `Delete ${first}, whose gaps are empty.`;
   else if (isUnwritten(below, given)) advice = `Delete ${second}, where the gaps are empty.`;
-  return { message: `A second copy of this file starts on line ${line}. ${advice}`, line, kind: 'conflicting' };
+  return { message: `This file contains two copies of the step. ${advice}`, line, kind: 'conflicting' };
 }
 
 /** An arrow function with the gap's name, which returns an expression and is never used. */

@@ -240,7 +240,7 @@ function fromEarlier(failure: Failure | undefined, place: Place | undefined, ste
 
 function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys = false, width = Infinity }: Telling): Line[] {
   const needed = required(outcome);
-  if (outcome.tests.length === 0) return [];
+  if (outcome.tests.length === 0 || outcome.trouble?.isPasted) return [];
   const { gaps } = outcome;
   if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
   const passed = needed.filter((test) => test.passed).length;
