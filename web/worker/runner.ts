@@ -173,6 +173,7 @@ function troubleOf(error: unknown): Trouble {
     return { message: error.message, isSyntax: true, place: { file: error.path, line: 1 } };
   if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.` };
   const stack = error instanceof Error ? error.stack : undefined;
-  const [message, place] = [String(error), placeIn(stack ?? '', '/steps', ROOT)];
+  const message = String(error);
+  const place = placeIn(stack ?? '', '/steps', ROOT);
   return { message, place, failure: classifyTodo(message), missing: classifyMissingName(message) };
 }

@@ -1,6 +1,5 @@
 import { withoutMarks } from '../../course/content/gaps.ts';
-import { gapNames } from '../../course/content/gap-functions.ts';
-import { findFunction } from '../../course/content/gap-functions.ts';
+import { findFunction, gapNames } from '../../course/content/gap-functions.ts';
 import { locateFault, type TryCode } from '../../runner/tests/hint-choice.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';

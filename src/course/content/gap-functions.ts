@@ -41,7 +41,9 @@ export function gapNames(code: string): string[] {
 export function findFunction(source: string, name: string): { line: number; text: string } | undefined {
   const code = blankText(source);
   const [body] = bodiesOf(code, name);
-  return body && { line: lineAt(code, body.header), text: source.slice(body.header, code.indexOf('}', body.end) + 1) };
+  if (body === undefined) return undefined;
+  const closingBrace = code.indexOf('}', body.end);
+  return { line: lineAt(code, body.header), text: source.slice(body.header, closingBrace + 1) };
 }
 
 /** Whether a gap's comment has a bonus task. The reference solves those, but not the ones that only a lesson has. */

@@ -60,7 +60,7 @@ export function findPastedCode(source: string, given: string): PastedCode | unde
   };
 }
 
-/** A second copy of the file repeats its opening, usually an import, below some code, and declares every gap again. */
+/** Finds a second copy of the file: its first statement appears again, and so does the function of every gap. */
 function findSecondFile(source: string, given: string): PastedCode | undefined {
   const code = blankText(source);
   const firstExport = code.search(/^export /m);
@@ -72,28 +72,34 @@ function findSecondFile(source: string, given: string): PastedCode | undefined {
   const isRepeated = (name: string): boolean => bodiesOf(code, name).length > bodiesOf(blankText(given), name).length;
   if (names.length === 0 || !names.every(isRepeated)) return undefined;
 
-  const line = lineAt(code, start);
+  const message = `This file contains two copies of the step. ${adviceOnSecondFile(source, given, start)}`;
+  return { message, line: lineAt(code, start), kind: 'conflicting' };
+}
+
+/** `start` is the offset of the second copy. */
+function adviceOnSecondFile(source: string, given: string, start: number): string {
+  const code = blankText(source);
   const end = code.slice(0, start).trimEnd().length;
-  const [first, second] = [`lines 1 to ${lineAt(code, end)}`, `everything below line ${lineAt(code, end)}`];
-  const [above, below] = [source.slice(0, end), source.slice(end)];
+  const above = source.slice(0, end);
+  const below = source.slice(end);
   // Deleting one half is safe only if the other has all of the provided code.
   const exports = blankText(given).match(/^export \w+ \w+/gm) ?? [];
   const areWhole = exports.every((each) => above.includes(each) && below.includes(each));
-  let advice = `Keep one copy: delete either ${first}, or ${second}.`;
-  if (!areWhole || startOfBlock(code, start) !== 0)
-    advice = "Undo the paste, and copy only each function's body into its gap.";
-  else if (isUnwritten(above, given)) advice = `Delete ${first}, whose gaps are empty.`;
-  else if (isUnwritten(below, given)) advice = `Delete ${second}, where the gaps are empty.`;
-  return { message: `This file contains two copies of the step. ${advice}`, line, kind: 'conflicting' };
+  if (!areWhole || startOfBlock(code, start) !== 0) {
+    return "Undo the paste, and copy only each function's body into its gap.";
+  }
+  const lastLine = lineAt(code, end);
+  if (isUnwritten(above, given)) return `Delete lines 1 to ${lastLine}, whose gaps are empty.`;
+  if (isUnwritten(below, given)) return `Delete everything below line ${lastLine}, where the gaps are empty.`;
+  return `Keep one copy: delete either lines 1 to ${lastLine}, or everything below line ${lastLine}.`;
 }
 
 /** An arrow function with the gap's name, which returns an expression and is never used. */
 function findBracelessCopy(code: string, { name, start, end }: GapState): PastedCode | undefined {
   const inGap = code.slice(start, end);
   if (mentions(inGap, name) !== 1) return undefined;
-  const header = new RegExp(String.raw`\b(?:export )?const ${name}\b[^=;]*= *\([^()]*\)[^=;()]*=>(?!\s*\{)`).exec(
-    inGap,
-  );
+  const pattern = new RegExp(String.raw`\b(?:export )?const ${name}\b[^=;]*= *\([^()]*\)[^=;()]*=>(?!\s*\{)`);
+  const header = pattern.exec(inGap);
   if (header === null) return undefined;
   const line = lineAt(code, start + header.index);
   const advice = 'Delete its header, up to and including `=>`, and put `return` directly before the expression.';
@@ -115,7 +121,8 @@ function kindOf({ code, gap, original, copy, markers }: Duplicate): PastedCode['
   }
   const scope = startOfBlock(code, copy.header);
   if (scope === startOfBlock(code, original.header)) return 'conflicting';
-  const isInGap = markers.filter((line) => line < lineAt(code, copy.header)).length % 2 === 1;
+  const copyLine = lineAt(code, copy.header);
+  const isInGap = markers.filter((line) => line < copyLine).length % 2 === 1;
   // These keywords are syntax errors in another function's gap.
   if (/^\s*(?:export|private) /.test(code.slice(copy.header, copy.start)) && isInGap) return 'conflicting';
   if (scope !== 0) return undefined;

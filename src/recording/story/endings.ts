@@ -191,12 +191,11 @@ function describeSurvival({ followed: [subject], frames, refutations, hidesCause
     if (frames.some((frame) => isDown(frame, subject))) {
       return `Node ${subject} is back after its crash, and no live node considers it dead.`;
     }
+    if (length > 0) return `Node ${subject} refuted ${counted(length, 'suspicion')} and was never declared dead.`;
     const restart = scenario.faults.findLast(
       (fault) => fault.type === 'restart' && fault.node === subject && fault.at < frames.length,
     );
-    if (restart && length === 0)
-      return `Node ${subject} restarted in round ${restart.at}, and no live node was declared dead.`;
-    if (length > 0) return `Node ${subject} refuted ${counted(length, 'suspicion')} and was never declared dead.`;
+    if (restart) return `Node ${subject} restarted in round ${restart.at}, and no live node was declared dead.`;
   }
   return 'No live node was declared dead.';
 }
