@@ -28,7 +28,7 @@ export const BELIEF_CODES = { alive: 0, suspect: 1, dead: 2 } as const;
 export const WATCHED_KEY = -1;
 
 /** What became of a message. A `plain` one arrived and carried no update. */
-export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash'] as const;
+export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash', 'queue'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
 /** The numbers per message in `frame.messages`: from, to, index in `recording.kinds`, index in `OUTCOMES`. */

@@ -1,4 +1,4 @@
-import { oneOf, probability, refuse, wholeNumber } from './checks.ts';
+import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 
 /** What values a knob takes, and how they are written in a flag. */
 export interface Kind<T> {
@@ -33,6 +33,41 @@ export function span(least: number, most: number): Kind<number | readonly [least
       return range === null ? numberIn(text) : [Number(range[1]), Number(range[2])];
     },
     write: (value) => (typeof value === 'number' ? String(value) : value.join('-')),
+  };
+}
+
+/** A constant, or a value that changes. Each change lasts from round `at` until the next one. */
+export type Schedule = number | readonly { readonly at: number; readonly value: number }[];
+
+const MAX_CHANGES = 100;
+
+/** A number from 0 to `most`. A flag lists its changes as `1,5@10,1@26`. */
+export function schedule(most: number): Kind<Schedule> {
+  const checkNumber = (field: string, value: unknown): void => {
+    if (typeof value !== 'number' || !(value >= 0 && value <= most)) refuse(field, value, `a number from 0 to ${most}`);
+  };
+  return {
+    check(field, changes) {
+      if (!Array.isArray(changes)) return checkNumber(field, changes);
+      if (changes.length > MAX_CHANGES) refuse(`the length of ${field}`, changes.length, `at most ${MAX_CHANGES}`);
+      let previous = 0;
+      for (const [index, change] of changes.entries()) {
+        object(`${field}[${index}]`, change);
+        noOtherFields(`${field}[${index}].`, change, ['at', 'value']);
+        wholeNumber(`${field}[${index}].at`, change.at, previous + 1, Number.MAX_SAFE_INTEGER);
+        checkNumber(`${field}[${index}].value`, change.value);
+        previous = change.at;
+      }
+    },
+    read(text) {
+      if (!/^[\d.]+(@\d+)?(,[\d.]+@\d+)*$/.test(text) || !text.includes('@')) return numberIn(text);
+      return text.split(',').map((change) => {
+        const [value, at = 1] = change.split('@').map(Number);
+        return { at, value };
+      });
+    },
+    write: (changes) =>
+      typeof changes === 'number' ? String(changes) : changes.map(({ at, value }) => `${value}@${at}`).join(',') || '0',
   };
 }
 

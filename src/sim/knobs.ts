@@ -1,6 +1,6 @@
 import type { Decay, NodeSetup, ProbeOrder } from '../gossip/types.ts';
 import { ROUND } from '../host/node/round.ts';
-import { choice, fraction, limit, span, whole, type Kind } from './kinds.ts';
+import { choice, fraction, limit, schedule, span, whole, type Kind, type Schedule } from './kinds.ts';
 
 /** What a node is told besides who it is. */
 export type NodeKnobs = Omit<NodeSetup, 'id' | 'members' | 'random'>;
@@ -56,6 +56,30 @@ const KNOBS = {
   },
   /** How long a message travels, in milliseconds: always so long, or between two bounds. */
   latency: { kind: span(1, MOST_MS), default: 50, to: 'world', flag: 'latency', value: 'MS', help: 'message latency, fixed (50) or a range (20-200); a round lasts 1000 ms' },
+  bandwidth: {
+    kind: limit(1),
+    default: Infinity,
+    to: 'world',
+    flag: 'bandwidth',
+    value: 'KB',
+    help: 'kB per second that each node can send, or unlimited; its queue holds two seconds of traffic, and drops the rest',
+  },
+  writeRate: {
+    kind: schedule(100),
+    default: 0 as Schedule,
+    to: 'world',
+    flag: 'write-rate',
+    value: 'N',
+    help: 'steps 04 to 09: writes per second in the whole cluster, 0 to 100, spread over 20 keys; 1,5@10 changes to 5 in round 10',
+  },
+  valueBytes: {
+    kind: whole(1, 2000),
+    default: 200,
+    to: 'world',
+    flag: 'value-bytes',
+    value: 'N',
+    help: 'size of each value that --write-rate writes, 1 to 2000',
+  },
   pingTimeout: { kind: whole(1, ROUND - 1), default: 300, to: 'node', flag: 'ping-timeout', value: 'MS', help: 'step 05: how long to wait for an ack' },
   proxies: { kind: whole(0, MOST_NODES), default: 3, to: 'node', flag: 'proxies', value: 'N', help: 'step 05: number of proxies for an indirect probe' },
   probeOrder: {

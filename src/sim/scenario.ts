@@ -2,6 +2,7 @@ import type { NodeId } from '../gossip/types.ts';
 import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 import { checkKnobs, KNOB_DEFAULTS, MOST_MS, type Knobs } from './knobs.ts';
+import { hasSteadyWrites } from './steady-writes.ts';
 
 /** A client's write. It takes place at the start of its round, before anybody acts. */
 export interface Write {
@@ -63,8 +64,9 @@ export const DEFAULTS: Scenario = {
 };
 
 /** The last round for which something is written down. The lists may be longer than a call can take arguments. */
-export function lastScripted({ writes, faults }: Scenario, roundOf = ({ at }: Fault): number => at): number {
-  let last = 0;
+export function lastScripted(scenario: Scenario, roundOf = ({ at }: Fault): number => at): number {
+  const { writes, faults } = scenario;
+  let last = hasSteadyWrites(scenario) ? scenario.rounds : 0;
   for (const { round } of writes) last = Math.max(last, round);
   for (const fault of faults) last = Math.max(last, roundOf(fault));
   return last;

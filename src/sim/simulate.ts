@@ -8,8 +8,9 @@ import type { TraceListener } from '../host/node/trace.ts';
 import { fetchAhead, type Batch } from './event-queue.ts';
 import { nodeKnobs, type NodeKnobs } from './knobs.ts';
 import { NodeSet } from './node-set.ts';
-import { lastScripted, type NodeFailure, type Scenario } from './scenario.ts';
+import { lastScripted, type NodeFailure, type Scenario, type Write } from './scenario.ts';
 import { SimulatedWorld, Timer, type Due } from './simulated-world.ts';
+import { hasSteadyWrites, steadyWritesIn } from './steady-writes.ts';
 
 /** So many messages are read before the first of them is handed out … */
 const AHEAD = 128;
@@ -128,7 +129,8 @@ export class Simulation<M extends Message> {
     world.moveTo(world.round * ROUND);
     this.#observer?.tell({ type: 'round' });
     this.#applyFaults();
-    this.#applyWrites();
+    this.#applyWrites(this.#scenario.writes);
+    if (hasSteadyWrites(this.#scenario)) this.#applyWrites(steadyWritesIn(world.round, this.#scenario));
     this.#awake.forEach((id) => this.#act(id, ROUND_EVENT));
     while (world.queue.nextInstant < (world.round + 1) * ROUND) world.queue.drain(this.#play);
   }
@@ -191,8 +193,8 @@ export class Simulation<M extends Message> {
     this.#observer?.tell({ type: 'recovered', node: id });
   }
 
-  #applyWrites(): void {
-    for (const { round, node: id, key, value, version } of this.#scenario.writes) {
+  #applyWrites(writes: readonly Write[]): void {
+    for (const { round, node: id, key, value, version } of writes) {
       if (round !== this.round || this.#crashed.has(id)) continue;
       const node = this.#nodes[id]!;
       const update = { key, value, version, writer: id };

@@ -9,6 +9,7 @@ import type { LossReason } from '../host/node/trace.ts';
 import { EventQueue } from './event-queue.ts';
 import { Network } from './network.ts';
 import type { Scenario } from './scenario.ts';
+import { bytesOf, Uplinks } from './uplinks.ts';
 
 const NETWORK_STREAM = 0;
 
@@ -42,6 +43,7 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
   readonly #size: number;
   readonly #random: SeededRandom;
   #network: Network;
+  readonly #uplinks: Uplinks | undefined;
   readonly #observer: Observer | undefined;
   readonly #lives = new Map<NodeId, number>();
 
@@ -49,6 +51,7 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
     this.#size = scenario.nodes;
     this.#random = new SeededRandom(scenario.seed, NETWORK_STREAM);
     this.#network = new Network(scenario, this.#random);
+    this.#uplinks = scenario.bandwidth === Infinity ? undefined : new Uplinks(scenario.nodes, scenario.bandwidth);
     this.#observer = observer;
     this.members = new LentMembers(Array.from({ length: scenario.nodes }, (_, id) => id));
   }
@@ -81,11 +84,21 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
     this.sent++;
     this.#observer?.tellSent(from, to, message);
     this.#observer?.sent(this.nodes[from]!, message);
+    const delay = this.#uplinks === undefined ? 0 : this.#uplinks.enqueue(from, this.#sizeOf(from, message), this.now);
+    if (delay === undefined) return this.lose(from, to, message, 'queue');
     const fate = this.#network.fate(from, to, this.now);
     if (typeof fate !== 'number') return this.lose(from, to, message, fate);
-    this.queue.add(this.now + fate, to, from, message);
+    this.queue.add(this.now + delay + fate, to, from, message);
     const second = this.#network.secondCopy(from, to, this.now);
-    if (second !== undefined) this.#double(from, to, message, second);
+    if (second !== undefined) this.#double(from, to, message, delay + second);
+  }
+
+  #sizeOf(from: NodeId, message: M): number {
+    try {
+      return bytesOf(message);
+    } catch (error) {
+      throw new NodeFault(from, this.round, `sent ${brief(message)}, which cannot be encoded as JSON`, error);
+    }
   }
 
   #double(from: NodeId, to: NodeId, message: M, travels: number): void {

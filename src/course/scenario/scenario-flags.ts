@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { defineScenario, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
+import { hasSteadyWrites } from '../../sim/steady-writes.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
@@ -47,14 +48,20 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
   checkSize(step, scenario);
   checkForget(step, scenario);
+  if (hasSteadyWrites(scenario) && (!hasDecay(step) || kindOf(step).hasApplications)) {
+    throw new UsageError('--write-rate applies only to steps 04 to 09');
+  }
   return scenario;
+}
+
+function hasDecay(step: Step): boolean {
+  return step.features?.includes('decay') === true || kindOf(step).hasLevels;
 }
 
 /** A `forget` fault needs a written key, and nodes that can remove it. */
 function checkForget(step: Step, { faults, writes }: Scenario): void {
   if (!faults.some(({ type }) => type === 'forget')) return;
-  const canForget = step.features?.includes('decay') === true || kindOf(step).hasLevels;
-  if (!canForget) {
+  if (!hasDecay(step)) {
     const label = labelOf(step.number);
     throw new UsageError(`--forget needs step 04 or later: the nodes of step ${label} cannot remove a key`);
   }

@@ -2,6 +2,7 @@ import { TOO_MANY_EFFECTS } from '../../host/node/validate-effects.ts';
 import { refuse } from '../../sim/checks.ts';
 import { firstRoundOver, workOf } from '../../sim/membership-load.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { hasSteadyWrites } from '../../sim/steady-writes.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { kindOf, type Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
@@ -21,6 +22,9 @@ const MAX_MEMBERS = { 'round-robin': 13_000, random: 22_000 };
 /** An application may write a key for each request, and every node gossips every key. */
 const MAX_APPLICATION_NODES = 200;
 
+/** An overload spreads a rumor about every member, and none of them cools. */
+const MAX_LOADED_NODES = 200;
+
 /** Is some ping sure to go unanswered, so that all proxies are asked? */
 function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
   return nodes * loss * rounds > 10 || faults.some(({ type, at }) => type === 'crash' && at + 5 < rounds);
@@ -31,6 +35,9 @@ export function checkSize(step: Step, scenario: Scenario): void {
   const { nodes, fanout, writes, probeOrder } = scenario;
   if (kindOf(step).hasApplications && nodes > MAX_APPLICATION_NODES) {
     refuse('nodes', nodes, `at most ${MAX_APPLICATION_NODES} in step ${step.number}`);
+  }
+  if (nodes > MAX_LOADED_NODES && (scenario.bandwidth !== Infinity || hasSteadyWrites(scenario))) {
+    refuse('nodes', nodes, `at most ${MAX_LOADED_NODES} with a bandwidth limit or a write rate`);
   }
   const isPicker = kindOf(step).picksPeers;
   const hasTraffic = isPicker || writes.length > 0;

@@ -4,8 +4,10 @@
  */
 import type { Belief, CreateNode, Effect, GossipNode, NodeId, StoringNode, Update } from '../../gossip/types.ts';
 import { PLAYBACK } from '../../host/node/wrapped.ts';
+import { KNOB_DEFAULTS } from '../../sim/knobs.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
+import { writtenKeys } from '../../sim/steady-writes.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './edition.ts';
 import { packJson, unpackJson, type PackedJson } from './packed-json.ts';
@@ -25,9 +27,15 @@ export type NodeRecording = PackedJson | Calls;
 
 export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
 
+/** Recordings were published before these existed, so their defaults must not change a file's name. */
+const LATER_SETTINGS = ['bandwidth', 'writeRate', 'valueBytes'] as const;
+
 /** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */
 export function demoFile(step: Step, scenario: Scenario): string {
-  const settings = JSON.stringify(Object.entries(scenario).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const isUnused = (name: string, value: unknown): boolean =>
+    LATER_SETTINGS.some((each) => each === name && KNOB_DEFAULTS[each] === value);
+  const entries = Object.entries(scenario).filter(([name, value]) => !isUnused(name, value));
+  const settings = JSON.stringify(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
   let hash = 0x811c9dc5;
   for (let i = 0; i < settings.length; i++) hash = Math.imul(hash ^ settings.charCodeAt(i), 0x01000193);
   return `${DEMO_FOLDER}/${step.folder}-${(hash >>> 0).toString(16)}.json.gz`;
@@ -35,7 +43,7 @@ export function demoFile(step: Step, scenario: Scenario): string {
 
 export function recordNodes(scenario: Scenario, createNode: CreateNode): PackedJson {
   const recording: Call[][] = [];
-  const keys = scenario.writes.map(({ key }) => key);
+  const keys = writtenKeys(scenario);
   const simulation = new Simulation(scenario, (setup) => {
     const calls: Call[] = [];
     recording.push(calls);
@@ -47,11 +55,11 @@ export function recordNodes(scenario: Scenario, createNode: CreateNode): PackedJ
 
 function recordingNode(
   node: GossipNode,
-  writtenKeys: readonly string[],
+  scriptedKeys: readonly string[],
   calls: Call[],
 ): GossipNode & Pick<StoringNode, 'forget'> {
   const seen = new Map<string, { update: Update | undefined; isHot: boolean }>();
-  const keys = new Set(writtenKeys);
+  const keys = new Set(scriptedKeys);
   let lastBeliefs = '';
 
   function note(effects: Effect[] = []): void {

@@ -1,7 +1,7 @@
 import type { Belief, Message, NodeId, Update } from '../../gossip/types.ts';
 
-/** Why a message did not arrive: bad luck, a link that carries nothing, or nobody there to take it. */
-export type LossReason = 'loss' | 'cut' | 'crash';
+/** Why a message did not arrive: packet loss, a partition, a crashed recipient, or the sender's full queue. */
+export type LossReason = 'loss' | 'cut' | 'crash' | 'queue';
 
 /** When something happened: in which round, and at which millisecond of simulated time. */
 interface When {

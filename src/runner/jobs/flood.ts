@@ -1,5 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { hasSteadyWrites, STEADY_KEYS } from '../../sim/steady-writes.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
@@ -30,9 +31,10 @@ export class Flood {
   #round = 0;
   #sent = 0;
 
-  constructor({ nodes, fanout, proxies, writes }: Scenario) {
+  constructor(scenario: Scenario) {
+    const { nodes, fanout, proxies, writes } = scenario;
     // A push is answered once for each key in it.
-    const answers = Math.max(0, writes.length - 1);
+    const answers = Math.max(0, writes.length - 1) + (hasSteadyWrites(scenario) ? STEADY_KEYS.length : 0);
     this.#pushes = nodes * Math.min(fanout, nodes - 1);
     const pairs = nodes * Math.min(fanout + proxies, nodes - 1);
     // More pushes may arrive in a round than are sent in it: some twice, and late ones together.

@@ -11,12 +11,13 @@ const MESSAGE_STYLES = {
   loss: 'dead',
   cut: 'dead',
   crash: 'dead',
+  queue: 'dead',
 } as const;
 
 /** One message, as short as it can be told. */
 export function messageWord(film: Recording, { from, to, kind, outcome }: Listed): string {
   const { duplicates, kinds } = topicOf(film).signs;
-  const lost = outcome === 'loss' || outcome === 'cut' || outcome === 'crash';
+  const lost = outcome === 'loss' || outcome === 'cut' || outcome === 'crash' || outcome === 'queue';
   const sign = lost ? '!' : outcome === 'duplicate' && duplicates ? '=' : '>';
   return `${from}${sign}${to}${kinds ? ` ${ascii(kind)}` : ''}`;
 }
