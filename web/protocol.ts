@@ -2,6 +2,8 @@
 import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
+import type { Incident } from '../src/course/content/incidents.ts';
+import type { Observation, Query } from '../src/course/incidents/investigation.ts';
 import type { Questions } from '../src/course/content/questions.ts';
 import type { Step } from '../src/course/content/steps.ts';
 import type { Takeaway } from '../src/course/content/takeaways.ts';
@@ -60,6 +62,8 @@ export interface Article {
   readonly id: string;
   readonly title: string;
   readonly markdown: string;
+  /** Undefined for a page without a diagnosis, which is shown as it is. */
+  readonly incident?: Incident | undefined;
 }
 
 export interface GapHints {
@@ -136,6 +140,7 @@ export interface RunnerApi {
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
   play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
+  observe: (files: Files, query: Query, isReference: boolean) => Promise<Observation | undefined>;
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
   /** Repeats an experiment's run to measure it, with `flags` added to its command. */

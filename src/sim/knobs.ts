@@ -62,7 +62,7 @@ const KNOBS = {
     to: 'world',
     flag: 'bandwidth',
     value: 'KB',
-    help: 'kB per second that each node can send, or unlimited; its queue holds two seconds of traffic, and drops the rest',
+    help: 'kB per second that each node can send, or unlimited; its queue holds two seconds of traffic; up to 200 nodes',
   },
   writeRate: {
     kind: schedule(100),
@@ -70,7 +70,7 @@ const KNOBS = {
     to: 'world',
     flag: 'write-rate',
     value: 'N',
-    help: 'steps 04 to 09: writes per second in the whole cluster, 0 to 100, spread over 20 keys; 1,5@10 changes to 5 in round 10',
+    help: 'steps 04 to 09: writes per second in the whole cluster, 0 to 100, spread over 20 keys; 1,5@10 changes to 5 in round 10; up to 200 nodes',
   },
   valueBytes: {
     kind: whole(1, 2000),

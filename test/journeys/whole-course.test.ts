@@ -10,14 +10,26 @@ async function tryRemedies(watch: Drive) {
   await watch.shows('g diagnose incidents');
   watch.press('g1');
   await watch.shows('Incident 1: Bad routes');
-  for (const [letter, outcome] of Object.entries({ a: /"junk"[^]*This fails/, c: /"fixed"[^]*This works/ })) {
-    watch.press(letter);
-    await watch.shows('Anti-entropy, remedy');
-    watch.press('q');
-    await watch.shows(outcome);
+  const moves = [
+    ['l', 'node 7: writes routes = "junk"'],
+    ['d', 'Which node is at fault?'],
+    ['7\r', 'You blame node 7'],
+    ['3', 'That is the cause'],
+    ['r', 'Which remedy would you ship?'],
+    ['a', 'This fails'],
+    ['c', /fixed[^]*This works/],
+    ['v', 'Anti-entropy, remedy'],
+    ['q', 'This works'],
+    ['q', /Write the correct table again.* junk/],
+  ] as const;
+  for (const [keys, text] of moves) {
+    watch.press(keys);
+    await watch.shows(text);
   }
   watch.press('e');
   await watch.shows('Amazon S3');
+  watch.press('g');
+  await watch.shows('n next step');
 }
 
 test.runIf(HAS_TERMINAL)(

@@ -315,22 +315,29 @@ test('shortcuts leave characters typed with AltGr alone', async () => {
   expect(await isSwallowed({ key: 's', code: 'KeyS', ctrlKey: true })).toBe(true);
 });
 
-test('lesson 07 leads to an incident, whose remedies run when they are opened', async () => {
+test('lesson 07 leads to an incident, whose remedies follow the diagnosis', async () => {
   const page = await open();
   await page.click('nav [href="#7"]');
   await page.click('[data-panel=lesson]');
   await page.click('#lesson >> text=the incidents');
   await page.click('dialog >> text=Bad routes');
   await expectText(page, '#page-title', 'Bad routes');
-  await expectText(page, '#simulation .author', 'The reference solution');
-  expect(await page.isVisible('#editor')).toBe(false);
-  for (const [index, value] of ['junk', 'junk', 'fixed'].entries()) {
-    const remedy = page.locator('#lesson details', { hasText: 'Try it' }).nth(index);
-    await remedy.getByText('Try it').click();
-    await expectText(page, '#run-title', `${'abc'[index]}) `);
-    await page.waitForSelector('#simulation[aria-busy=false]');
-    await expect.poll(() => page.textContent('#simulation .legend')).toMatch(new RegExp(`${value}"\\s*12`));
+  await expectText(page, '#lesson', 'This runs on the reference solution');
+  expect([await page.isVisible('#editor'), await page.isVisible('#simulation')]).toEqual([false, false]);
+  await page.click('#evidence button:text("Logs")');
+  await expectText(page, '#evidence', 'node 7: writes routes = "junk"');
+  await page.check('#lesson :text("It corrupted an update")');
+  for (const [node, response] of [
+    ['3', 'only passed it on'],
+    ['7', 'That is the cause'],
+  ] as const) {
+    await page.getByLabel('The faulty node').selectOption(node);
+    await page.click('text=Commit to this diagnosis');
+    await expectText(page, '#lesson', response);
   }
+  await page.click('#lesson button:text("c) Restart all")');
+  await page.click('text=Watch this run');
+  await expect.poll(() => page.textContent('#simulation .legend')).toMatch(/fixed"\s*12/);
 });
 
 test('no page scrolls sideways, and every figure has its own caption', async () => {

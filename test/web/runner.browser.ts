@@ -1,5 +1,6 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { judgeRight, judgeStarter, messageProblems, seenFailure } from '../../src/authoring/verify/judge.ts';
+import type { Observation } from '../../src/course/incidents/investigation.ts';
 import { mayCrash } from '../../src/authoring/verify/runs.ts';
 import { compareQuote, quotesIn } from '../../src/authoring/verify/quotes/quotes.ts';
 import { starterOf, todosOf } from '../../src/course/content/gaps.ts';
@@ -101,14 +102,16 @@ test('a scenario file from a failure message can be played', async () => {
   expect(fault).toBeUndefined();
 });
 
-test('an incident falls back to the reference only for code that avoids its symptom', async () => {
-  const args = '7 --scenario incidents/3-deleted-account/scenario.json';
-  expect((await lessonRun(args)).author).toBe('learner');
+test("an incident's evidence comes from the learner's code, unless the reference is asked for", async () => {
+  const run = ['7', '--scenario', 'incidents/3-deleted-account/scenario.json'];
   const file = 'steps/07-anti-entropy/anti-entropy.ts';
   const files = { ...solutions, [file]: solutions[file]!.replace('this.forgetTheOld();', '') };
-  const { author, note } = await call<PageRecording>('play', files, args);
-  expect(author).toBe('reference');
-  expect(note).toContain('Your code avoids this symptom');
+  const stored = async (isReference: boolean) =>
+    (
+      await call<Observation>('observe', files, { run, conditions: [], hasEvidence: true }, isReference)
+    ).evidence!.holdings.find(({ key }) => key === 'user:42')!.text;
+  expect(await stored(false)).toContain('tombstone');
+  expect(await stored(true)).toContain('"active"');
 });
 
 test('the shuffled hint comes from the plain solution', async () => {

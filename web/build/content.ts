@@ -6,6 +6,7 @@ import { loadClusterCode } from '../../src/cluster/code.ts';
 import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { limitedLesson } from '../../src/course/content/hints.ts';
+import { parseIncident } from '../../src/course/content/incidents.ts';
 import { filesIn, hasSolutions, readText } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
@@ -60,9 +61,11 @@ export function articlesIn(root: string, exclude = readCourse(root)?.exclude): A
   return filesIn(root, ARTICLE_FOLDER)
     .map((name) => `${ARTICLE_FOLDER}/${name}`)
     .filter((id) => existsSync(join(root, id, 'README.md')) && !isExcluded(`${id}/README.md`, exclude))
-    .map((id) => {
+    .map((id, index) => {
       const markdown = readText(root, `${id}/README.md`);
-      return { id, markdown, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
+      const number = Number(/^# Incident (\d+)/m.exec(markdown)?.[1] ?? index + 1);
+      const incident = /^## Diagnose$/m.test(markdown) ? parseIncident(`${id}/README.md`, markdown, number) : undefined;
+      return { id, markdown, incident, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
     });
 }
 

@@ -11,6 +11,8 @@ import { byId, closeDialog, onPress, showDialog } from './dom.ts';
 import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/editor.ts';
 import { emit, on } from './events.ts';
 import { clearHints } from './hints.ts';
+import { renderIncident } from './incident/incident.ts';
+import { showEvidence } from './incident/panel.ts';
 import { resetLab, setUpLab } from './lab/lab.ts';
 import { returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place } from './layout.ts';
 import { discardFigures } from './lesson/figure.ts';
@@ -69,6 +71,8 @@ function openRoute(): void {
   openPage(step, article);
   if (article) {
     lesson = undefined;
+    // A link to a run is a link to its picture.
+    if (route.run) showEvidence(false);
     if (route.run) play(route.run);
     else emit('panelShown', 'simulation');
     if (place) selectPanel(place.pane === 'lesson' ? 'lesson' : 'simulation');
@@ -87,6 +91,7 @@ function closePage(): void {
   closeFailureEvents();
   discardFigures();
   closeGuide();
+  showEvidence(false);
 }
 
 function showSection(section: string): void {
@@ -109,7 +114,9 @@ function openPage(step: Lesson, article: Article | undefined): void {
   selectPanel(front);
   showPane(front);
   resetSimulation(step, article);
-  reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
+  if (article?.incident === undefined)
+    reader.replaceChildren(article ? renderArticle(article, step) : renderLesson(step));
+  else reader.replaceChildren(renderIncident(article.incident, step));
   restoreScroll();
   resetLab(step);
   showProgress();

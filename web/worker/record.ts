@@ -1,5 +1,5 @@
 /** The `play` command: chooses whose code to run, and limits the recording to what the page can draw. */
-import { measureRun, type Reading } from '../../src/course/claims/claims.ts';
+import { measureRun, observeRun, type Observed, type Reading } from '../../src/course/claims/claims.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
@@ -8,11 +8,15 @@ import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
 import { guarded } from '../../src/runner/jobs/guard.ts';
+import type { Scenario } from '../../src/sim/scenario.ts';
 import { workloadOf } from '../../src/sim/clients/workloads.ts';
 import { parse, UsageError } from '../../src/terminal/usage.ts';
 import { trialsFile } from '../../src/canvas/model/tour.ts';
 import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../src/course/claims/decision.ts';
-import { existsSync } from '../platform/files.ts';
+import type { Observation, Query } from '../../src/course/incidents/investigation.ts';
+import { observationFile, planRun } from '../../src/course/incidents/queries.ts';
+import { solutionIfGiven } from '../../src/course/content/material.ts';
+import { existsSync, ROOT } from '../platform/files.ts';
 import { beat } from '../platform/heartbeat.ts';
 import type { Author, PageRecording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
@@ -80,11 +84,27 @@ export async function measure(text: string, readings: readonly Reading[]): Promi
   const { scenario } = request;
   const { createNode, applications } = await loadRun(step, request, demo);
   const workload = workloadOf(request.app ?? step.topic, applications);
-  const guard = <T>(work: () => T): T => {
+  return measureRun({ step, scenario, conditions: readings }, createNode, guardFor(step, scenario), workload);
+}
+
+/** Serves an incident. The results of a withheld reference are those that were published. */
+export async function observe(query: Query, isReference: boolean): Promise<Observation | undefined> {
+  const run = planRun(query);
+  const { step, scenario } = run;
+  if (isReference && solutionIfGiven(ROOT, step) === undefined) {
+    const file = observationFile(run);
+    return existsSync(`/${file}`) ? { ...(readDemo(file) as Observed), scenario } : undefined;
+  }
+  const { code } = chooseCode(step, isReference ? 'solutions' : 'steps');
+  const { createNode } = await loadRun(step, { code, scenario });
+  return { ...observeRun(run, createNode, guardFor(step, scenario)), scenario };
+}
+
+function guardFor({ number }: Step, { nodes }: Scenario): <T>(work: () => T) => T {
+  return (work) => {
     beat('round');
-    return guarded({ nodes: scenario.nodes, step: step.number }, work);
+    return guarded({ nodes, step: number }, work);
   };
-  return measureRun({ step, scenario, conditions: readings }, createNode, guard, workload);
 }
 
 /** Until the learner has begun a withheld step, the figures are those that were published. */

@@ -31,9 +31,8 @@ import { process } from '../platform/process.ts';
 import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
-import { inspectWithFallback, recordWithFallback } from './incident-fallback.ts';
 import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
-import { compare, measure, trial } from './record.ts';
+import { compare, inspect, measure, observe, record, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 
@@ -46,11 +45,12 @@ serve<RunnerApi>(
     test,
     testAsWritten,
     locate,
-    play: withFiles(recordWithFallback),
+    play: withFiles(record),
+    observe: withFiles(observe),
     conclude: withFiles(concludeExperiment),
     trial: withFiles(trial),
     tryApplication: withFiles(tryApplication),
-    inspect: withFiles(inspectWithFallback, { marksLines: true }),
+    inspect: withFiles(inspect, { marksLines: true }),
     compare: withFiles(compare),
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
@@ -137,10 +137,10 @@ function textOf(outcome: StepOutcome): ResultText {
   return { warnings: warningLines(outcome), details: outcome.trouble ? explained : location, counts: counted };
 }
 
-async function inspectTest(number: number, inspect: string): Promise<readonly NodeHistory[]> {
+async function inspectTest(number: number, input: string): Promise<readonly NodeHistory[]> {
   const step = ALL_STEPS[number - 1]!;
   fillOpenGaps(step);
-  process.env[INSPECT_VARIABLE] = withCard(inspect, step.card);
+  process.env[INSPECT_VARIABLE] = withCard(input, step.card);
   return historiesIn(await runTests(ROOT, step, createTestLoader(), {}));
 }
 

@@ -24,7 +24,11 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
-import { incidentPages } from '../../course/content/incidents.ts';
+import { incidentPages, readIncidents } from '../../course/content/incidents.ts';
+import { observeRun } from '../../course/claims/claims.ts';
+import { queryFor, type Query } from '../../course/incidents/investigation.ts';
+import { observationFile, planRun } from '../../course/incidents/queries.ts';
+import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
 import { decisionsOf, experimentsOf, isDecision } from '../../course/content/experiments.ts';
 
@@ -63,10 +67,23 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
     file: tourDemoFile(settings),
   }));
   for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
-    if (step.number <= released || demos.has(file)) continue;
+    // The recording of an overload takes megabytes, so only its evidence and figures are published.
+    if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
     demos.set(file, await recordDemo(step, scenario, read, (createNode) => recordNodes(scenario, createNode)));
   }
+  for (const run of incidentQueries().map(planRun)) {
+    if (run.step.number <= released) continue;
+    demos.set(observationFile(run), await recordDemo(run.step, run, read, (createNode) => observeRun(run, createNode)));
+  }
   return demos;
+}
+
+/** What an investigation of each incident's first variant asks for. */
+function incidentQueries(): Query[] {
+  return (incidentPages(ROOT).length === 0 ? [] : readIncidents(ROOT)).flatMap((incident) => [
+    ...[incident, ...incident.remedies].map((run) => queryFor(incident, run)),
+    ...(incident.hasSizing ? sizingQueries() : []),
+  ]);
 }
 
 /** Adds the figures of each value to `demos`. Returns the runs that the tour pictures. */

@@ -1,105 +1,261 @@
 import { join } from 'node:path';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
-import { readIncidents, type Incident, type Remedy } from '../../course/content/incidents.ts';
+import { readIncidents, type Incident } from '../../course/content/incidents.ts';
 import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import {
+  investigate,
+  NOT_PUBLISHED,
+  type Investigation,
+  type RemedyResult,
+} from '../../course/incidents/investigation.ts';
+import { checkSizing, SIZING_QUESTIONS, sizingQuestions } from '../../course/incidents/sizing.ts';
+import { BY_NODE, COUNTER_NAMES, logLines, type Order } from '../../course/incidents/tables.ts';
+import { MAX_VARIANT, swapFor, withSwap } from '../../course/incidents/variants.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
-import { chooseIncidentCode } from '../../learner/incidents/choose-code.ts';
-import { briefingPage, explanationPage, hintPage, listPage, remedyPage } from '../../learner/incidents/pages.ts';
+import type { NodeId } from '../../gossip/types.ts';
+import { IncidentFault, observerOf } from '../../learner/incidents/observe.ts';
+import {
+  CAUSE_QUESTION,
+  causeLines,
+  counterLines,
+  evidenceLines,
+  hintLines,
+  holdingLines,
+  listLines,
+  proseLines,
+  tableLines,
+  verdictLines,
+} from '../../learner/incidents/pages.ts';
+import { pictureOf } from '../../learner/incidents/picture.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import type { Recording } from '../../recording/recording.ts';
+
+const VIEWS = ['logs', 'counters', 'keys'];
 
 export const incident: Command = {
   name: 'incident',
   summary: 'Diagnose a production failure, played on your step 07.',
   usage: '[number] [flags]',
   flags: {
-    play: { type: 'boolean', help: 'watch the incident happen' },
+    show: { type: 'string', value: 'WHAT', help: 'print the logs, the counters or the keys' },
+    sort: { type: 'string', value: 'COUNTER', help: 'print the counters, highest first' },
+    node: {
+      type: 'string',
+      value: 'N',
+      help: 'the node to show, to blame or to apply a remedy to; none blames no node',
+    },
+    answer: { type: 'string', value: 'N', help: 'your diagnosis, with --node; or your estimate, with --question' },
     hint: { type: 'string', value: 'N', help: 'show the first N hints' },
     remedy: { type: 'string', value: 'LETTER', help: 'watch what this remedy does' },
+    play: { type: 'boolean', help: 'watch the incident happen, including what no operator could see' },
     explain: { type: 'boolean', help: 'read what happened in the real system' },
+    question: { type: 'string', value: 'N', help: `incident 6: size a cluster, in questions 1 to ${SIZING_QUESTIONS}` },
+    variant: { type: 'string', value: 'N', help: `another culprit, from 1 to ${MAX_VARIANT}; the same for everyone` },
     code: { ...codeFlag, help: 'code to run: steps (the default once step 07 is written), solutions, or a folder' },
-    plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
+    plain: { type: 'boolean', help: 'print one line per round of a run; in a pipe, the briefing has all the evidence' },
   },
-  examples: ['node rumor incident', 'node rumor incident 1 --play', 'node rumor incident 1 --remedy b'],
+  examples: [
+    'node rumor incident',
+    'node rumor incident 2 --sort suspicions',
+    'node rumor incident 2 --node 4 --answer 1',
+    'node rumor incident 1 --remedy b',
+  ],
   async run(args) {
-    const actions = [args.on('play'), args.text('remedy') !== undefined, args.on('explain')].filter(Boolean);
-    if (actions.length > 1) throw new UsageError('use only one of --play, --remedy and --explain');
-    const wantsHint = args.text('hint') !== undefined;
-    if (wantsHint && actions.length > 0) throw new UsageError('use --hint without --play, --remedy and --explain');
+    const hasAction = checkActions(args);
     const incidents = readIncidents(ROOT);
     const display = displayOf({ plain: args.on('plain') });
-    const columns = process.stdout.columns || Infinity;
-    if (args.positionals.length === 0 && actions.length === 0 && !wantsHint) {
-      display.print([...listPage(incidents, columns), [], line('  Start with: node rumor incident 1')]);
+    if (args.positionals.length === 0 && !hasAction) {
+      const heading = line('  Each incident is a production failure on step 07.', 'bold');
+      display.print([heading, [], ...listLines(incidents), [], line('  Start with: node rumor incident 1')]);
       return 0;
     }
-
     const chosen = incidents.find(({ number }) => number === Number(args.positionals.join(' ')));
     if (chosen === undefined) throw new UsageError(`expected an incident number from 1 to ${incidents.length}`);
-    const page = await investigate(chosen, args, columns);
-    if (page === undefined) return 1;
-    display.print(args.on('explain') ? page : [...page, [], ...nextCommands(chosen, args.text('code'))]);
-    return 0;
+    try {
+      display.print(await new Inquiry(chosen, args).respond());
+      return 0;
+    } catch (error) {
+      if (!(error instanceof IncidentFault)) throw error;
+      process.stderr.write(error.message && `${error.message}\n`);
+      return 1;
+    }
   },
 };
 
-/** Plays the run that the flags ask for, if any, and returns the page to print. Undefined if the step's code failed. */
-async function investigate(chosen: Incident, args: Arguments, columns: number): Promise<Line[] | undefined> {
-  if (args.on('explain')) return explanationPage(chosen, columns);
-  const hints = args.wholeNumber('hint', 1, Math.max(1, chosen.hints.length));
-  if (hints !== undefined) return hintPage(chosen, hints, columns);
-  const letter = args.text('remedy');
-  if (letter === undefined) {
-    if (args.on('play') && (await play(chosen, undefined, args)) === undefined) return undefined;
-    return briefingPage(chosen, columns);
-  }
-  const remedy = chosen.remedies.find((each) => each.letter === letter.toLowerCase());
-  if (remedy === undefined) {
-    const letters = chosen.remedies.map((each) => each.letter).join(', ');
-    throw new UsageError(`--remedy ${letter}: expected one of ${letters}`);
-  }
-  const film = await play(chosen, remedy, args);
-  return film && remedyPage(chosen, remedy, film, columns);
+/** Returns whether the flags ask for anything about one incident. */
+function checkActions(args: Arguments): boolean {
+  const has = (flag: string): boolean => args.text(flag) !== undefined;
+  const actions = [args.on('play'), has('remedy'), args.on('explain')].filter(Boolean).length;
+  if (actions > 1) throw new UsageError('use only one of --play, --remedy and --explain');
+  if (has('hint') && actions > 0) throw new UsageError('use --hint without --play, --remedy and --explain');
+  const all =
+    actions + [has('hint'), has('show') || has('sort'), has('answer') || has('question')].filter(Boolean).length;
+  if (all > 1) throw new UsageError('look at the evidence, answer, and try a remedy in separate commands');
+  return all > 0 || has('node') || has('variant');
 }
 
-async function play(chosen: Incident, remedy: Remedy | undefined, args: Arguments): Promise<Recording | undefined> {
-  const wanted = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
-  const { code, note } = await chooseIncidentCode(chosen, remedy, wanted);
-  const { request, spot } = runForArguments((remedy ?? chosen).run, code);
-  const title = code === 'solutions' ? 'Reference solution' : 'Your code';
-  const { film, fault } = await recordAndShow(request, {
-    plain: args.on('plain'),
-    keys: true,
-    ...spot,
-    title,
-    needsResult: remedy !== undefined,
-  });
-  if (args.on('plain') || !process.stdout.isTTY) {
-    const command = `node rumor play ${(remedy ?? chosen).run.join(' ')} --code ${code} --plain --node 4`;
-    process.stdout.write(`To select a node, such as node 4: ${command}\n`);
+/** One command about one incident. */
+class Inquiry {
+  readonly #written: Incident;
+  readonly #args: Arguments;
+  readonly #variant: number;
+  readonly #code: string;
+  readonly #columns = process.stdout.columns || Infinity;
+
+  constructor(written: Incident, args: Arguments) {
+    this.#written = written;
+    this.#args = args;
+    this.#variant = args.wholeNumber('variant', 1, MAX_VARIANT) ?? 1;
+    this.#code = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
   }
-  if (note !== undefined) process.stdout.write(`${note}\n`);
-  return fault === undefined ? film : undefined;
+
+  async respond(): Promise<Line[]> {
+    const args = this.#args;
+    const has = (flag: string): boolean => args.text(flag) !== undefined;
+    const told = withSwap(this.#written, swapFor(this.#written, this.#variant));
+    if (args.on('explain')) return this.#page('What really happened', this.#prose(told.explanation));
+    const hints = args.wholeNumber('hint', 1, Math.max(1, told.hints.length));
+    if (hints !== undefined) return this.#page('Hints', hintLines(told, hints, this.#columns));
+    if (has('remedy')) return this.#remedy(args.text('remedy')!);
+    if (has('question')) return this.#size();
+    if (has('show') || has('sort')) return this.#evidence(args.text('show') ?? 'counters');
+    if (has('node') || has('answer')) return this.#diagnose();
+    return this.#briefing();
+  }
+
+  async #open(): Promise<Investigation> {
+    const code = this.#code;
+    const investigation = await investigate(this.#written, this.#variant, code !== 'solutions', observerOf(code));
+    for (const note of investigation.attempt.notes) process.stdout.write(`${note}\n`);
+    return investigation;
+  }
+
+  async #briefing(): Promise<Line[]> {
+    const investigation = await this.#open();
+    const { evidence, title, attempt } = investigation;
+    if (this.#args.on('play')) await this.#play(investigation);
+    const isPiped = this.#args.on('plain') && !process.stdout.isTTY && !this.#args.on('play');
+    const all = [...evidenceLines(logLines(evidence, 'all'), ''), [], ...holdingLines(evidence), []];
+    const onward = investigation.isSolved
+      ? this.#remedies(investigation)
+      : this.#commands({ 'Name the faulty node, or none': '--node N', 'Get a hint': '--hint 1' });
+    return [
+      ...(isPiped ? [...all, ...counterLines(evidence, BY_NODE), []] : []),
+      ...this.#page(title, this.#prose(attempt.incident.briefing)),
+      [],
+      ...this.#commands({ 'Read the logs, counters or keys': '--show counters' }),
+      ...onward,
+    ];
+  }
+
+  async #evidence(view: string): Promise<Line[]> {
+    if (!VIEWS.includes(view)) throw new UsageError(`--show ${view}: expected logs, counters or keys`);
+    const order = this.#order();
+    const investigation = await this.#open();
+    const { evidence } = investigation;
+    const node = this.#node(investigation);
+    if (view === 'logs') return evidenceLines(logLines(evidence, node ?? 'all'), 'Nothing is logged.');
+    return view === 'keys' ? holdingLines(evidence, node) : counterLines(evidence, order);
+  }
+
+  #order(): Order {
+    const name = this.#args.text('sort');
+    const by = COUNTER_NAMES.find((each) => each === name);
+    if (name !== undefined && by === undefined) {
+      throw new UsageError(`--sort ${name}: expected one of ${COUNTER_NAMES.join(', ')}`);
+    }
+    return by === undefined ? BY_NODE : { by, isAscending: false };
+  }
+
+  #node({ evidence }: Investigation): NodeId | undefined {
+    if (this.#args.text('node') === 'none') return undefined;
+    return this.#args.wholeNumber('node', 0, evidence.counters.length - 1);
+  }
+
+  async #diagnose(): Promise<Line[]> {
+    const { diagnosis } = this.#written;
+    const blamed = this.#args.text('node');
+    if (diagnosis === undefined) throw new UsageError('this incident has no diagnosis; try a remedy instead');
+    if (blamed === undefined) throw new UsageError('--answer needs --node: the faulty node, or none');
+    const answer = this.#args.wholeNumber('answer', 1, diagnosis.causes.length);
+    const investigation = await this.#open();
+    const node = this.#node(investigation);
+    if (answer === undefined) {
+      const commands = this.#commands({ 'Commit to a diagnosis': `--node ${blamed} --answer N` });
+      return [...this.#page(CAUSE_QUESTION, causeLines(this.#written)), [], ...commands];
+    }
+    const verdict = await investigation.diagnose(node, answer - 1);
+    return [
+      ...verdictLines(verdict, this.#columns),
+      ...(verdict.isRight ? [[], ...this.#remedies(investigation)] : []),
+    ];
+  }
+
+  #remedies(investigation: Investigation): Line[] {
+    const sizing: Record<string, string> = this.#written.hasSizing ? { 'Size a cluster': '--question 1' } : {};
+    const commands = { 'Try a remedy': '--remedy a', 'Watch it': '--play', 'What really happened': '--explain' };
+    return [...tableLines(investigation.comparison()), [], ...this.#commands({ ...commands, ...sizing })];
+  }
+
+  async #remedy(letter: string): Promise<Line[]> {
+    const letters = this.#written.remedies.map((each) => each.letter);
+    const index = letters.indexOf(letter.toLowerCase());
+    if (index === -1) throw new UsageError(`--remedy ${letter}: expected one of ${letters.join(', ')}`);
+    const investigation = await this.#open();
+    const remedy = investigation.attempt.incident.remedies[index]!;
+    const tried = await investigation.tryRemedy(remedy, this.#node(investigation));
+    if (tried === undefined) throw new UsageError(NOT_PUBLISHED);
+    await this.#play(investigation, tried);
+    return this.#page(`Remedy ${remedy.letter}: ${tried.title}`, this.#prose(tried.paragraphs));
+  }
+
+  async #size(): Promise<Line[]> {
+    if (!this.#written.hasSizing) throw new UsageError('--question applies only to incident 6');
+    const number = this.#args.wholeNumber('question', 1, SIZING_QUESTIONS)!;
+    const typed = this.#args.text('answer');
+    if (typed !== undefined && !/^\d+(\.\d+)?$/.test(typed))
+      throw new UsageError(`--answer ${typed}: expected a number`);
+    const question = (await sizingQuestions(await this.#open()))[number - 1]!;
+    const page = this.#page(`Size a cluster: question ${number} of ${SIZING_QUESTIONS}`, this.#prose([question.text]));
+    if (typed === undefined) return [...page, [], ...this.#commands({ Answer: `--question ${number} --answer N` })];
+    const { paragraphs, table } = await checkSizing(question, Number(typed));
+    const next = number < SIZING_QUESTIONS ? [[], ...this.#commands({ Next: `--question ${number + 1}` })] : [];
+    return [...page, [], ...this.#prose(paragraphs), ...(table ? [[], ...tableLines(table)] : []), ...next];
+  }
+
+  async #play(investigation: Investigation, tried?: RemedyResult): Promise<void> {
+    const picture = pictureOf(investigation, this.#code, tried);
+    if (picture === undefined) return void process.stdout.write('The picture of this run needs your own step 07.\n');
+    const title = investigation.attempt.isReference ? 'Reference solution' : 'Your code';
+    const options = { plain: this.#args.on('plain'), keys: true, ...picture.spot, title };
+    // The viewer has already reported the fault.
+    if ((await recordAndShow(picture.request, options)).fault !== undefined) throw new IncidentFault('');
+  }
+
+  #prose(paragraphs: readonly string[]): Line[] {
+    return proseLines(paragraphs, this.#columns);
+  }
+
+  #page(title: string, lines: readonly Line[]): Line[] {
+    return [line(`  ${title}`, 'bold'), [], ...lines];
+  }
+
+  #commands(flagsByPurpose: Readonly<Record<string, string>>): Line[] {
+    const kept = ['variant', 'code'].flatMap((flag) => {
+      const value = this.#args.text(flag);
+      return value === undefined ? [] : [`--${flag} ${value}`];
+    });
+    const command = ['node rumor incident', this.#written.number, ...kept].join(' ');
+    return Object.entries(flagsByPurpose).map(([purpose, flags]) => line(`  ${purpose}: ${command} ${flags}`));
+  }
 }
 
 function isStepWritten(): boolean {
   const step = ALL_STEPS.find(({ reward }) => reward === 'incidents')!;
   const sources = [...dependenciesOf(step), step].map((each) => readIfThere(join(ROOT, 'steps', fileOf(each))));
   return sources.every((source) => source !== undefined && isFullyWritten(source));
-}
-
-function nextCommands({ number }: Incident, code: string | undefined): Line[] {
-  const command = `node rumor incident ${number}${code === 'solutions' ? ' --code solutions' : ''}`;
-  return [
-    line(`  Watch the incident:    ${command} --play`),
-    line(`  Get a hint:            ${command} --hint 1`),
-    line(`  Try a remedy:          ${command} --remedy a`),
-    line(`  What really happened:  ${command} --explain`),
-  ];
 }

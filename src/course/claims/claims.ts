@@ -2,10 +2,13 @@
  * A claim is what a lesson, slide or incident says about a run, in a form that can be checked on any solution:
  * `<!-- claim: values = b; lastChange = 5..25 -->`. See docs/authoring.md.
  */
-import type { CreateNode } from '../../gossip/types.ts';
+import type { CreateNode, GossipNode } from '../../gossip/types.ts';
+import type { TraceListener } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { kindOf, type Step } from '../content/steps.ts';
+import { EvidenceCollector } from '../incidents/evidence.ts';
+import type { Evidence } from '../incidents/tables.ts';
 import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
 
@@ -28,6 +31,19 @@ export interface Claim {
   /** The arguments of `play`, if the claim names its own run. */
   readonly play: string | undefined;
   readonly conditions: readonly Condition[];
+}
+
+interface RunToRead {
+  readonly step: Step;
+  readonly scenario: Scenario;
+  readonly conditions: readonly Reading[];
+  readonly hasEvidence?: boolean | undefined;
+  readonly listener?: TraceListener;
+}
+
+export interface Observed {
+  readonly figures: readonly Figure[];
+  readonly evidence?: Evidence | undefined;
 }
 
 class ClaimError extends Refusal {}
@@ -78,17 +94,29 @@ export function measureRun(...args: Parameters<typeof measureByRound>): Figure[]
   return [...measureByRound(...args)].at(-1) ?? [];
 }
 
-/** The same, for a caller that must stay responsive. It yields the figures so far after each round. */
+/** The same, and also the evidence that an operator would have at the end, if the run asks for it. */
+export function observeRun(
+  ...[run, createNode, guard = (work) => work(), workload]: Parameters<typeof measureByRound>
+): Observed {
+  if (run.hasEvidence !== true) return { figures: measureRun(run, createNode, guard, workload) };
+  const collector = new EvidenceCollector(run.scenario.nodes, run.scenario.rounds);
+  const nodes: GossipNode[] = [];
+  const remembering: CreateNode = (setup) => (nodes[setup.id] = createNode(setup));
+  const figures = measureRun({ ...run, listener: collector.listen }, remembering, guard, workload);
+  return { figures, evidence: guard(() => collector.finish((node, key) => nodes[node]!.read(key))) };
+}
+
+/** Like `measureRun`, for a caller that must stay responsive. It yields the figures so far after each round. */
 export function* measureByRound(
-  { step, scenario, conditions }: { step: Step; scenario: Scenario; conditions: readonly Reading[] },
+  { step, scenario, conditions, hasEvidence, listener }: RunToRead,
   createNode: CreateNode,
   guard: <T>(work: () => T) => T = (work) => work(),
   workload?: Workload<unknown>,
 ): Generator<Figure[]> {
   const rounds = conditions.map(({ round }) => round ?? scenario.rounds);
-  const run = guard(() => new MeasuredRun(scenario, createNode, kindOf(step).sendsJson, workload));
+  const run = guard(() => new MeasuredRun(scenario, createNode, kindOf(step).sendsJson, workload, listener));
   const figures: Figure[] = [];
-  for (let round = 1; round <= Math.max(...rounds); round++) {
+  for (let round = 1; round <= Math.max(...rounds, hasEvidence === true ? scenario.rounds : 0); round++) {
     guard(() => {
       run.playRound();
       for (const [index, { measure }] of conditions.entries()) {

@@ -1,8 +1,10 @@
 /** The figures that a claim can state about a run. They come from the simulator's nodes and trace. */
 import type { CreateNode, GossipNode, Message, NodeId } from '../../gossip/types.ts';
-import type { TraceEvent } from '../../host/node/trace.ts';
+import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
+import { bytesOf } from '../../sim/uplinks.ts';
+import { TRAFFIC_ROUNDS } from '../incidents/evidence.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { Clients } from '../../sim/clients/clients.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
@@ -50,6 +52,14 @@ export const MEASURES = {
   lastFlap: (run) => run.lastFlap,
   /** The nodes whose own probes made them suspect a healthy node. */
   accusers: (run) => [...run.accusers].sort((a, b) => a - b).join(' and ') || NONE,
+  /** The kB per second that the average node tried to send in the last ten rounds. It needs a bandwidth limit. */
+  traffic(run) {
+    const recent = run.bytesByRound.slice(-TRAFFIC_ROUNDS);
+    const perNode = recent.reduce((sum, bytes) => sum + bytes, 0) / recent.length / run.picks.length;
+    return Math.round(perNode / 100) / 10;
+  },
+  /** Nodes that were declared dead in the last ten rounds while they were running. */
+  recentlyDead: (run) => [...run.falseDeaths.values()].filter((round) => round > run.simulation.round - 10).length,
   /** What an application shows on the live replicas, such as `200` or `[eggs, milk]`. */
   shown(run) {
     const pages = [...new Set(run.clients?.report().shown)].filter((page) => page !== undefined).join(' and ');
@@ -70,7 +80,9 @@ export class MeasuredRun {
   readonly picks: number[];
   readonly down = new Set<NodeId>();
   readonly detections: number[] = [];
-  readonly falseDeaths = new Set<NodeId>();
+  /** The last round in which each was declared dead. */
+  readonly falseDeaths = new Map<NodeId, number>();
+  readonly bytesByRound: number[] = [];
   readonly accusers = new Set<NodeId>();
   readonly wrongPairs = new WrongPairs();
   peakFalsePositives = 0;
@@ -80,8 +92,18 @@ export class MeasuredRun {
   readonly #unhealthy: Set<NodeId>;
   /** True until the round's first delivery. Until then, a new belief is the node's own conclusion. */
   #isRoundStart = true;
+  readonly #listener: TraceListener | undefined;
+  readonly #countsBytes: boolean;
 
-  constructor(scenario: Scenario, createNode: CreateNode, isReplica: boolean, workload?: Workload<unknown>) {
+  constructor(
+    scenario: Scenario,
+    createNode: CreateNode,
+    isReplica: boolean,
+    workload?: Workload<unknown>,
+    listener?: TraceListener,
+  ) {
+    this.#listener = listener;
+    this.#countsBytes = scenario.bandwidth !== Infinity;
     this.clients = workload && new Clients(scenario, workload);
     this.key = scenario.writes[0]?.key ?? '';
     this.firstWritten = scenario.writes[0]?.value || NONE;
@@ -105,13 +127,16 @@ export class MeasuredRun {
 
   playRound(): void {
     this.#isRoundStart = true;
+    this.bytesByRound.push(0);
     this.clients?.route(this.simulation.round + 1);
     this.simulation.playRound();
     this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
   }
 
   #listen(event: TraceEvent): void {
+    this.#listener?.(event);
     this.wrongPairs.listen(event);
+    if (event.type === 'sent' && this.#countsBytes) this.bytesByRound[event.round - 1]! += bytesOf(event.message);
     if (event.type === 'sent') this.picks[event.to]!++;
     else if (event.type === 'delivered') this.#isRoundStart = false;
     else if (event.type === 'believes') this.#noteBelief(event);
@@ -125,7 +150,7 @@ export class MeasuredRun {
       if (belief === 'dead') this.detections.push(round);
       return;
     }
-    if (belief === 'dead') this.falseDeaths.add(peer);
+    if (belief === 'dead') this.falseDeaths.set(peer, round);
     if (this.#unhealthy.has(peer)) return;
     if (belief === 'suspect' && this.#isRoundStart) this.accusers.add(node);
     if (belief === 'dead' && !this.#unhealthy.has(node)) this.lastFlap = round;

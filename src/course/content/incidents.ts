@@ -1,8 +1,9 @@
 /** Reads the pages in `incidents/`. The Markdown is the only source of an incident's text and of its runs. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { NodeId } from '../../gossip/types.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import { parseClaim, type Condition } from '../claims/claims.ts';
+import { parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
 import { filesIn, readText } from './material.ts';
 
 /** A run that shows the symptom or a remedy. */
@@ -14,20 +15,36 @@ export interface IncidentRun {
 }
 
 export interface Remedy extends IncidentRun {
-  /** `a`, `b` or `c`. */
+  /** From `a` to `d`. */
   readonly letter: string;
   readonly title: string;
   readonly outcome: readonly string[];
 }
 
-/** Each piece of prose is an array of paragraphs in plain text. */
+/** A response may quote the evidence: see `fillIn`. */
+export interface Diagnosis {
+  /** Undefined if no node is at fault. */
+  readonly culprit: NodeId | undefined;
+  /** The nodes that can take the culprit's place in a variant. */
+  readonly candidates: readonly NodeId[];
+  readonly againstNode: string;
+  readonly againstNone: string;
+  readonly causes: readonly { readonly text: string; readonly isRight: boolean; readonly response: string }[];
+}
+
+/** Each piece of prose is an array of paragraphs in Markdown. */
 export interface Incident extends IncidentRun {
   readonly number: number;
   readonly title: string;
   /** The symptom, and what to look for. */
   readonly briefing: readonly string[];
   readonly hints: readonly string[];
+  readonly diagnosis: Diagnosis | undefined;
   readonly remedies: readonly Remedy[];
+  /** The measures on which the remedies are compared. */
+  readonly comparison: readonly { readonly label: string; readonly reading: Reading }[];
+  /** The sizing exercise follows it. */
+  readonly hasSizing: boolean;
   /** What happened in the real system. */
   readonly explanation: readonly string[];
 }
@@ -45,12 +62,6 @@ export function readIncidents(root: string): Incident[] {
   const pages = incidentPages(root);
   if (pages.length === 0) throw new UsageError('the incidents folder is missing; download the workshop again');
   return pages.map((page, index) => parseIncident(page, readText(root, page), index + 1));
-}
-
-/** Explains why the reference solution runs, when the learner's code does not meet the claims of `unmet`. */
-export function fallbackNote(incident: Incident, unmet: IncidentRun): string {
-  const reason = unmet === incident ? 'avoids this symptom' : 'responds differently to this remedy';
-  return `Your code ${reason}, so this run uses the reference solution.`;
 }
 
 export function parseIncident(page: string, markdown: string, number: number): Incident {
@@ -77,31 +88,57 @@ export function parseIncident(page: string, markdown: string, number: number): I
   return {
     number,
     title: title.replace(/^Incident \d+: /, ''),
-    briefing: ['The symptom', 'Investigate', 'Choose a remedy'].map(section).flatMap(plainParagraphs),
-    hints: plainParagraphs(sections.get('Hints') ?? ''),
+    briefing: ['The symptom', 'Investigate'].map(section).flatMap(paragraphsOf),
+    hints: paragraphsOf(sections.get('Hints') ?? ''),
     ...runIn('The symptom'),
+    diagnosis: sections.has('Diagnose') ? parseDiagnosis(page, section('Diagnose')) : undefined,
+    comparison: [...section('Choose a remedy').matchAll(/^<!-- compare (\S+): (.+) -->/gm)].map(
+      ([, reading, label]) => ({ label: label!, reading: parseReading(reading!) }),
+    ),
+    hasSizing: sections.has('Size a cluster'),
     remedies: headings
-      .filter((heading) => /^[a-c]\) /.test(heading))
+      .filter((heading) => /^[a-d]\) /.test(heading))
       .map((heading) => ({
         letter: heading[0]!,
         title: heading.slice('a) '.length),
         ...runIn(heading),
-        outcome: plainParagraphs(section(heading)),
+        outcome: paragraphsOf(section(heading)),
       })),
-    explanation: plainParagraphs(section('What really happened')),
+    explanation: paragraphsOf(section('What really happened')),
   };
 }
 
-/** Drops code blocks and markup. The address of each link follows its paragraph, so that wrapping keeps it whole. */
-function plainParagraphs(markdown: string): string[] {
-  const link = /\[([^\]]+)\]\(([^)]+)\)/g;
+function parseDiagnosis(page: string, section: string): Diagnosis {
+  const [, culprit, candidates = ''] = /^<!-- culprit: (?:none|(\d+) of ([\d, -]+)) -->/m.exec(section) ?? [];
+  const rows = [...section.matchAll(/^\| (.+?) \| (.+) \|\s*$/gm)].slice(1).map(([, text, response]) => ({
+    text: text!.replaceAll('**', ''),
+    isRight: text!.startsWith('**'),
+    response: response!,
+  }));
+  const [againstNode, againstNone] = ['A healthy node', 'No node'].map((name) =>
+    rows.find(({ text }) => text === name),
+  );
+  const causes = rows.filter((row) => row !== againstNode && row !== againstNone);
+  const isComplete = againstNode !== undefined && (culprit === undefined || againstNone !== undefined);
+  if (!section.includes('<!-- culprit: ') || !isComplete || causes.filter(({ isRight }) => isRight).length !== 1) {
+    throw new UsageError(`${page} needs a culprit and a table with one right cause under "Diagnose"`);
+  }
+  return {
+    culprit: culprit === undefined ? undefined : Number(culprit),
+    candidates: [...candidates.matchAll(/(\d+)(?:-(\d+))?/g)].flatMap(([, first, last = first]) =>
+      Array.from({ length: Number(last) - Number(first) + 1 }, (_, offset) => Number(first) + offset),
+    ),
+    againstNode: againstNode.response,
+    againstNone: againstNone?.response ?? '',
+    causes,
+  };
+}
+
+/** Drops code blocks, comments and HTML. */
+function paragraphsOf(markdown: string): string[] {
   return markdown
-    .replace(/^```[^]*?^```|^<.*>$|\*\*/gm, '')
+    .replace(/^```[^]*?^```|^<.*>$/gm, '')
     .split(/\n{2,}/)
     .map((paragraph) => paragraph.trim().replaceAll('\n', ' '))
-    .filter((paragraph) => paragraph !== '')
-    .map((paragraph) => {
-      const addresses = [...paragraph.matchAll(link)].map(([, , address]) => address);
-      return [paragraph.replace(link, '$1'), ...addresses].join('\n');
-    });
+    .filter((paragraph) => paragraph !== '');
 }

@@ -1,6 +1,5 @@
 /** Measures runs in the recorder's child process, where an infinite loop can be stopped. */
-import { measureRun, type Condition, type Reading } from '../../course/claims/claims.ts';
-import type { Figure } from '../../course/claims/measures.ts';
+import { observeRun, type Condition, type Observed, type Reading } from '../../course/claims/claims.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { filterOutput } from '../../host/node/output.ts';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -15,6 +14,7 @@ export interface RunToMeasure extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly step: Step;
   readonly scenario: Scenario;
   readonly conditions: readonly Reading[];
+  readonly hasEvidence?: boolean | undefined;
 }
 
 export interface ClaimedRun extends RunToMeasure {
@@ -22,7 +22,7 @@ export interface ClaimedRun extends RunToMeasure {
 }
 
 /** One figure for each condition, or why the code failed. */
-export type Measurement = { readonly figures: readonly Figure[] } | { readonly fault: string };
+export type Measurement = Observed | { readonly fault: string };
 
 export interface ClaimJob {
   readonly request: { readonly code: string; readonly runs: readonly RunToMeasure[] };
@@ -56,7 +56,7 @@ async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
       reportProgress<ClaimJob>({ type: 'playing', round: round++ });
       return guarded({ nodes, fanout, step: run.step.number }, work);
     };
-    return { figures: measureRun(run, createNode, guard, workload) };
+    return observeRun(run, createNode, guard, workload);
   } catch (error) {
     return { fault: faultOutside(error, code).sentence };
   }

@@ -173,7 +173,7 @@ function returnToOwnCode(): void {
 
 function refreshIfShown(): void {
   const isShown = incident !== undefined || sidePanel() === 'simulation';
-  if (!isStale || !isShown) return;
+  if (!isStale || !isShown || document.body.classList.contains('diagnosing')) return;
   void rerun(command, undefined, { spot: inspector.spot });
   isQuick = stage.recording !== undefined;
 }

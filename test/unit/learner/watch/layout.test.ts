@@ -72,14 +72,14 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
   for (const outcome of [RED, GREEN]) {
     const open = () => {
       const watch = openSession({ ...setup, files: ALL_STEPS.map(() => 'own') });
-      // The searches and simulations behind some keys need child processes. Only step 07's reward does not.
+      // The searches and simulations behind some keys need child processes. Only step 07's list does not.
       if (step.reward !== 'incidents') watch.host.request.mockImplementation(() => undefined);
       return watch.after(tested({ ...outcome, step: step.number, printed: 'one\ntwo\n' }), findings);
     };
     const keys = available(shortcutsOn(undefined), open().session.state).flatMap((each) =>
       each.keys[0] === 'w' ? [] : [[...each.keys]],
     );
-    for (const [index, sequence] of [[], ...keys, ['d', 'y'], ['h', 'h', 'h'], ['g', '1'], ['g', '2', 'e']].entries()) {
+    for (const [index, sequence] of [[], ...keys, ['d', 'y'], ['h', 'h', 'h']].entries()) {
       for (const [sizeIndex, [columns, rows]] of SIZES.entries()) {
         const watch = open()
           .resize(columns, rows)

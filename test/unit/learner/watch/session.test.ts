@@ -267,19 +267,9 @@ describe('pages', () => {
     expect(position('down', 'l')).toBe(0);
   });
 
-  test('an incident has its own keys, and q goes back one level at a time', async () => {
-    const watch = openSession({ step: 7, code: 'solutions' }).after(tested({ ...GREEN, step: 7 }), 'g', '1');
-    expect(watch.screen()).toMatch(/Incident 1[^]*try a remedy/);
-    expect(watch.resize(81, 10).screen()).toMatch(/more lines.*try a remedy.*e explanation/);
-    expect(watch.resize(60, 8).after('end').words()).toContain('try a remedy, e explanation');
-    expect(watch.resize(80, 40).after('h', 'h').screen()).toContain('Hint 2 of');
-    expect(watch.after('q').screen()).toContain('Incident 1');
-    watch.host.record.mockResolvedValue({ printed: '', film: recording() });
-    watch.host.view.mockReturnValue(new Promise(() => undefined));
-    watch.after('a');
-    await new Promise(setImmediate);
-    expect(watch.host.view.mock.lastCall![0].which).toBe('remedy');
-    expect(watch.after('q').screen()).toContain('open an incident');
+  test('the list of incidents fits 81x10, and q closes it', () => {
+    const watch = openSession({ step: 7, code: 'solutions' }).after(tested({ ...GREEN, step: 7 }), 'g');
+    expect(watch.resize(81, 10).screen()).toMatch(/1 {2}Bad routes[^]*6 {2}After the deploy[^]*open an incident/);
     expect(watch.after('q').session.page).toBeUndefined();
   });
 });

@@ -1,0 +1,171 @@
+/** One attempt at an incident: its evidence, the learner's diagnosis, and the remedies that they have tried. */
+import type { NodeId } from '../../gossip/types.ts';
+import type { Scenario } from '../../sim/scenario.ts';
+import { UsageError } from '../../terminal/usage.ts';
+import { isMet, type Reading } from '../claims/claims.ts';
+import type { Figure } from '../claims/measures.ts';
+import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';
+import { fillIn, type Evidence, type Table } from './tables.ts';
+import { swapFor, withSwap, type Swap } from './variants.ts';
+
+/** A run to simulate, and what to read from it. */
+export interface Query {
+  /** The arguments of `play`. */
+  readonly run: readonly string[];
+  readonly conditions: readonly Reading[];
+  readonly hasEvidence?: boolean | undefined;
+  readonly swap?: Swap | undefined;
+  /** Applies a remedy to another node than the culprit. */
+  readonly target?: { readonly node: NodeId; readonly symptom: readonly string[] } | undefined;
+}
+
+export interface Observation {
+  readonly scenario: Scenario;
+  readonly figures: readonly Figure[];
+  readonly evidence?: Evidence | undefined;
+}
+
+/** Rejects if the code fails. Undefined if a student edition has neither the reference nor this run's results. */
+export type Observe = (query: Query, isReference: boolean) => Promise<Observation | undefined>;
+
+export interface Verdict {
+  readonly isRight: boolean;
+  readonly paragraphs: readonly string[];
+}
+
+export interface RemedyResult extends Observation {
+  readonly remedy: Remedy;
+  readonly title: string;
+  readonly paragraphs: readonly string[];
+}
+
+/** A remedy with these words in its title acts on the node that the learner names. */
+const TARGET = 'the faulty node';
+const AVOIDS_SYMPTOM = 'Your code avoids this symptom, so this incident uses the reference solution.';
+const ONLY_FIRST_VARIANT = 'Other variants need your own step 07, so this is variant 1.';
+export const NOT_PUBLISHED = 'This run needs your own step 07, because its solution is not released.';
+
+export function actsOnNode({ title }: Remedy): boolean {
+  return title.includes(TARGET);
+}
+
+/** The figures to compare come first, and then those of the run's claims. */
+export function queryFor(incident: Incident, { run, conditions }: IncidentRun): Query {
+  const compared = incident.comparison.map(({ reading }) => reading);
+  return { run, conditions: [...compared, ...conditions], hasEvidence: run === incident.run };
+}
+
+function meetsClaims({ comparison }: Incident, { conditions }: IncidentRun, { figures }: Observation): boolean {
+  return conditions.every((condition, index) => isMet(condition, figures[comparison.length + index]!));
+}
+
+interface Attempt {
+  /** With the variant's nodes in its text. */
+  readonly incident: Incident;
+  readonly variant: number;
+  readonly swap: Swap | undefined;
+  readonly isReference: boolean;
+  readonly symptom: Observation;
+  /** Why this is not the attempt that was asked for. */
+  readonly notes: readonly string[];
+}
+
+/** An incident's text is true only for code that shows its symptom, so the reference replaces any other. */
+export async function investigate(
+  written: Incident,
+  variant: number,
+  hasOwnCode: boolean,
+  observe: Observe,
+  notes: readonly string[] = [],
+): Promise<Investigation> {
+  const swap = swapFor(written, variant);
+  const incident = withSwap(written, swap);
+  const symptom = await observe({ ...queryFor(incident, incident), swap }, !hasOwnCode);
+  if (symptom === undefined) {
+    if (swap === undefined) throw new UsageError(NOT_PUBLISHED);
+    return investigate(written, 1, false, observe, [...notes, ONLY_FIRST_VARIANT]);
+  }
+  if (hasOwnCode && !meetsClaims(incident, incident, symptom)) {
+    return investigate(written, variant, false, observe, [AVOIDS_SYMPTOM]);
+  }
+  return new Investigation({ incident, variant, swap, isReference: !hasOwnCode, symptom, notes }, observe);
+}
+
+export class Investigation {
+  readonly attempt: Attempt;
+  readonly evidence: Evidence;
+  /** An incident without a diagnosis begins solved. */
+  isSolved: boolean;
+  readonly #observe: Observe;
+  readonly #tried = new Map<string, RemedyResult>();
+
+  constructor(attempt: Attempt, observe: Observe) {
+    this.attempt = attempt;
+    this.evidence = attempt.symptom.evidence!;
+    this.isSolved = attempt.incident.diagnosis === undefined;
+    this.#observe = observe;
+  }
+
+  get title(): string {
+    const { incident, variant } = this.attempt;
+    return `Incident ${incident.number}: ${incident.title}${variant === 1 ? '' : ` (variant ${variant})`}`;
+  }
+
+  /** Runs a query on the same code as the symptom. */
+  observe(query: Query): Promise<Observation | undefined> {
+    return this.#observe(query, this.attempt.isReference);
+  }
+
+  /** `node` is undefined for "no node". The response to a wrong node says nothing about the cause. */
+  async diagnose(node: NodeId | undefined, causeIndex: number): Promise<Verdict> {
+    const { culprit, againstNode, againstNone, causes } = this.attempt.incident.diagnosis!;
+    const fill = (text: string): string => fillIn(text, this.evidence, node);
+    if (node === culprit) {
+      const { isRight, response } = causes[causeIndex]!;
+      this.isSolved ||= isRight;
+      return { isRight, paragraphs: [fill(response)] };
+    }
+    if (node === undefined) return { isRight: false, paragraphs: [fill(againstNone)] };
+    const remedy = this.attempt.incident.remedies.find(actsOnNode);
+    const control = remedy && (await this.tryRemedy(remedy, node));
+    const tried = control === undefined ? [] : [`A test of your answer: ${control.title}. ${control.paragraphs[0]}`];
+    return { isRight: false, paragraphs: [fill(againstNode), ...tried] };
+  }
+
+  /** The result for another node than the culprit has only figures, because the remedy's text names the culprit. */
+  async tryRemedy(remedy: Remedy, named?: NodeId): Promise<RemedyResult | undefined> {
+    const { incident, swap } = this.attempt;
+    const isElsewhere = actsOnNode(remedy) && named !== undefined && named !== incident.diagnosis?.culprit;
+    const target = isElsewhere ? { node: named, symptom: incident.run } : undefined;
+    const observation = await this.observe({ ...queryFor(incident, remedy), swap, target });
+    if (observation === undefined) return undefined;
+    const result = { ...observation, remedy, title: this.#titleOf(remedy, named) };
+    const measured = incident.comparison.map(({ label }, index) => {
+      return `${label}: ${observation.figures[index]}, against ${this.attempt.symptom.figures[index]} with no remedy.`;
+    });
+    if (isElsewhere) return { ...result, paragraphs: [measured.join(' ')] };
+    const caveat = meetsClaims(incident, remedy, observation)
+      ? []
+      : ['Your code responds differently to this remedy. The rest describes the reference solution.'];
+    const paragraphs = [measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== '');
+    this.#tried.set(remedy.letter, { ...result, paragraphs });
+    return { ...result, paragraphs };
+  }
+
+  /** Has figures only for the remedies that were tried. */
+  comparison(): Table {
+    const { incident, symptom } = this.attempt;
+    const cells = (observation: Observation | undefined): string[] =>
+      incident.comparison.map((_, index) => String(observation?.figures[index] ?? '?'));
+    const rows = incident.remedies.map((remedy) => [
+      `${remedy.letter}) ${this.#titleOf(remedy)}`,
+      ...cells(this.#tried.get(remedy.letter)),
+    ]);
+    const headings = ['Remedy', ...incident.comparison.map(({ label }) => label)];
+    return { headings, rows: [['None', ...cells(symptom)], ...rows] };
+  }
+
+  #titleOf({ title }: Remedy, node = this.attempt.incident.diagnosis?.culprit): string {
+    return node === undefined ? title : title.replace(TARGET, `node ${node}`);
+  }
+}

@@ -1,0 +1,49 @@
+/** Turns what an investigation wants to see into a scenario. Both editions and `publish` share it. */
+import type { NodeId } from '../../gossip/types.ts';
+import type { Fault, Scenario } from '../../sim/scenario.ts';
+import { ALL_STEPS, type Step } from '../content/steps.ts';
+import { runForArguments } from '../scenario/wanted-run.ts';
+import { demoFile } from '../source/recorded-nodes.ts';
+import type { Query } from './investigation.ts';
+import { swapped, type Swap } from './variants.ts';
+
+export interface PlannedRun extends Pick<Query, 'conditions' | 'hasEvidence'> {
+  readonly step: Step;
+  readonly scenario: Scenario;
+}
+
+export function planRun({ run, swap, target, conditions, hasEvidence }: Query): PlannedRun {
+  const { step, scenario: written } = runForArguments(run, 'solutions').request;
+  const scenario = withSwappedNodes(written, swap);
+  const planned = { step: ALL_STEPS[step - 1]!, scenario, conditions, hasEvidence };
+  if (target === undefined) return planned;
+  const symptom = withSwappedNodes(runForArguments(target.symptom, 'solutions').request.scenario, swap);
+  return { ...planned, scenario: withTarget(scenario, symptom, target.node) };
+}
+
+/** Where a student edition keeps what the reference solution does in a run. */
+export function observationFile({ step, scenario }: PlannedRun): string {
+  return demoFile(step, scenario).replace('.json.gz', '.observed.json.gz');
+}
+
+function withSwappedNodes(scenario: Scenario, swap: Swap | undefined): Scenario {
+  if (swap === undefined) return scenario;
+  const group = (nodes: readonly NodeId[] | 'all'): readonly NodeId[] | 'all' =>
+    nodes === 'all' ? nodes : nodes.map((node) => swapped(node, swap));
+  return {
+    ...scenario,
+    writes: scenario.writes.map((write) => ({ ...write, node: swapped(write.node, swap) })),
+    faults: scenario.faults.map((fault): Fault => {
+      if (fault.type === 'link') return { ...fault, from: group(fault.from), to: group(fault.to) };
+      return { ...fault, node: swapped(fault.node, swap) };
+    }),
+  };
+}
+
+/** The incident's faults stay where they are, and those that the remedy adds move to `node`. */
+function withTarget(remedy: Scenario, symptom: Scenario, node: NodeId): Scenario {
+  const known = new Set(symptom.faults.map((fault) => JSON.stringify(fault)));
+  const added = remedy.faults.filter((fault) => !known.has(JSON.stringify(fault)));
+  const moved = added.map((fault) => (fault.type === 'link' ? fault : { ...fault, node }));
+  return { ...remedy, faults: [...symptom.faults, ...moved] };
+}

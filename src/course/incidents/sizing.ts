@@ -1,0 +1,134 @@
+/** The sizing exercise that follows the overload: two predictions about the learner's code, and three for memberlist. */
+import { UsageError } from '../../terminal/usage.ts';
+import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.ts';
+import type { Table } from './tables.ts';
+
+export interface SizingQuestion {
+  readonly text: string;
+  /** The answers that count as right, both included. */
+  readonly range: readonly [number, number];
+  readonly working: string;
+  /** For a prediction, the runs that test it. */
+  readonly measure?: () => Promise<Table>;
+}
+
+export interface SizingResult {
+  readonly paragraphs: readonly string[];
+  readonly table: Table | undefined;
+}
+
+const BANDWIDTH = 10;
+const [NODES, MORE_NODES] = [24, 48];
+const RATES = [1, 2, 3, 4];
+
+/** memberlist's LAN defaults, from its config.go. */
+const MEMBERLIST = { peers: 3, interval: 0.2, packet: 1400, retransmitMult: 4, suspicionMult: 4 };
+const MEMBERS = 5000;
+const UPDATE_BYTES = 200;
+const TOLERANCE = 0.25;
+
+export const SIZING_QUESTIONS = 5;
+
+function loadQuery(nodes: number, rate: number): Query {
+  const run = `7 --scenario incidents/6-after-the-deploy/scenario.json --rounds 40 --nodes ${nodes} --write-rate ${rate}`;
+  const conditions = (['traffic', 'recentlyDead'] as const).map((measure) => ({ measure, round: undefined }));
+  return { run: run.split(' '), conditions };
+}
+
+export function sizingQueries(): Query[] {
+  return [loadQuery(NODES, 0), ...[NODES, MORE_NODES].flatMap((nodes) => RATES.map((rate) => loadQuery(nodes, rate)))];
+}
+
+export async function sizingQuestions(investigation: Investigation): Promise<SizingQuestion[]> {
+  const figuresOf = async (nodes: number, rate: number): Promise<number[]> => {
+    const observation = await investigation.observe(loadQuery(nodes, rate));
+    if (observation === undefined) throw new UsageError(NOT_PUBLISHED);
+    return observation.figures.map(Number);
+  };
+  const ladder = async (nodes: number): Promise<Table> => {
+    const rows: number[][] = [];
+    for (const rate of RATES) {
+      rows.push([rate, ...(await figuresOf(nodes, rate))]);
+      if (rows.at(-1)![1]! > BANDWIDTH) break;
+    }
+    const headings = [`Writes/s on ${nodes} nodes`, 'kB/s per node', 'Declared dead'];
+    return { headings, rows: rows.map((row) => row.map(String)) };
+  };
+  const [idle = 0] = await figuresOf(NODES, 0);
+  const [busy = 0] = await figuresOf(NODES, 1);
+  const ceiling = (BANDWIDTH - idle) / (busy - idle);
+  return [
+    {
+      text:
+        `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one write ` +
+        `per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
+      range: [0.6 * ceiling, 1.25 * ceiling],
+      working:
+        `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +
+        `${rounded(busy - idle)} = ${rounded(ceiling)} writes per second. That is an upper bound, so leave a margin.`,
+      measure: () => ladder(NODES),
+    },
+    {
+      text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
+      range: [0.4 * ceiling, 1.25 * ceiling],
+      working:
+        'More nodes add no capacity, because every node passes on every write. To raise the ceiling, shrink the ' +
+        'values, or shard the keys so that each write reaches only a few nodes.',
+      measure: () => ladder(MORE_NODES),
+    },
+    ...memberlistQuestions(),
+  ];
+}
+
+function memberlistQuestions(): SizingQuestion[] {
+  const { peers, interval, packet, retransmitMult, suspicionMult } = MEMBERLIST;
+  const members = MEMBERS.toLocaleString('en-US');
+  const around = (answer: number): [number, number] => [answer * (1 - TOLERANCE), answer * (1 + TOLERANCE)];
+  const growing = Math.log(MEMBERS) / Math.log(peers + 1);
+  const finishing = Math.log(MEMBERS) / peers;
+  const spread = (growing + finishing) * interval;
+  const timeout = suspicionMult * Math.log10(MEMBERS);
+  const budget = (peers * packet) / interval;
+  const copies = retransmitMult * Math.ceil(Math.log10(MEMBERS + 1));
+  const ceiling = budget / (copies * UPDATE_BYTES);
+  return [
+    {
+      text:
+        `Now size ${members} members with memberlist's defaults. Each gossips to ${peers} peers every ` +
+        `${interval} s. About how many seconds does an update take to reach all of them?`,
+      range: [0.6 * spread, 1.4 * spread],
+      working:
+        `The informed members grow fourfold per round, which takes log4(${members}) = ${rounded(growing)} rounds. ` +
+        `The last few take about ln(${members}) / ${peers} = ${rounded(finishing)} more. At ${interval} s a round, ` +
+        `that is ${rounded(spread)} s.`,
+    },
+    {
+      text:
+        `memberlist waits ${suspicionMult} probe intervals of 1 s for a refutation in a cluster of 10, and scales ` +
+        `that by log10 of the size. How many seconds does it wait with ${members} members?`,
+      range: around(timeout),
+      working:
+        `${suspicionMult} x log10(${members}) x 1 s = ${rounded(timeout)} s. That is the minimum: a suspicion that ` +
+        'no other member confirms lasts six times as long.',
+    },
+    {
+      text:
+        `A member sends at most ${peers} packets of ${packet} bytes every ${interval} s, and sends each update ` +
+        `${copies} times at this size. How many ${UPDATE_BYTES}-byte writes per second can the whole cluster take?`,
+      range: around(ceiling),
+      working:
+        `A member can send ${peers} x ${packet} / ${interval} = ${budget} bytes per second. Each write costs it ` +
+        `${copies} x ${UPDATE_BYTES} = ${copies * UPDATE_BYTES} bytes, so the ceiling is ${rounded(ceiling)} writes ` +
+        'per second, even on a fast network. Beyond it, updates queue up or reach fewer members.',
+    },
+  ];
+}
+
+export async function checkSizing({ range, working, measure }: SizingQuestion, answer: number): Promise<SizingResult> {
+  const verdict = answer < range[0] ? 'is too low' : answer > range[1] ? 'is too high' : 'is a good estimate';
+  return { paragraphs: [`${answer} ${verdict}. ${working}`], table: await measure?.() };
+}
+
+function rounded(value: number): number {
+  return Math.round(value * 10) / 10;
+}

@@ -1,0 +1,75 @@
+/** What follows a right diagnosis: the remedies, the picture of the run, the real story, and the sizing exercise. */
+import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../course/incidents/investigation.ts';
+import { checkSizing, sizingQuestions, type SizingQuestion } from '../../../course/incidents/sizing.ts';
+import type { Line } from '../../../terminal/line.ts';
+import { proseLines, tableLines } from '../../incidents/pages.ts';
+import { pictureOf } from '../../incidents/picture.ts';
+import { askNumber } from '../actions/ask-number.ts';
+import { viewRun } from '../actions/view-run.ts';
+import { pageKey, type Session, type Shortcut } from '../session/page.ts';
+import { backTo, showIncidentPage, simulate } from './incident-page.ts';
+
+export function showDebrief(session: Session, investigation: Investigation, close: () => void): void {
+  const { incident } = investigation.attempt;
+  const back = backTo(() => showDebrief(session, investigation, close));
+  const viewKey = (tried?: RemedyResult): Shortcut =>
+    pageKey(['v'], 'watch it', () => {
+      const picture = pictureOf(investigation, session.state.code, tried);
+      if (picture === undefined) session.notify(NOT_PUBLISHED);
+      else viewRun(session, () => ({ ...picture, which: tried === undefined ? 'incident' : 'remedy' }));
+    });
+  const showResult = (tried: RemedyResult | undefined): void => {
+    if (tried === undefined) return session.notify(NOT_PUBLISHED);
+    const lines = (columns: number): Line[] => proseLines(tried.paragraphs, columns);
+    showIncidentPage(session, `Remedy ${tried.remedy.letter}: ${tried.title}`, lines, [
+      remedyKey,
+      viewKey(tried),
+      back,
+    ]);
+  };
+  const letters = incident.remedies.map(({ letter }) => letter);
+  const remedyKey = pageKey(letters, 'try', (_, key) => {
+    simulate(session, () => investigation.tryRemedy(incident.remedies[letters.indexOf(key)]!), showResult);
+  });
+  const explain = (): void => {
+    showIncidentPage(session, 'What really happened', (columns) => proseLines(incident.explanation, columns), [back]);
+  };
+  const size = (): void => {
+    simulate(
+      session,
+      () => sizingQuestions(investigation),
+      (questions) => showQuestion(session, questions, 0, back),
+    );
+  };
+  showIncidentPage(session, 'Which remedy would you ship?', () => tableLines(investigation.comparison()), [
+    remedyKey,
+    viewKey(),
+    pageKey(['e'], 'what really happened', explain),
+    ...(incident.hasSizing ? [{ ...pageKey(['s'], 'size a cluster', size), isHighlighted: true }] : []),
+    backTo(close),
+  ]);
+}
+
+function showQuestion(session: Session, questions: readonly SizingQuestion[], index: number, back: Shortcut): void {
+  const question = questions[index]!;
+  const title = `Size a cluster: question ${index + 1} of ${questions.length}`;
+  const next = pageKey(['return'], 'next question', () => showQuestion(session, questions, index + 1, back));
+  const onNumber = (answer: number): void =>
+    simulate(
+      session,
+      () => checkSizing(question, answer),
+      ({ paragraphs, table }) => {
+        const lines = (columns: number): Line[] => [
+          ...proseLines(paragraphs, columns),
+          ...(table ? tableLines(table) : []),
+        ];
+        showIncidentPage(session, title, lines, index + 1 < questions.length ? [next, back] : [back]);
+      },
+    );
+  const ask = (): void => askNumber(session, { text: 'Type a number and press enter:', onNumber });
+  showIncidentPage(session, title, (columns) => proseLines([question.text], columns), [
+    pageKey(['return'], 'answer', ask),
+    back,
+  ]);
+  ask();
+}
