@@ -106,7 +106,8 @@ export function firstLoss(recording: Recording): Moment | undefined {
   if (flight === undefined) return undefined;
   const { from, to, loss, message, depart, arrive } = flight;
   const blocked = partitionSide(recording, round) === undefined ? 'is lost on a dead link' : 'stops at the partition';
-  const fate = { loss: 'is lost', cut: blocked, crash: 'is lost, because that node is down' }[loss!];
+  const queue = 'is dropped, because the send queue is full';
+  const fate = { loss: 'is lost', cut: blocked, crash: 'is lost, because that node is down', queue }[loss!];
   const sentence = `Node ${from}'s ${message.type} to node ${to} ${fate}.`;
   // The simulator drops a message as it is sent, but the story first shows it leaving.
   const at = Math.max(arrive, depart + Math.max(...[recording.scenario.latency].flat()));

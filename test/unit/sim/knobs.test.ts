@@ -15,6 +15,12 @@ const TURNED: Knobs = {
   loss: 0.25,
   duplicate: 0.5,
   latency: [20, 200],
+  bandwidth: 10,
+  writeRate: [
+    { at: 1, value: 0.5 },
+    { at: 2, value: 3 },
+  ],
+  valueBytes: 20,
   pingTimeout: 250,
   proxies: 1,
   probeOrder: 'random',

@@ -12,6 +12,7 @@ import {
   type Table,
 } from '../../../src/course/incidents/tables.ts';
 
+const SORT_HELP = 'Click a column to sort by it. Acks are in ms, and traffic is in kB/s.';
 const VIEWS = ['Counters', 'Logs', 'Keys'] as const;
 
 export function renderTable({ headings, rows }: Table, heading = (text: string) => el('th', {}, text)): HTMLElement {
@@ -54,7 +55,7 @@ export function renderEvidence(evidence: Evidence): HTMLElement[] {
     for (const tab of tabs) tab.ariaPressed = String(tab.textContent === view);
     for (const control of [nodes, filter]) control.hidden = view === 'Counters';
     if (view === 'Counters') {
-      const meaning = order.by === 'node' ? 'Click a column to sort by it.' : `${order.by}: ${COUNTERS[order.by]}.`;
+      const meaning = order.by === 'node' ? SORT_HELP : `${order.by}: ${COUNTERS[order.by]}.`;
       const note = el('p', { class: 'dim' }, `${meaning} ${describeZeros(evidence)}`);
       return content.replaceChildren(note, renderTable(counterTable(evidence, order), sortable));
     }

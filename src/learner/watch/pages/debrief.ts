@@ -10,13 +10,18 @@ import { pageKey, type Session, type Shortcut } from '../session/page.ts';
 import { backTo, showIncidentPage, simulate } from './incident-page.ts';
 
 export function showDebrief(session: Session, investigation: Investigation, close: () => void): void {
-  const { incident } = investigation.attempt;
+  const { incident, isReference } = investigation.attempt;
+  const usesFallback = isReference && session.state.code !== 'solutions';
   const back = backTo(() => showDebrief(session, investigation, close));
   const viewKey = (tried?: RemedyResult): Shortcut =>
     pageKey(['v'], 'watch it', () => {
       const picture = pictureOf(investigation, session.state.code, tried);
       if (picture === undefined) session.notify(NOT_PUBLISHED);
-      else viewRun(session, () => ({ ...picture, which: tried === undefined ? 'incident' : 'remedy' }));
+      else
+        viewRun(session, () => ({
+          ...picture,
+          which: usesFallback ? 'reference solution' : tried ? 'remedy' : 'incident',
+        }));
     });
   const showResult = (tried: RemedyResult | undefined): void => {
     if (tried === undefined) return session.notify(NOT_PUBLISHED);

@@ -118,7 +118,7 @@ export interface RunToView {
   readonly request: RunRequest;
   readonly spot: Spot;
   /** Which run it is, for the title. */
-  readonly which: 'failing run' | 'standard run' | 'experiment' | 'incident' | 'remedy';
+  readonly which: 'failing run' | 'standard run' | 'experiment' | 'incident' | 'remedy' | 'reference solution';
   /** Replaces the run's usual title. */
   readonly title?: string;
 }
