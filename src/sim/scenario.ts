@@ -2,7 +2,6 @@ import type { NodeId } from '../gossip/types.ts';
 import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 import { checkKnobs, KNOB_DEFAULTS, MOST_MS, type Knobs } from './knobs.ts';
-import { hasSteadyWrites } from './steady-writes.ts';
 
 /** A client's write. It takes place at the start of its round, before anybody acts. */
 export interface Write {
@@ -62,6 +61,10 @@ export const DEFAULTS: Scenario = {
   writes: [{ round: 1, node: 0, key: DEFAULT_KEY, value: 'a', version: 1 }],
   faults: [],
 };
+
+export function hasSteadyWrites({ writeRate }: Pick<Scenario, 'writeRate'>): boolean {
+  return typeof writeRate === 'number' ? writeRate > 0 : writeRate.some(({ value }) => value > 0);
+}
 
 /** The last round for which something is written down. The lists may be longer than a call can take arguments. */
 export function lastScripted(scenario: Scenario, roundOf = ({ at }: Fault): number => at): number {

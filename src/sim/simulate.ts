@@ -8,9 +8,9 @@ import type { TraceListener } from '../host/node/trace.ts';
 import { fetchAhead, type Batch } from './event-queue.ts';
 import { nodeKnobs, type NodeKnobs } from './knobs.ts';
 import { NodeSet } from './node-set.ts';
-import { lastScripted, type NodeFailure, type Scenario, type Write } from './scenario.ts';
+import { hasSteadyWrites, lastScripted, type NodeFailure, type Scenario, type Write } from './scenario.ts';
 import { SimulatedWorld, Timer, type Due } from './simulated-world.ts';
-import { hasSteadyWrites, steadyWritesIn } from './steady-writes.ts';
+import { steadyWritesIn } from './steady-writes.ts';
 
 /** So many messages are read before the first of them is handed out … */
 const AHEAD = 128;

@@ -1,15 +1,11 @@
 /** Clients that keep writing, at the rate that a scenario's `writeRate` sets. */
 import type { Schedule } from './kinds.ts';
-import type { Scenario, Write } from './scenario.ts';
+import { hasSteadyWrites, type Scenario, type Write } from './scenario.ts';
 
 /** The writes update these keys in turn. */
 export const STEADY_KEYS: readonly string[] = Array.from({ length: 20 }, (_, index) => `service/${index}`);
 /** Spreads the keys' owners over the cluster. */
 const OWNER_STRIDE = 7;
-
-export function hasSteadyWrites({ writeRate }: Pick<Scenario, 'writeRate'>): boolean {
-  return typeof writeRate === 'number' ? writeRate > 0 : writeRate.some(({ value }) => value > 0);
-}
 
 /** The keys that a scenario writes, in order of first use, without repeats. */
 export function writtenKeys(scenario: Scenario): string[] {

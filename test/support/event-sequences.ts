@@ -1,5 +1,5 @@
 /** Model-based testing: runs random event sequences against a node, and shrinks those that fail. */
-import { stopIfEndless } from '../../src/host/watchdog/cpu-limit.ts';
+import { renewTimeLimit } from '../../src/host/watchdog/cpu-limit.ts';
 import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { ensure, inSituation, type Explanation } from './step-test.ts';
@@ -129,15 +129,12 @@ interface Failure {
   readonly error: unknown;
 }
 
-/** Shrinking repeats a sequence many times, which must not be reported as an infinite loop in the learner's code. */
-function renewTimeLimit(): void {
-  // A nested guard restarts the limit of the one around it.
-  stopIfEndless(1000, () => undefined);
-}
-
 const isExplained = (error: unknown): boolean => error instanceof Error && error.name === 'Explained';
 
-/** Removes events one at a time, then simplifies the remaining choices, as long as the sequence still fails. */
+/**
+ * Removes events one at a time, then simplifies the remaining choices, as long as the sequence still fails.
+ * The many repetitions must not be reported as an infinite loop in the learner's code.
+ */
 function shrink<S extends { readonly story: EventLog }>(spec: SequenceSpec<S>, failure: Failure): Failure {
   let { draws, error } = failure;
   const tryWith = (other: Draws): void => {

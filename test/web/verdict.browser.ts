@@ -38,8 +38,7 @@ function written(step: number, answers: Record<string, string>): string {
 function verdictOf(outcome: StepOutcome) {
   const failed = firstFailure(outcome);
   const cause =
-    outcome.trouble?.message ??
-    (failed && (isCrash(failed) ? failed.message?.split('\n')[0] : `${failed.title}\n${failed.message}`));
+    outcome.trouble?.message ?? (failed && (isCrash(failed) ? failed.message : `${failed.title}\n${failed.message}`));
   const line = (outcome.trouble ?? failed)?.place?.line;
   return { isDone: isDone(outcome), cause: cause?.replace(`.workshop/${basename(folder)}/`, ''), line };
 }
@@ -54,11 +53,13 @@ async function verdictsOn(number: number, source: string) {
   const { text, place } = failureOf(own) ?? {};
   const outcome = await runner.run(step);
   const failed = firstFailure(outcome);
-  // Learners see a crash on its simplest example. The grader reports its first test, with the same error and line.
-  const isUntitled = outcome.trouble === undefined && failed !== undefined && isCrash(failed);
-  const cause = isUntitled ? text?.split('\n')[1] : text;
+  const terminal = verdictOf(outcome);
+  // Learners see a crash on its simplest example. The grader reports the first test that it fails, in the same words.
+  const hasCrashed = outcome.trouble === undefined && failed !== undefined && isCrash(failed);
+  const first = outcome.tests.find(({ passed }) => !passed);
+  const cause = hasCrashed && text === `${first!.title}\n${first!.message}` ? terminal.cause : text;
   return {
-    terminal: verdictOf(outcome),
+    terminal,
     browser: verdictOf((await call<TestReport>('test', pageFiles, number)).outcome),
     grader: { isDone: isDoneHere(own), cause, line: place && Number(place.split(':')[1]) },
   };

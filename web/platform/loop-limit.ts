@@ -32,6 +32,8 @@ export function countCall(): void {
   if (remaining >= 0) remaining = budget;
 }
 
+export { countCall as renewTimeLimit };
+
 /** The page's own timeout replaces the watchdog thread. */
 export function theyRun(): void {}
 

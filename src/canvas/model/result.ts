@@ -3,6 +3,7 @@ import { percent } from '../../platform/text/brief.ts';
 import { isDown, latestHolders, liveNodes, opinionOf } from '../../recording/reading.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { VIEWS } from '../../recording/views/views.ts';
+import { knobRow } from '../../sim/knobs.ts';
 import { lastScripted } from '../../sim/scenario.ts';
 import type { Stop, Turnable } from './settings.ts';
 
@@ -66,5 +67,6 @@ export function describeOutcome({ settings, words }: Outcome, other: Turnable): 
 function describeSetting(settings: Turnable, name: keyof Turnable): string {
   if (name === 'loss' || name === 'duplicate') return `${name} ${percent(settings[name])}`;
   if (name === 'step') return `step ${String(settings.step).padStart(2, '0')}`;
+  if (name === 'writeRate') return `write rate ${knobRow(name).kind.write(settings[name])}`;
   return `${name === 'k' ? 'k =' : name} ${String(settings[name])}`;
 }

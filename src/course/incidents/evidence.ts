@@ -1,4 +1,4 @@
-/** What an operator can see of a run: each node's log, counters and stored keys. It never says which packet was lost. */
+/** What an operator can see of a run: each node's log, counters and keys, but never which packet was lost. */
 import type { Message, NodeId, Update } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';

@@ -45,7 +45,7 @@ const AVOIDS_SYMPTOM = 'Your code avoids this symptom, so this incident uses the
 const ONLY_FIRST_VARIANT = 'Other variants need your own step 07, so this is variant 1.';
 export const NOT_PUBLISHED = 'This run needs your own step 07, because its solution is not released.';
 
-export function actsOnNode({ title }: Remedy): boolean {
+function actsOnNode({ title }: Remedy): boolean {
   return title.includes(TARGET);
 }
 

@@ -1,4 +1,4 @@
-/** The sizing exercise that follows the overload: two predictions about the learner's code, and three for memberlist. */
+/** The sizing exercise after the overload: two predictions about the learner's code, and three for memberlist. */
 import { UsageError } from '../../terminal/usage.ts';
 import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.ts';
 import type { Table } from './tables.ts';
@@ -17,6 +17,7 @@ export interface SizingResult {
   readonly table: Table | undefined;
 }
 
+const SCENARIO = 'incidents/6-after-the-deploy/scenario.json';
 const BANDWIDTH = 10;
 const [NODES, MORE_NODES] = [24, 48];
 const RATES = [1, 2, 3, 4];
@@ -30,7 +31,7 @@ const TOLERANCE = 0.25;
 export const SIZING_QUESTIONS = 5;
 
 function loadQuery(nodes: number, rate: number): Query {
-  const run = `7 --scenario incidents/6-after-the-deploy/scenario.json --rounds 40 --nodes ${nodes} --write-rate ${rate}`;
+  const run = `7 --scenario ${SCENARIO} --rounds 40 --nodes ${nodes} --write-rate ${rate}`;
   const conditions = (['traffic', 'recentlyDead'] as const).map((measure) => ({ measure, round: undefined }));
   return { run: run.split(' '), conditions };
 }
@@ -60,8 +61,8 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
   return [
     {
       text:
-        `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one write ` +
-        `per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
+        `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one ` +
+        `write per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
       range: [0.6 * ceiling, 1.25 * ceiling],
       working:
         `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +

@@ -1,8 +1,7 @@
 import { TOO_MANY_EFFECTS } from '../../host/node/validate-effects.ts';
 import { refuse } from '../../sim/checks.ts';
 import { firstRoundOver, workOf } from '../../sim/membership-load.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { hasSteadyWrites } from '../../sim/steady-writes.ts';
+import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { kindOf, type Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';

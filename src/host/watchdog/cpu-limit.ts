@@ -55,6 +55,11 @@ export function stopIfEndless<T>(milliseconds: number, body: () => T): T {
   return (came as { back: () => T }).back();
 }
 
+/** Restarts the limit of the enclosing {@link stopIfEndless}, after work that is not the learner's to answer for. */
+export function renewTimeLimit(): void {
+  stopIfEndless(1000, () => undefined);
+}
+
 /** What has become of `body`, to be told outside of the guard. */
 function attempt<T>(body: () => T): { back: () => T } {
   try {

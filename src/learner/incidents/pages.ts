@@ -21,7 +21,7 @@ export function listLines(incidents: readonly Incident[]): Line[] {
   return incidents.map(({ number, title }) => line(`  ${number}  ${title}`));
 }
 
-/** Markdown paragraphs as plain text. The address of each link follows its paragraph, so that wrapping keeps it whole. */
+/** Markdown paragraphs as plain text. A link's address follows its paragraph, so that wrapping keeps it whole. */
 export function proseLines(paragraphs: readonly string[], columns: number): Line[] {
   const link = /\[([^\]]+)\]\(([^)]+)\)/g;
   const rows = paragraphs.flatMap((paragraph) => {

@@ -19,5 +19,5 @@ export function pictureOf(
   const { request, spot } = runForArguments(run, attempt.isReference ? 'solutions' : ownCode);
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step) && !existsSync(join(ROOT, demoFile(step, scenario)))) return undefined;
-  return { request: { ...request, scenario }, spot };
+  return { request: { ...request, scenario, hidesCauses: attempt.incident.diagnosis === undefined }, spot };
 }

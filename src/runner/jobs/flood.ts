@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
-import type { Scenario } from '../../sim/scenario.ts';
-import { hasSteadyWrites, STEADY_KEYS } from '../../sim/steady-writes.ts';
+import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
+import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 import { describeLimit } from '../../host/failure/describe.ts';

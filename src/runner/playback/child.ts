@@ -4,7 +4,7 @@
  */
 import { writeSync } from 'node:fs';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
+import { renewTimeLimit } from '../../host/watchdog/cpu-limit.ts';
 import { weRun, weWait } from '../../host/watchdog/watch.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
 import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
@@ -81,7 +81,7 @@ function tracePrinter(): TraceListener {
   let lines = 0;
   return (event) => {
     printLine(JSON.stringify(event));
-    if (++lines % LINES_AT_A_TIME === 0) giveTimeBack();
+    if (++lines % LINES_AT_A_TIME === 0) renewTimeLimit();
   };
 }
 
@@ -108,10 +108,5 @@ const NEVER_WOKEN = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_EL
 /** A reader that takes its time (`| less`) must not use up the time of the code. */
 function waitForReader(pause: number): void {
   Atomics.wait(NEVER_WOKEN, 0, 0, pause);
-  if (pause === LONGEST_PAUSE) giveTimeBack();
-}
-
-/** After a guarded piece, the round around it has its whole time again. */
-function giveTimeBack(): void {
-  stopIfEndless(1000, () => undefined);
+  if (pause === LONGEST_PAUSE) renewTimeLimit();
 }

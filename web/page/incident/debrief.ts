@@ -6,6 +6,7 @@ import { standardScenario } from '../../../src/course/content/steps.ts';
 import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../src/course/incidents/investigation.ts';
 import { checkSizing, sizingQuestions, type SizingQuestion } from '../../../src/course/incidents/sizing.ts';
 import type { Lesson } from '../../protocol.ts';
+import { byId } from '../dom.ts';
 import { play } from '../simulation/simulation.ts';
 import { renderTable } from './evidence.ts';
 import { renderProse, showEvidence, whileSimulating } from './panel.ts';
@@ -23,6 +24,7 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
         : withScenario({ args: String(lesson.number) }, lesson, standardScenario(lesson), scenario);
     showEvidence(false);
     play(isReference ? withFlag(command, 'code', 'solutions') : command);
+    byId('run-title').textContent = tried?.title ?? 'The incident';
   }
 
   function tryRemedy(remedy: Remedy): Promise<void> {

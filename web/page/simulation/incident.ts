@@ -7,11 +7,13 @@ import { hasPassed } from '../testing.ts';
 export class Incident {
   /** The first run that the page quotes. */
   readonly symptom: PlayCommand;
+  /** The picture is the debrief of an incident with a diagnosis, and the puzzle itself in any other. */
+  readonly hidesCauses: boolean;
   readonly #lesson: Lesson;
   /** The heading above each quoted run, by its arguments. */
   readonly #titles = new Map<string, string>();
 
-  constructor({ markdown }: Article, lesson: Lesson) {
+  constructor({ markdown, incident }: Article, lesson: Lesson) {
     let title = '';
     for (const [, heading, args] of markdown.matchAll(/^#+ (.+)|^(?:\$ )?node rumor play ([^#\n]+)/gm)) {
       title = heading ?? title;
@@ -19,6 +21,7 @@ export class Incident {
     }
     const [args = String(lesson.number)] = this.#titles.keys();
     this.symptom = { args };
+    this.hidesCauses = incident === undefined;
     this.#lesson = lesson;
   }
 

@@ -228,8 +228,7 @@ async function rerun(
       recording = { ...recording, node: node ?? fault?.node ?? 0, round: round ?? frames.length - 1 };
     }
     showCodeChoice(recording.author);
-    // An edited scenario is no longer the incident's file, but it is still the same puzzle.
-    if (incident) recording = { ...recording, hidesCauses: true };
+    if (incident) recording = { ...recording, hidesCauses: incident.hidesCauses };
     if (incident && recording.author === 'goal') recording = { ...recording, author: 'reference' };
     const requested = recording.round === undefined ? FROM_THE_START : { position: recording.round, playing: false };
     isRecording = false;
