@@ -63,7 +63,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       text:
         `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one ` +
         `write per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
-      range: [0.6 * ceiling, 1.25 * ceiling],
+      range: [0.45 * ceiling, 1.1 * ceiling],
       working:
         `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +
         `${rounded(busy - idle)} = ${rounded(ceiling)} writes per second. That is an upper bound, so leave a margin.`,
@@ -71,7 +71,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
     },
     {
       text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
-      range: [0.4 * ceiling, 1.25 * ceiling],
+      range: [0.4 * ceiling, 1.1 * ceiling],
       working:
         'More nodes add no capacity, because every node passes on every write. To raise the ceiling, shrink the ' +
         'values, or shard the keys so that each write reaches only a few nodes.',
