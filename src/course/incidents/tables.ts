@@ -109,13 +109,14 @@ export function keyLines({ holdings, counters }: Evidence, node?: NodeId): strin
   });
 }
 
-/** Replaces `{node}`, and counters such as `{sent}`, `{median sent}`, `{min sent}` and `{max sent}`. */
+/** Replaces `{node}`, and counters such as `{sent}`, `{median sent}`, `{min sent}`, `{max sent}` and `{total sent}`. */
 export function fillIn(text: string, { counters }: Evidence, node: NodeId | undefined): string {
-  return text.replaceAll(/\{(?:(median|min|max) )?(\w+)\}/g, (field, summary: string | undefined, name: string) => {
+  return text.replaceAll(/\{(?:(median|min|max|total) )?(\w+)\}/g, (field, summary: string | undefined, name: string) => {
     if (name === 'node') return String(node);
     if (!Object.hasOwn(COUNTERS, name)) return field;
     const values = counters.map((each) => each[name as Counter]);
     if (summary === undefined) return String(values[node ?? 0]);
+    if (summary === 'total') return String(values.reduce((sum, value) => sum + value, 0));
     return String(summary === 'median' ? median(values) : Math[summary as 'min' | 'max'](...values));
   });
 }
