@@ -108,7 +108,8 @@ export class Investigation {
 
   get title(): string {
     const { incident, variant } = this.attempt;
-    return `Incident ${incident.number}: ${incident.title}${variant === 1 ? '' : ` (variant ${variant})`}`;
+    const isVariant = variant > 1 && incident.diagnosis?.culprit !== undefined;
+    return `Incident ${incident.number}: ${incident.title}${isVariant ? ` (variant ${variant})` : ''}`;
   }
 
   /** Runs a query on the same code as the symptom. */

@@ -66,15 +66,15 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       range: [0.45 * ceiling, 1.1 * ceiling],
       working:
         `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +
-        `${rounded(busy - idle)} = ${rounded(ceiling)} writes per second. That is an upper bound, so leave a margin.`,
+        `${rounded(busy - idle)} = ${rounded(ceiling)} writes per second, at most.`,
       measure: () => ladder(NODES),
     },
     {
       text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
       range: [0.4 * ceiling, 1.1 * ceiling],
       working:
-        'More nodes add no capacity, because every node passes on every write. To raise the ceiling, shrink the ' +
-        'values, or shard the keys so that each write reaches only a few nodes.',
+        `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. To ` +
+        'raise it, shrink the values, or shard the keys so that each write reaches only a few nodes.',
       measure: () => ladder(MORE_NODES),
     },
     ...memberlistQuestions(),
@@ -126,8 +126,14 @@ function memberlistQuestions(): SizingQuestion[] {
 }
 
 export async function checkSizing({ range, working, measure }: SizingQuestion, answer: number): Promise<SizingResult> {
-  const verdict = answer < range[0] ? 'is too low' : answer > range[1] ? 'is too high' : 'is a good estimate';
-  return { paragraphs: [`${answer} ${verdict}. ${working}`], table: await measure?.() };
+  const table = await measure?.();
+  const overloadedAt = Number(table?.rows.find(([, traffic]) => Number(traffic) > BANDWIDTH)?.[0] ?? Infinity);
+  let verdict = 'is a good estimate';
+  if (answer >= overloadedAt)
+    verdict = `fits the arithmetic, but needs a margin: this run overloads at ${overloadedAt}`;
+  if (answer < range[0]) verdict = 'is too low';
+  if (answer > range[1]) verdict = 'is too high';
+  return { paragraphs: [`${answer} ${verdict}. ${working}`], table };
 }
 
 function rounded(value: number): number {

@@ -63,7 +63,9 @@ export function median(values: readonly number[]): number {
 
 export function describeUpdate({ key, value, version, writer }: Update): string {
   const shown = value.length > MAX_VALUE_LENGTH ? `${value.length} bytes` : JSON.stringify(value);
-  return `${key} = ${value === '' ? 'tombstone' : shown} (version ${version}, writer ${writer})`;
+  // A membership update names the member as its writer, whichever node made it.
+  const source = key.startsWith('member/') ? '' : `, writer ${writer}`;
+  return `${key} = ${value === '' ? 'tombstone' : shown} (version ${version}${source})`;
 }
 
 /** The counters that are not zero on every node. */
@@ -111,12 +113,15 @@ export function keyLines({ holdings, counters }: Evidence, node?: NodeId): strin
 
 /** Replaces `{node}`, and counters such as `{sent}`, `{median sent}`, `{min sent}`, `{max sent}` and `{total sent}`. */
 export function fillIn(text: string, { counters }: Evidence, node: NodeId | undefined): string {
-  return text.replaceAll(/\{(?:(median|min|max|total) )?(\w+)\}/g, (field, summary: string | undefined, name: string) => {
-    if (name === 'node') return String(node);
-    if (!Object.hasOwn(COUNTERS, name)) return field;
-    const values = counters.map((each) => each[name as Counter]);
-    if (summary === undefined) return String(values[node ?? 0]);
-    if (summary === 'total') return String(values.reduce((sum, value) => sum + value, 0));
-    return String(summary === 'median' ? median(values) : Math[summary as 'min' | 'max'](...values));
-  });
+  return text.replaceAll(
+    /\{(?:(median|min|max|total) )?(\w+)\}/g,
+    (field, summary: string | undefined, name: string) => {
+      if (name === 'node') return String(node);
+      if (!Object.hasOwn(COUNTERS, name)) return field;
+      const values = counters.map((each) => each[name as Counter]);
+      if (summary === undefined) return String(values[node ?? 0]);
+      if (summary === 'total') return String(values.reduce((sum, value) => sum + value, 0));
+      return String(summary === 'median' ? median(values) : Math[summary as 'min' | 'max'](...values));
+    },
+  );
 }

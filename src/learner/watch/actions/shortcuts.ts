@@ -94,10 +94,9 @@ export function shortcutsOn(screen: Screen | undefined): Shortcut[] {
 export function bindingsOn(page: Page, state: WatchState, screen: Screen | undefined): Shortcut[] {
   const own = available([...(screen === undefined ? [] : [hideNewsShortcut]), ...(page.bindings ?? [])], state);
   const taken = own.flatMap(keysOf);
-  return [
-    ...own,
-    ...available(shortcutsOn(screen), state).filter(({ keys }) => !keys.some((key) => taken.includes(key))),
-  ];
+  const scroll = screen === undefined ? [] : [scrollShortcut(screen)];
+  const usual = page.isExclusive === true ? [askInstructorShortcut, voteShortcut, ...scroll] : shortcutsOn(screen);
+  return [...own, ...available(usual, state).filter(({ keys }) => !keys.some((key) => taken.includes(key)))];
 }
 
 /** Space scrolls too, unless there is a run to pause. */

@@ -11,14 +11,12 @@ export function showIncidentPage(
   lines: (columns: number) => Line[],
   bindings: readonly Shortcut[],
 ): void {
-  // Many people follow a key with Enter, which would close the page.
-  const all = [...bindings, pageKey(['return'], undefined, () => undefined)];
-  const unique = all.filter(({ keys }, index) => all.findIndex((each) => each.keys[0] === keys[0]) === index);
+  const unique = bindings.filter((binding) => binding === bindings.find(({ keys }) => keys[0] === binding.keys[0]));
   session.show({
-    key: 'g',
     title,
     bindings: unique,
     isModal: true,
+    isExclusive: true,
     staysOpen: () => true,
     content(state, { columns, plain }) {
       // Plain mode prints no titles, and a narrow menu has no room for all the keys.

@@ -39,18 +39,25 @@ export const incidentsShortcut: Shortcut = {
 function showList(session: Session, all: readonly Incident[]): void {
   const keys = all.map(({ number }) => String(number));
   showIncidentPage(session, 'Incidents: each one is a production failure on your step 07.', () => listLines(all), [
-    pageKey(keys, 'open an incident', (_, key) => open(session, all, all[keys.indexOf(key)]!, 1)),
+    pageKey(keys, 'open an incident', (_, key) => open(session, all, all[keys.indexOf(key)]!)),
     backTo(() => session.show(undefined)),
   ]);
 }
 
-function open(session: Session, all: readonly Incident[], incident: Incident, variant: number): void {
+/** The variant that was last chosen, by incident. */
+const chosenVariants = new Map<number, number>();
+
+function open(session: Session, all: readonly Incident[], incident: Incident): void {
   const { code } = session.state;
+  const variant = chosenVariants.get(incident.number) ?? 1;
   simulate(
     session,
     () => investigate(incident, variant, code !== 'solutions', observerOf(code)),
     (investigation) => {
-      const again = (wanted: number): void => open(session, all, incident, wanted);
+      const again = (wanted: number): void => {
+        chosenVariants.set(incident.number, wanted);
+        open(session, all, incident);
+      };
       new Desk(session, investigation, () => showList(session, all), again).showBriefing();
       session.notify(investigation.attempt.notes.join(' ') || undefined);
     },
@@ -181,6 +188,7 @@ class Desk {
     const onNumber = (variant: number): boolean => {
       const isVariant = Number.isInteger(variant) && variant >= 1 && variant <= MAX_VARIANT;
       if (isVariant) this.#openVariant(variant);
+      else this.#session.notify(`The variants are numbered from 1 to ${MAX_VARIANT}.`);
       return isVariant;
     };
     askNumber(this.#session, { text: `Type a variant from 1 to ${MAX_VARIANT}, and press enter:`, onNumber });

@@ -34,6 +34,8 @@ export interface Page {
   readonly bindings?: readonly Shortcut[];
   /** The menu leaves out the usual shortcuts. */
   readonly isModal?: boolean;
+  /** The usual shortcuts do not work either, because leaving by accident would lose what the learner did here. */
+  readonly isExclusive?: boolean;
   content(state: WatchState, viewport: Viewport): Block[];
   /** Asked after each save and test result. Without it, a save closes the page. */
   staysOpen?(state: WatchState): boolean;

@@ -98,11 +98,8 @@ describe('the overload', () => {
     };
     expect(await verdicts([4, 4, 2, 15, 6])).toEqual(['good', 'good', 'good', 'good', 'good']);
     expect(await verdicts([1, 8, 10, 4, 100])).toEqual(['low', 'high', 'high', 'low', 'high']);
-    expect((await questions[0]!.measure!()).rows.map(([, , dead]) => Number(dead) > 0)).toEqual([
-      false,
-      false,
-      false,
-      true,
-    ]);
+    const { paragraphs, table } = await checkSizing(questions[0]!, 4);
+    expect(paragraphs[0]).toContain('needs a margin: this run overloads at 4');
+    expect(table!.rows.map(([, , dead]) => Number(dead) > 0)).toEqual([false, false, false, true]);
   });
 });
