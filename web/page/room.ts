@@ -1,10 +1,11 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
-import { encodeSolved, validateName, type Badge } from '../../src/classroom/live/badge.ts';
+import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { encodeSolved, validateName } from '../../src/classroom/live/badge.ts';
 import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
-import { pollSeat, randomSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
+import { pollSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
 import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
+import { Device } from '../../src/classroom/live/page/device.ts';
 import { NewsPanel } from '../../src/classroom/live/page/news-panel.ts';
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
@@ -17,32 +18,28 @@ import { hasPassed, standingOfStep } from './testing.ts';
 import { download } from './transfer.ts';
 
 const FAILURES_UNTIL_LOST = 3;
-/** Consent to share progress applies to one invitation. */
-const NAME_KEY = `room-name:${location.search}`;
-const HELP_KEY = `room-help:${location.search}`;
 
-let badge: Badge = { name: '' };
+let device: Device;
 const tracker = new StatusTracker();
 let status: TrackedStatus | undefined;
 let failures = 0;
 let shown = '';
-const helpButton = button('I need help', () => setHelp(!badge.help));
+const helpButton = button('I need help', () => setHelp(!device.badge.help));
 const helpStatus = el('span', { role: 'status' });
-const panel = new NewsPanel((guess) => (badge = { ...badge, guess }), { canHide: true });
+const panel = new NewsPanel((guess) => device.update({ guess }), { canHide: true });
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
-  const seat = load('room-seat', randomSeat());
-  save('room-seat', seat);
-  badge = { name: load(NAME_KEY, ''), help: load(HELP_KEY, false) };
+  device = new Device({ load, save });
   on('resultsChanged', (lesson, outcome, gap) => {
     if (lesson === openLesson()) track(lesson, outcome, gap);
   });
-  pollSeat(`${SEAT_PATH}${location.search}`, () => request(seat), show);
+  pollSeat(`${SEAT_PATH}${location.search}`, request, show);
 }
 
 /** Before the learner joins, the request holds nothing about them, and only shows whether the room is there. */
-function request(seat: string): SeatRequest {
+function request(): SeatRequest {
+  const { seat, badge } = device;
   if (badge.name === '') return { seat: '', badge };
   const steps = lessons.filter(isSolved).map(({ number }) => number);
   return {
@@ -65,17 +62,18 @@ function track(lesson: Lesson, outcome: StepOutcome, gap: string | undefined): v
 }
 
 function show(answer: SeatAnswer): void {
+  const { name, help = false, guess } = device.badge;
   failures = answer === 'unreachable' ? failures + 1 : 0;
   if (answer === 'unreachable') {
     if (failures >= FAILURES_UNTIL_LOST) render('lost', lostNotice);
-  } else if (badge.name === '' && location.search !== '') {
+  } else if (name === '' && location.search !== '') {
     render('form', joinForm);
   } else if (answer === 'refused') {
     render('refused', () => ['To join the class, open the address that the projector shows now.']);
   } else {
-    if (answer.isHelpCleared === true) setHelp(false);
-    render('joined', controls, panel.element);
-    panel.show(answer);
+    setHelp(help && answer.isHelpCleared !== true);
+    render(`joined as ${name}`, controls, panel.element);
+    panel.show(answer, guess);
   }
 }
 
@@ -120,20 +118,17 @@ function joinForm(): Node[] {
 }
 
 function setName(name: string): void {
-  badge = { name };
-  save(NAME_KEY, name);
+  device.update({ name });
   setHelp(false);
 }
 
 function setHelp(help: boolean): void {
-  badge = { ...badge, help };
-  save(HELP_KEY, help);
+  if (help !== device.badge.help) device.update({ help });
   helpButton.setAttribute('aria-pressed', String(help));
-  helpStatus.textContent = help ? 'Press again to cancel.' : '';
+  setText(helpStatus, help ? 'Press again to cancel.' : '');
 }
 
 function controls(): (Node | string)[] {
-  setHelp(badge.help === true);
   const leave = button('Leave', () => setName(''));
-  return [`You are in the class as ${badge.name}. `, helpButton, ' ', helpStatus, ' ', leave];
+  return [`You are in the class as ${device.badge.name}. `, helpButton, ' ', helpStatus, ' ', leave];
 }

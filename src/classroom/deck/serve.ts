@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { createServer, type Plugin, type ViteDevServer } from 'vite';
 import { readableSteps } from '../../course/source/readable-steps.ts';
-import { openProjectorPage } from '../live/session.ts';
+import { addressOfOpenRoom } from '../live/session.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
@@ -13,11 +13,12 @@ import { ROOT, viteConfig } from './vite-config.ts';
  */
 const QUIET = 50;
 
-/** Tells a demonstration's slide where the projector view is. */
+/** Tells the slides where the projector view is, and the speaker view where the progress board is. */
 const roomPlugin: Plugin = {
   name: 'rumor-room',
   configureServer({ middlewares }) {
-    middlewares.use('/room', (_request, response) => response.end(openProjectorPage() ?? ''));
+    middlewares.use('/room/board', (_request, response) => response.end(addressOfOpenRoom('boardPage') ?? ''));
+    middlewares.use('/room', (_request, response) => response.end(addressOfOpenRoom('page') ?? ''));
   },
 };
 

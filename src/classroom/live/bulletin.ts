@@ -58,6 +58,7 @@ export interface Report extends Pick<Bulletin, 'run' | 'sentAt' | 'subject'> {
   readonly now: number;
   /** Changes when the node restarts, as it does after each save. */
   readonly life?: number;
+  /** Absent for a node on a learner's laptop, which is the only kind that runs their code. */
   readonly isPhone?: boolean;
   readonly guess?: string;
   /** Whether the learner wrote the code that sends this node's pushes. */

@@ -2,10 +2,9 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { ActStatus, InitialState, Outcome, ReceivedReport, Snapshot } from './acts/act.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
 import type { Bulletin, RoomMessage, Source } from './bulletin.ts';
-import { FAULT_DELAY_MS, FAULT_END_MS, guessFor, type NetworkFault, type Question } from './notice.ts';
+import { FAULT_DELAY_MS, FAULT_END_MS, type NetworkFault, type Question } from './notice.ts';
+import { Poll } from './poll.ts';
 
-/** A vote that was cast just before the start needs this long to arrive. */
-const VOTE_GRACE_MS = 3_000;
 /** A slower report would misdate its events. A laptop sends such reports when it wakes up. */
 const MAX_ROUND_TRIP_MS = 3_000;
 
@@ -14,12 +13,12 @@ export class Demonstration {
   readonly act: ActName;
   readonly run: number;
   readonly question: Question;
+  readonly poll: Poll;
   /** Undefined while the class is guessing. */
   status: ActStatus | undefined;
   outcome: Outcome | undefined;
   startedAt: number | undefined;
   readonly #now: () => number;
-  readonly #votes = new Map<NodeId, number>();
   readonly #heard = new Map<NodeId, Source>();
   readonly #reports = new Map<NodeId, ReceivedReport>();
   #fault: NetworkFault | undefined;
@@ -29,6 +28,7 @@ export class Demonstration {
     this.act = act;
     this.run = run;
     this.question = { number: questionNumber, text: ACTS[act].question, answers: ACTS[act].answers };
+    this.poll = new Poll(this.question, now);
     this.#now = now;
   }
 
@@ -43,12 +43,12 @@ export class Demonstration {
   }
 
   get guesses(): [answer: string, count: number][] {
-    const votes = [...this.#votes.values()];
-    return this.question.answers.map((answer, index) => [answer, votes.filter((vote) => vote === index).length]);
+    return this.poll.counts.map((count, index) => [this.question.answers[index]!, count]);
   }
 
   begin(initial: InitialState): void {
     this.startedAt = this.#now();
+    this.poll.close();
     this.#fault = initial.fault;
     this.#getStatus = ACTS[this.act].begin(initial);
     for (const [id, report] of this.#reports) this.#reports.set(id, { ...report, at: report.at - this.startedAt });
@@ -60,7 +60,7 @@ export class Demonstration {
     const previous = this.#reports.get(from);
     if (message.sentAt < Math.max(previous?.sentAt ?? -Infinity, this.#now() - MAX_ROUND_TRIP_MS)) return;
     if (message.rumor?.via !== undefined) this.#hear(from, message.rumor);
-    this.#vote(from, message.guess);
+    this.poll.vote(from, message.guess);
     const isNewLife = this.startedAt !== undefined && previous !== undefined && previous.life !== message.life;
     const hasRestarted = isNewLife || previous?.hasRestarted === true;
     const rumor = hasRestarted ? undefined : message.rumor;
@@ -74,7 +74,7 @@ export class Demonstration {
   /** `guessOf` reads a gossiped badge, which is how a member that sends no reports votes. */
   update(members: Pick<Snapshot, 'dots' | 'selected'>, guessOf: (id: NodeId) => string | undefined): void {
     if (this.outcome !== undefined) return;
-    for (const { id } of members.dots) if (!this.#reports.has(id)) this.#vote(id, guessOf(id));
+    for (const { id } of members.dots) if (!this.#reports.has(id)) this.poll.vote(id, guessOf(id));
     const snapshot = { ...members, at: this.elapsed, heard: new Map(this.#heard), reports: new Map(this.#reports) };
     this.status = this.#getStatus?.(snapshot);
     if (this.status?.isOver === true) this.conclude();
@@ -104,7 +104,7 @@ export class Demonstration {
   #verdictFor(id: NodeId): string[] {
     const { answers } = this.question;
     const right = this.outcome?.right;
-    const vote = this.#votes.get(id);
+    const vote = this.poll.voteOf(id);
     if (right === undefined || vote === undefined) return [];
     if (vote === right) return [`Your vote, "${answers[vote]}", was right.`];
     return [`You voted "${answers[vote]}", but the answer is "${answers[right]}".`];
@@ -112,10 +112,5 @@ export class Demonstration {
 
   #hear(id: NodeId, { via, by }: Source): void {
     if (!this.#heard.has(id)) this.#heard.set(id, { via, by });
-  }
-
-  #vote(id: NodeId, guess: string | undefined): void {
-    const vote = this.question.answers.findIndex((_, index) => guess === guessFor(this.question, index));
-    if (vote >= 0 && this.elapsed <= VOTE_GRACE_MS) this.#votes.set(id, vote);
   }
 }

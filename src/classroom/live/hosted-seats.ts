@@ -115,10 +115,9 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
       const badge = parseBadge(fields.badge);
       if (!query.has(ticket) || typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
       if (!allows(seat)) return { status: 429 };
-      if (progress) {
-        const status = parseStatus((progress as { status?: unknown }).status);
-        board.receive({ learner: seat, name: badge.name, help: badge.help === true, status });
-      }
+      const report = { learner: seat, name: badge.name, help: badge.help === true };
+      if (progress) board.receive({ ...report, status: parseStatus((progress as { status?: unknown }).status) });
+      else if (fields.isPhone === true) board.receiveFromPhone(report);
       return {
         status: 200,
         json: { ...visit(seat, badge, fields.isPhone === true), isHelpCleared: board.isHelpCleared(seat) },

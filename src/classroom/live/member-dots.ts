@@ -1,11 +1,9 @@
 import { hasLeft } from '../../cluster/assemble.ts';
 import type { NodeId, StoringNode } from '../../gossip/types.ts';
 import { badgeOf, decodeSolved, type Badge } from './badge.ts';
-import type { Dot } from './view-types.ts';
+import { ANONYMOUS, type Dot } from './view-types.ts';
 import { memberOfKey } from '../../host/node/membership.ts';
 
-/** Shown for a member whose name has not arrived yet, or was hidden by the instructor. */
-const ANONYMOUS = 'anonymous';
 const REMOVE_DEAD_AFTER_MS = 30_000;
 
 /** The dots in the projector view: each member as the projector node sees it, and which one is selected. */
@@ -23,10 +21,9 @@ export class Dots {
 
   /** All other members, sorted by ID. Omits those that left, or were declared dead long before `actStart`. */
   at(now: number, actStart = now): Dot[] {
-    const read = this.#node.read.bind(this.#node);
     const ids = this.#node.readAll().flatMap(({ key }) => memberOfKey(key) ?? []);
     const isGone = (id: NodeId): boolean =>
-      actStart - this.#deadSince(id, now) > REMOVE_DEAD_AFTER_MS || hasLeft(read(`address/${id}`));
+      actStart - this.#deadSince(id, now) > REMOVE_DEAD_AFTER_MS || this.hasLeft(id);
     return ids
       .filter((id) => id !== this.#node.id && !isGone(id))
       .sort((a, b) => a - b)
@@ -35,6 +32,10 @@ export class Dots {
         const belief = this.#node.beliefs?.get(id) ?? 'alive';
         return { id, name: this.nameOf(id), belief, solved: decodeSolved(rest), help };
       });
+  }
+
+  hasLeft(id: NodeId): boolean {
+    return hasLeft(this.#node.read(`address/${id}`));
   }
 
   nameOf(id: NodeId): string {

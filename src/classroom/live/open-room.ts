@@ -7,13 +7,13 @@ import { Want } from '../../host/watchdog/cpu-starvation.ts';
 import { addressesOf, isHere } from '../../wire/own-addresses.ts';
 import { openRelay } from '../../wire/relay.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
-import { connectionAdvice, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
+import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
 import { buildPages } from './pages.ts';
 import { SEAT_PATH } from './hosted-client.ts';
 import { openSeats } from './hosted-seats.ts';
 import { openGateway } from './phone-gateway.ts';
 import { saveSession, ticketFor, type Session } from './session.ts';
-import type { View } from './projector-view.ts';
+import type { Invitation } from './projector-view.ts';
 import { openProjector, type Projector } from './projector.ts';
 import { projectorRoutes } from './projector-controls.ts';
 import { openTransports, PROJECTOR_RELAY_NAME, type Transports } from './transports.ts';
@@ -60,10 +60,20 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     closers.push(() => transports.transport.close());
     const ticket = ticketFor(secret);
     let ownAddresses = addressesOf(host, relay.port);
-    const invitations = (): Pick<View, 'join' | 'phone' | 'workshop'> => {
+    let hasNetwork = !ownAddresses.every((address) => isHere(address));
+    let isReached = false;
+    const invitations = (): Invitation => {
+      if (!open) return {};
       const [address = ''] = ownAddresses;
       const phone = `http://${address.replace(/\d+$/, String(relay.port + HTTP_PORT_OFFSET))}/?${ticket}`;
-      return open ? { join: joinCommand(address, secret), phone, workshop: phone.replace('/?', '/workshop?') } : {};
+      const unreached = hasNetwork ? 'waiting' : 'no network';
+      return {
+        code: joinCode(address, secret),
+        join: joinCommand(address, secret),
+        phone,
+        workshop: phone.replace('/?', '/workshop?'),
+        reach: isReached ? 'reached' : unreached,
+      };
     };
     const simulated: SimulatedMember[] = [];
     const board = new ProgressBoard(() => performance.now());
@@ -76,7 +86,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       seeds: [],
       simulated,
       invitations,
-      totals: () => board.totals(),
+      progress: () => ({ totals: board.totals(), positions: board.positions() }),
       hidden: session.hidden,
       onHidden: (hidden) => saveSession({ ...saved, hidden }),
     });
@@ -84,7 +94,8 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const addressTimer = setInterval(() => {
       const now = addressesOf(host, relay.port);
       // While the machine is switching networks, keep the last known address.
-      if (!now.every((address) => isHere(address))) ownAddresses = now;
+      hasNetwork = !now.every((address) => isHere(address));
+      if (hasNetwork) ownAddresses = now;
     }, ADDRESS_POLL_INTERVAL_MS);
     closers.push(async () => clearInterval(addressTimer));
     const seeds = [transports.transport.address.replace('0.0.0.0', '127.0.0.1')];
@@ -110,11 +121,11 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       [SEAT_PATH]: (query: URLSearchParams) => (query.has('seat') ? gateway.route : phones.route),
       [REPORT_PATH]: reportRoute(board, secret),
     };
-    const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, pages, routes);
+    const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, pages, routes, () => (isReached = true));
     closers.push(() => web.close());
     const boardServer = await serveBoard(board, session.boardKey, session.boardPort);
     const page = `http://${relayAddress.host}:${web.port}/wall?${key}`;
-    saved = { ...session, boardPort: boardServer.port, pid: process.pid, page };
+    saved = { ...session, boardPort: boardServer.port, pid: process.pid, page, boardPage: boardServer.url };
     saveSession(saved);
     closers.push(() => boardServer.close());
     simulated.push(

@@ -1,10 +1,13 @@
 import { parseFields } from './badge.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
+import { isQuestion } from './notice.ts';
 import { qrSvg } from './qr.ts';
 import type { Projector } from './projector.ts';
 import type { Route } from './web-server.ts';
 
 const REFRESH_INTERVAL_MS = 150;
+/** A longer question would not fit in a bulletin, so its slide keeps to raised hands. */
+const MAX_QUESTION_BYTES = 1_000;
 
 /** The projector page's event stream and command endpoint. Both require `key` in the URL. */
 export function projectorRoutes(projector: Projector, key: string): Readonly<Record<string, Route>> {
@@ -28,11 +31,13 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
     '/wall/do': {
       post(query, text) {
         if (!query.has(key)) return false;
-        const { do: command, act, id, step, words } = parseFields(text);
+        const { do: command, act, id, step, words, question, isClosed } = parseFields(text);
         const name = typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined;
         if (command === 'act') projector.act(name);
         if (command === 'press') projector.press(step === -1 ? -1 : 1, name);
         if (command === 'words' && typeof words === 'string') projector.setRumor(words);
+        if (command === 'poll') showPoll(projector, question, isClosed === true);
+        if (command === 'hide' && Number.isSafeInteger(id)) projector.select(id as number);
         if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
         if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
         if (command === 'hide') projector.toggleName();
@@ -40,4 +45,11 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
       },
     },
   };
+}
+
+function showPoll({ polls }: Projector, data: unknown, isClosed: boolean): void {
+  const question: unknown = { ...Object(data), number: 0 };
+  const isValid = isQuestion(question) && Buffer.byteLength(JSON.stringify(question)) <= MAX_QUESTION_BYTES;
+  polls.show(isValid ? { text: question.text, answers: question.answers } : undefined);
+  if (isClosed) polls.current?.close();
 }

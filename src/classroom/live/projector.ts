@@ -7,13 +7,14 @@ import { BULLETIN_INTERVAL_MS, encodeMessage, type Bulletin } from './bulletin.t
 import { Demonstration } from './demonstration.ts';
 import { Dots } from './member-dots.ts';
 import { FAULT_END_MS, MAX_RUMOR_LENGTH, NOTICE_KEY, RUMOR_KEY, type Notice } from './notice.ts';
-import type { View } from './projector-view.ts';
+import type { Invitation, View } from './projector-view.ts';
 import type { SimulatedMember } from './simulated-class.ts';
+import { SlidePolls } from './slide-polls.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
 import type { Dot, Picture } from './view-types.ts';
 
 const IDLE = 'Each dot is one of you. The projector is a node too, so it shows only what it learns through gossip.';
-const CHOOSE_FIRST = 'Select a node first: click it or use the up and down keys.';
+const CHOOSE_FIRST = 'Select a node first.';
 const STILL_RUNNING = 'The demonstration is still running. Press again to end it early.';
 const BUSY = 'This machine is overloaded, so live nodes may appear dead.';
 const HINT_DURATION_MS = 4_000;
@@ -24,10 +25,14 @@ const DEFAULT_RUMOR = 'The coffee has been decaf all day.';
 export interface Projector {
   readonly participant: RunningParticipant;
   readonly nameOf: NameOf;
+  readonly polls: SlidePolls;
   view(): View;
   /** The first call asks the demonstration's question, and the second starts it. Pass undefined to stop. */
   act(name: ActName | undefined): void;
-  /** A clicker's press. It leads through the poll, run and replay of `name`, or else of the next demonstration. */
+  /**
+   * A clicker's press. It leads through the poll, run and replay of `name`, or else of the next demonstration. Once a
+   * replay has ended, a press backward reopens it.
+   */
   press(by: 1 | -1, name?: ActName): void;
   /** Sets the words of later rumors. An empty string restores the default. */
   setRumor(words: string): void;
@@ -44,8 +49,8 @@ export interface ProjectorOptions extends Omit<StartParticipantOptions, 'badge' 
   /** The simulated members. The caller may add to this array later. */
   readonly simulated: readonly SimulatedMember[];
   /** Called for every view, because this machine may move to another network. */
-  readonly invitations: () => Pick<View, 'join' | 'phone' | 'workshop'>;
-  readonly totals?: () => View['totals'];
+  readonly invitations: () => Invitation;
+  readonly progress?: () => Pick<View, 'totals' | 'positions'>;
   /** The members and names that were hidden before a restart. */
   readonly hidden?: readonly (NodeId | string)[] | undefined;
   readonly onHidden?: (hidden: readonly (NodeId | string)[]) => void;
@@ -55,7 +60,7 @@ export interface ProjectorOptions extends Omit<StartParticipantOptions, 'badge' 
 export function openProjector({
   simulated,
   invitations,
-  totals = () => [],
+  progress = () => ({ totals: [], positions: [] }),
   hidden = [],
   onHidden,
   clock = machineClock,
@@ -69,16 +74,22 @@ export function openProjector({
   /** The last demonstration that was started. */
   let previous: ActName | undefined;
   let position = 0;
+  /** The last replay that was closed, and its frame. */
+  let shelved: { readonly demonstration: Demonstration; readonly position: number } | undefined;
   let closed: SimulatedMember | undefined;
   let words = DEFAULT_RUMOR;
   let hint: { readonly text: string; readonly at: number } | undefined;
   let isBusy = false;
 
+  const polls = new SlidePolls(
+    () => clock.now(),
+    () => ++questionNumber,
+  );
   const participant = startParticipant({
     ...setup,
     clock,
     badge: { name: PROJECTOR_NAME },
-    onMessage: (from, message) => current?.receive(from, message),
+    onMessage: (from, message) => (current ?? polls).receive(from, message),
   });
   const { node, wired, id: self } = participant;
   const dots = new Dots(node, hidden);
@@ -94,6 +105,7 @@ export function openProjector({
   /** Brings the demonstration up to date, and returns the members. */
   function refresh(): Dot[] {
     const members = dots.at(clock.now(), current?.startedAt);
+    (current?.poll ?? polls.current)?.withdrawVotes((id) => dots.hasLeft(id));
     current?.update({ dots: members, selected: dots.selected }, (id) => dots.badgeOf(id)?.guess);
     if (current?.status === undefined || current.status.shouldReopen === true || current.outcome !== undefined) {
       closed?.laptop.open();
@@ -111,7 +123,9 @@ export function openProjector({
   }
 
   function tick(): void {
-    sendBulletins();
+    const bulletin = current === undefined ? polls.bulletin() : undefined;
+    if (bulletin === undefined) sendBulletins();
+    else for (const { id } of refresh()) wired.send(id, encodeMessage({ type: 'bulletin', ...bulletin }));
     wired.after(BULLETIN_INTERVAL_MS, tick);
   }
 
@@ -144,6 +158,8 @@ export function openProjector({
   }
 
   function act(name: ActName | undefined): void {
+    const length = current?.outcome?.replay.length;
+    if (length !== undefined) shelved = { demonstration: current!, position: Math.min(position, length) };
     hint = undefined;
     position = 0;
     if (name === undefined) {
@@ -164,6 +180,7 @@ export function openProjector({
     if (current === undefined || current.act !== name) {
       const names = Object.keys(ACTS) as ActName[];
       if (by > 0) act(name ?? names[(names.indexOf(previous!) + 1) % names.length]);
+      else reopen(name);
     } else if (current.startedAt === undefined) {
       act(by > 0 ? name : undefined);
     } else if (current.outcome !== undefined) {
@@ -175,6 +192,14 @@ export function openProjector({
       if (by > 0) current.conclude();
       else act(undefined);
     }
+  }
+
+  function reopen(name: ActName | undefined): void {
+    if (shelved === undefined || current !== undefined) return;
+    if (name !== undefined && name !== shelved.demonstration.act) return;
+    ({ demonstration: current, position } = shelved);
+    // A name may have been hidden since.
+    current.conclude();
   }
 
   function livePicture(members: readonly Dot[]): Picture {
@@ -205,7 +230,9 @@ export function openProjector({
       chosen,
       part: part ? `On ${nameOf(chosen!)}'s screen: ${part}` : undefined,
       act: current?.act,
-      totals: totals(),
+      ...progress(),
+      poll: polls.view,
+      lastAct: shelved?.demonstration.act,
       asked: status && question!.text.split('. ').at(-1),
       guesses: current?.guesses,
       right: outcome?.right,
@@ -218,6 +245,7 @@ export function openProjector({
   return {
     participant,
     nameOf,
+    polls,
     view,
     act,
     press,

@@ -27,9 +27,10 @@ export interface Session {
   readonly boardPort: number;
   /** The members and names that the instructor has hidden. */
   readonly hidden?: readonly (number | string)[];
-  /** The room's process and its projector view, for the deck. */
+  /** The room's process, its projector view and its progress board, for the deck. */
   readonly pid?: number;
   readonly page?: string;
+  readonly boardPage?: string;
 }
 
 /** Continues the last session if it has the given secret, or if it is recent and no secret is given. */
@@ -63,9 +64,9 @@ export function saveSession(session: Session): void {
   }
 }
 
-/** The address of the projector view, if a room is open in this copy. */
-export function openProjectorPage(): string | undefined {
-  const { pid, page } = parseFields(readIfThere(SESSION_FILE) ?? '');
+/** The address of the projector view or of the board, if a room is open in this copy. */
+export function addressOfOpenRoom(which: 'page' | 'boardPage'): string | undefined {
+  const { pid, [which]: page } = parseFields(readIfThere(SESSION_FILE) ?? '');
   return typeof pid === 'number' && typeof page === 'string' && isRunning(pid) ? page : undefined;
 }
 

@@ -52,6 +52,9 @@ export interface Frame extends Picture {
   readonly say: string;
 }
 
+/** Shown for a member whose name has not arrived yet, or was hidden by the instructor. */
+export const ANONYMOUS = 'anonymous';
+
 export interface Dot {
   readonly id: NodeId;
   readonly name: string;

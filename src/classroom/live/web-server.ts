@@ -38,16 +38,21 @@ export interface WebServer {
   close(): Promise<void>;
 }
 
+/** `onVisitor` is called for each connection from another machine. */
 export async function startWebServer(
   host: string,
   port: number,
   pages: ReadonlyMap<string, Page>,
   routes: Routes,
+  onVisitor?: () => void,
 ): Promise<WebServer> {
   const instance = randomUUID();
   const server = createServer((request, response) => {
     response.setHeader(INSTANCE_HEADER, instance);
     void handleRequest(request, response, pages, routes);
+  });
+  server.on('connection', ({ remoteAddress, localAddress }) => {
+    if (remoteAddress !== undefined && remoteAddress !== localAddress) onVisitor?.();
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (error) =>

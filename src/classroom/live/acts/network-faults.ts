@@ -79,6 +79,7 @@ export const cut: Act = {
     const sides = { pizza: ids.filter((id) => id >= boundary), sushi: ids.filter((id) => id < boundary) };
     let split: Snapshot | undefined;
     let progress = { switched: 0, deadline: FAULT_END_MS + HEAL_LIMIT_MS };
+    let awayCount = 0;
     return (snapshot) => {
       const { at } = snapshot;
       const isHealed = at >= FAULT_END_MS;
@@ -86,14 +87,17 @@ export const cut: Act = {
       const before = split;
       const held = PLANS.filter((plan) => holders(ids, plan, snapshot).length > 0);
       const switched = converts(sides, 'pizza', snapshot) + converts(sides, 'sushi', snapshot);
+      // A locked phone still holds its plan, and its node cannot sync.
+      const away = holders(ids, 'silent', snapshot).filter((id) => snapshot.reports.get(id)?.lunch !== undefined);
       if (isHealed && switched > progress.switched) progress = { switched, deadline: at + STALL_LIMIT_MS };
-      const isOver = isHealed && (held.length < 2 || at >= progress.deadline);
+      if (away.length < awayCount) progress.deadline = Math.max(progress.deadline, at + STALL_LIMIT_MS);
+      awayCount = away.length;
+      const isOver = isHealed && ((held.length < 2 && away.length === 0) || at >= progress.deadline);
       let say = 'The network is partitioned, and each side gets a lunch plan. Compare screens with your neighbors.';
       if (at < FAULT_DELAY_MS) say = 'The network is about to be partitioned.';
-      if (isHealed)
-        say = 'The partition has healed. Each node syncs with a random peer every 10 seconds. Watch your screen.';
+      if (isHealed) say = 'The partition has healed. Every 10 seconds, each node compares its data with a random peer.';
       return {
-        say,
+        say: paragraph(say, away.length > 0 && `${listNames(away, initial.nameOf)}: wake your screen.`),
         left: secondsLeft(at),
         isOver,
         write: at >= WRITE_AT_MS && !isHealed ? nextWrite(sides, held, snapshot) : undefined,
@@ -154,7 +158,8 @@ function concludePartition(
   }
   const winner = PLANS.find((plan) => converts(sides, plan, after) > converts(sides, otherPlan(plan), after));
   if (winner === undefined) {
-    return { say: paragraph('The two sides still disagree.', missing), right: isOver ? 2 : undefined, replay: [] };
+    if (missing !== '') return { say: paragraph('The reports do not show which plan won.', missing), replay: [] };
+    return { say: 'The two sides still disagree.', right: isOver ? 2 : undefined, replay: [] };
   }
   const loser = otherPlan(winner);
   const stale = holders(ids, loser, after);
@@ -178,7 +183,8 @@ function concludePartition(
   const counts = PLANS.map((plan) => `${plan} for ${holders(ids, plan, before).length}`).join(' of you, and ');
   return {
     say,
-    right: PLANS.indexOf(winner),
+    // Only a wrong merge lets sushi win, and the missing nodes may yet reverse that.
+    right: winner === 'pizza' || missing === '' ? PLANS.indexOf(winner) : undefined,
     replay: [frame(`During the partition, the replicas diverge: lunch is ${counts}.`, before), frame(ending, after)],
     partOf(id) {
       if (stale.includes(id)) return [`Your node had not switched to ${winner} by the end.`];

@@ -172,7 +172,7 @@ class OutageStory {
 
   #refutationSource(): string | undefined {
     const { via, by } = this.#outageAt(this.#laptop).alive ?? {};
-    return via === undefined ? undefined : `${by === 'delta' ? 'in a sync with' : 'from'} ${this.#nameOf(via)}`;
+    return via === undefined ? undefined : `${by === 'delta' ? 'by comparing data with' : 'from'} ${this.#nameOf(via)}`;
   }
 
   #tree(

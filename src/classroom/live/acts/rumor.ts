@@ -7,7 +7,7 @@ import { generationsOf, listNames, missingReports, paragraph, times } from './re
 const QUIET_MS = 3_000;
 /** Leaves a node that every push missed two chances to sync. */
 const TIME_LIMIT_MS = 25_000;
-const LESSON = 'Redundant pushes are the subject of step 04.';
+const LESSON = 'Pushes that bring no news are the subject of step 04.';
 
 export const rumor: Act = {
   question:
@@ -20,7 +20,9 @@ export const rumor: Act = {
     return (snapshot) => {
       const { at, dots } = snapshot;
       const spread = new Spread(initial, snapshot);
-      const counts = spread.members.flatMap((id) => snapshot.reports.get(id)?.rumor?.received ?? []);
+      // A phone that has locked since its last report has missed the later copies.
+      const reporting = spread.members.filter((id) => isReporting(id, snapshot));
+      const counts = reporting.flatMap((id) => snapshot.reports.get(id)!.rumor?.received ?? []);
       const copies = counts.reduce((sum, count) => sum + count, 0);
       if (copies !== latest.copies) latest = { copies, at };
       const isWaiting = dots.some(({ id, belief }) => belief !== 'dead' && spread.unreached.includes(id));
@@ -84,11 +86,11 @@ export class Spread {
     if (via === undefined) return [];
     const name = this.#initial.nameOf(via);
     if (by === 'push') return [paragraph(`${name} pushed it to you.`)];
-    return [`It came from ${name}${by === 'delta' ? ', in an anti-entropy sync' : ''}.`];
+    return [by === 'delta' ? `Your node got it by comparing its data with ${name}.` : `It came from ${name}.`];
   }
 
   partOf(id: NodeId): string[] {
-    const { rumor: tally, hasOwnPush } = this.#snapshot.reports.get(id) ?? {};
+    const { rumor: tally, hasOwnPush, isPhone } = this.#snapshot.reports.get(id) ?? {};
     if (!this.members.includes(id) || this.silent.includes(id)) return ['Your node was away while the rumor spread.'];
     if (this.unreached.includes(id)) {
       if (tally === undefined) return ['The rumor had not reached your node by the end.'];
@@ -100,9 +102,13 @@ export class Spread {
         ? `You told ${listNames(told, this.#initial.nameOf)}.`
         : `${this.#waste(', including you,')} ${LESSON}`;
     if (tally === undefined || !isReporting(id, this.#snapshot)) return [...this.sourceOf(id), result];
+    const received = `Your node received it ${times(tally.received)}`;
     const pusher = hasOwnPush === true ? 'your code ' : '';
-    const pushes = tally.pushed === 0 ? 'never pushed it' : `${pusher}pushed it ${times(tally.pushed)}`;
-    return [...this.sourceOf(id), `Your node received it ${times(tally.received)}, and ${pushes}.`, result];
+    if (tally.pushed === 0) {
+      const advice = isPhone === undefined ? ['Check that your code passes the tests of steps 01 and 02.'] : [];
+      return [...this.sourceOf(id), `${received}, but ${pusher}never pushed it.`, ...advice];
+    }
+    return [...this.sourceOf(id), `${received}, and ${pusher}pushed it ${times(tally.pushed)}.`, result];
   }
 
   replay(): Frame[] {
@@ -129,7 +135,7 @@ export class Spread {
       const synced = told.filter((id) => heard.get(id)!.by === 'delta');
       const say = paragraph(
         `${listNames(tellers, nameOf)} ${tellers.length === 1 ? 'tells' : 'tell'} ${listNames(told, nameOf)}.`,
-        synced.length > 0 && `A sync (dashed) carries it to ${listNames(synced, nameOf)}.`,
+        synced.length > 0 && `It reaches ${listNames(synced, nameOf)} when two nodes compare their data (dashed).`,
         `That makes ${this.count(known.length)}.`,
       );
       return frame(index + 1, say, (id) => (known.includes(id) ? 'knows' : 'unreached'));

@@ -85,6 +85,14 @@ export class ProgressBoard {
     );
   }
 
+  /** A phone has a row only while it asks for help. The browser edition on the same device reports for both. */
+  receiveFromPhone(report: Omit<ProgressReport, 'status'>): void {
+    const entry = this.#reports.get(report.learner);
+    if (entry?.report.status !== undefined && this.#needOf(entry) !== 'offline') return;
+    if (report.help) this.receive(report);
+    else this.#reports.delete(report.learner);
+  }
+
   clearHelp(learner: string): void {
     const entry = this.#reports.get(learner);
     if (entry !== undefined) entry.isHelpCleared = entry.report.help;
@@ -102,7 +110,7 @@ export class ProgressBoard {
     return { rows, groups: groupByFailure(rows), requests };
   }
 
-  /** The only part of the board that the projector sees. */
+  /** The projector sees only these totals, and the positions. */
   totals(): StepTotal[] {
     const counts = new Map<number, number>();
     for (const { need, status } of this.#rows()) {
@@ -110,6 +118,14 @@ export class ProgressBoard {
       counts.set(status.step, (counts.get(status.step) ?? 0) + 1);
     }
     return [...counts].map(([step, working]) => ({ step, working })).sort((a, b) => a.step - b.step);
+  }
+
+  positions(): number[] {
+    const positions = this.#rows().flatMap(({ need, status }) => {
+      if (need === 'offline' || status === undefined) return [];
+      return isFinished(status) || hasFinishedPart(status) ? status.step : status.step - 1;
+    });
+    return positions.sort((a, b) => a - b);
   }
 
   #rows(): BoardRow[] {

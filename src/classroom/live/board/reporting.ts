@@ -16,14 +16,16 @@ const LABEL = 'progress board';
 /** A header, because earlier releases accept only a reply without a body. */
 const HELP_CLEARED_HEADER = 'x-help-cleared';
 
-/** Resolves to whether the report was accepted. It never rejects: the next report replaces a lost one. */
+export type ReportResult = 'accepted' | 'refused' | 'unreachable';
+
+/** It never rejects: the next report replaces a lost one. */
 export function sendReport(
   host: string,
   port: number,
   secret: string,
   report: ProgressReport,
   onAccepted?: (instance: string, isHelpCleared: boolean) => void,
-): Promise<boolean> {
+): Promise<ReportResult> {
   const encrypted = sealWith(secret, LABEL).seal(Buffer.from(JSON.stringify(report)));
   const options = { host, port, family: 4, path: REPORT_PATH, method: 'POST', signal: AbortSignal.timeout(TIMEOUT) };
   return new Promise((resolve) => {
@@ -31,10 +33,10 @@ export function sendReport(
       const isAccepted = response.resume().statusCode === 204;
       const { headers } = response;
       if (isAccepted) onAccepted?.(String(headers[INSTANCE_HEADER]), headers[HELP_CLEARED_HEADER] === 'true');
-      resolve(isAccepted);
+      resolve(isAccepted ? 'accepted' : 'refused');
     })
       .on('socket', (socket) => socket.unref())
-      .on('error', () => resolve(false))
+      .on('error', () => resolve('unreachable'))
       .end(Buffer.from(encrypted).toString('base64'));
   });
 }

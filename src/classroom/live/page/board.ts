@@ -18,7 +18,7 @@ let shownRequests = '';
 function render({ rows, groups, requests }: BoardView): void {
   const needs = [...new Set(rows.map(({ need }) => need))];
   const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
-  setText(summary, counts.join(' · ') || 'No learners have joined yet. The join command is on the projector.');
+  setText(summary, counts.join(' · ') || 'No learners have joined yet.');
   document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
   document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
   renderRequests(requests);
@@ -67,4 +67,7 @@ function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
   return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, names.join(', ')));
 }
 
+// In the speaker view, a click must leave the clicker's keys with the deck.
+if (parent !== window) addEventListener('mousedown', (event) => event.preventDefault());
+document.body.classList.toggle('framed', parent !== window);
 followEvents('/board/events', (data) => render(JSON.parse(data) as BoardView), showClosed);

@@ -15,10 +15,21 @@ export class NewsPanel {
     this.element.onmousedown = (event) => event.preventDefault();
   }
 
-  show({ question, headline, lines = [] }: News): void {
-    const key = JSON.stringify([question, headline, lines]);
-    if (key === this.#shown) return;
+  /** `guess` is the device's last vote, which another tab may have cast. */
+  show(news: News, guess: string | undefined): void {
+    const key = JSON.stringify([news.question, news.headline, news.lines ?? []]);
+    if (key !== this.#shown) this.#draw(news);
     this.#shown = key;
+    this.#markVote(guess);
+  }
+
+  #markVote(guess: string | undefined): void {
+    for (const each of this.element.querySelectorAll<HTMLElement>('[data-guess]')) {
+      each.setAttribute('aria-pressed', String(each.dataset['guess'] === guess));
+    }
+  }
+
+  #draw({ question, headline, lines = [] }: News): void {
     const title = headline === undefined ? [] : [el('b', { class: 'headline' }, headline)];
     const parts = [...title, ...lines].flatMap((part) => [part, ' ']);
     const content = question === undefined ? el('div', { class: 'news' }, ...parts) : this.#poll(question);
@@ -27,12 +38,15 @@ export class NewsPanel {
   }
 
   #poll(question: Question): HTMLElement {
-    const answers: HTMLElement[] = question.answers.map((answer, chosen) =>
-      button(answer, () => {
-        this.#onGuess(guessFor(question, chosen));
-        for (const [index, each] of answers.entries()) each.setAttribute('aria-pressed', String(index === chosen));
-      }),
-    );
+    const answers = question.answers.map((answer, index) => {
+      const guess = guessFor(question, index);
+      const control = button(answer, () => {
+        this.#onGuess(guess);
+        this.#markVote(guess);
+      });
+      control.dataset['guess'] = guess;
+      return control;
+    });
     return el(
       'div',
       { class: 'row poll', role: 'group', 'aria-label': 'Poll' },

@@ -1,60 +1,83 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
 import { setText } from '../../../canvas/draw/controls.ts';
-import { validateName, type Badge } from '../badge.ts';
-import { pollSeat, randomSeat, SEAT_PATH, type SeatAnswer } from '../hosted-client.ts';
+import { validateName } from '../badge.ts';
+import { pollSeat, SEAT_PATH, type SeatAnswer } from '../hosted-client.ts';
+import { Device, type DeviceStorage } from './device.ts';
 import { NewsPanel } from './news-panel.ts';
 
-/** Holds the learner's name while they ask for help, so that a reloaded page rejoins with the request. */
-const HELP_KEY = `help${location.search}`;
+/** The browser edition's storage format, so that a device with both pages open is one member. */
+const [PREFIX, VERSION] = ['rumor-has-it:', 1];
+/** Holds what a browser that blocks storage could not save. */
+const unsaved = new Map<string, unknown>();
+const storage: DeviceStorage = {
+  load<T>(key: string, fallback: T): T {
+    if (unsaved.has(key)) return unsaved.get(key) as T;
+    try {
+      const { value } = JSON.parse(localStorage.getItem(PREFIX + key) ?? '') as { value: T };
+      return typeof value === typeof fallback ? value : fallback;
+    } catch {
+      return fallback;
+    }
+  },
+  save(key, value) {
+    try {
+      localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
+    } catch {
+      unsaved.set(key, value);
+    }
+  },
+};
 
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const form = byId('enter') as HTMLFormElement;
 const field = byId('name') as HTMLInputElement;
-let badge: Badge = { name: '' };
-const panel = new NewsPanel((guess) => (badge = { ...badge, guess }));
+const device = new Device(storage);
+const panel = new NewsPanel((guess) => device.update({ guess }));
+let stopPolling: (() => void) | undefined;
 byId('in').prepend(panel.element);
 
-function join(): void {
-  const reason = validateName(field.value);
-  setText(byId('trouble'), reason ?? '');
-  if (reason !== undefined) return;
-  form.hidden = true;
-  byId('in').hidden = false;
-  badge = { ...badge, name: field.value };
-  // A phone keeps its seat when the page is reloaded.
-  const seat = sessionStorage.getItem('seat') ?? randomSeat();
-  sessionStorage.setItem('seat', seat);
-  pollSeat(`${SEAT_PATH}${location.search}`, () => ({ seat, badge, isPhone: true }), show);
+/** Joins or leaves, as the stored name says. Another tab may have changed it. */
+function followName(): void {
+  const hasJoined = device.badge.name !== '';
+  form.hidden = hasJoined;
+  byId('in').hidden = !hasJoined;
+  if (hasJoined) {
+    const url = `${SEAT_PATH}${location.search}`;
+    stopPolling ??= pollSeat(url, () => ({ seat: device.seat, badge: device.badge, isPhone: true }), show);
+  } else {
+    stopPolling?.();
+    stopPolling = undefined;
+  }
 }
 
 function show(answer: SeatAnswer): void {
   if (answer === 'refused') return setText(byId('said'), 'This invitation is no longer valid. Scan the code again.');
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
-  const { others, suspect, dead } = answer;
-  const unhealthy = [`${suspect} suspected`, `${dead} declared dead`].filter((each) => !each.startsWith('0'));
-  const peers = `You are a node. Known peers: ${others} (${unhealthy.join(', ') || 'all alive'}).`;
-  setText(byId('said'), others < 1 ? 'Joining …' : peers);
-  panel.show(answer);
+  const { name, help = false, guess } = device.badge;
+  const peers = `${name}, you are one of ${answer.others - answer.dead + 1} nodes.`;
+  setText(byId('said'), answer.others < 1 ? 'Joining …' : peers);
+  setHelp(help && answer.isHelpCleared !== true);
+  panel.show(answer, guess);
 }
 
 function setHelp(help: boolean): void {
-  badge = { ...badge, help };
+  if (help !== device.badge.help) device.update({ help });
   byId('help').setAttribute('aria-pressed', String(help));
-  if (help) sessionStorage.setItem(HELP_KEY, field.value);
-  else sessionStorage.removeItem(HELP_KEY);
 }
 
-byId('help').onclick = () => setHelp(!badge.help);
+byId('help').onclick = () => setHelp(!device.badge.help);
+byId('leave').onclick = () => {
+  device.update({ name: '', help: false });
+  followName();
+};
 form.addEventListener('submit', (event) => {
   event.preventDefault();
-  join();
+  const reason = validateName(field.value);
+  setText(byId('trouble'), reason ?? '');
+  if (reason === undefined) device.update({ name: field.value });
+  followName();
 });
+addEventListener('storage', followName);
+followName();
 // Until the listener exists, the browser itself would submit the form.
 form.querySelector('button')!.disabled = false;
-
-const waitingName = sessionStorage.getItem(HELP_KEY);
-if (waitingName !== null) {
-  field.value = waitingName;
-  setHelp(true);
-  join();
-}

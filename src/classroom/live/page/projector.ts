@@ -2,7 +2,7 @@
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import type { ActName } from '../acts/acts.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
-import type { View } from '../projector-view.ts';
+import type { DeckState, View } from '../projector-view.ts';
 import { ClassPicture } from './class-picture.ts';
 import { followEvents } from './events.ts';
 
@@ -14,10 +14,12 @@ const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
   loss: ['x', 'Packet loss'],
 };
 
+const isFramed = parent !== window;
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const picture = new ClassPicture(byId('ring'), (id) => sendCommand({ do: 'choose', id }));
 const words = byId('words') as HTMLInputElement;
 let view: View | undefined;
+let qr = '';
 
 const sendCommand = (command: object): void =>
   void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(command) }).catch(() => {});
@@ -31,7 +33,9 @@ const hideButton = button('Hide a name (h)', () => sendCommand({ do: 'hide' }));
 words.maxLength = MAX_RUMOR_LENGTH;
 words.oninput = () => sendCommand({ do: 'words', words: words.value });
 byId('legend').append(picture.legend.list);
-byId('acts').append(...acts.map(([, control]) => control), stopButton, hideButton);
+// In the deck, the slides choose the demonstration, and any letter starts typing.
+if (isFramed) words.placeholder = 'Type your own rumor';
+else byId('acts').append(...acts.map(([, control]) => control), stopButton, hideButton);
 
 /** Progress is shown only as totals, so that no learner is singled out for being behind. */
 function showTotals({ dots, totals, act }: View): void {
@@ -47,21 +51,8 @@ function showTotals({ dots, totals, act }: View): void {
   );
 }
 
-function showPanel({
-  say,
-  left,
-  hint,
-  act,
-  asked,
-  guesses,
-  right,
-  replay,
-  part,
-  note,
-  join,
-  phone,
-  workshop,
-}: View): void {
+function showPanel(shown: View): void {
+  const { say, left, hint, act, asked, guesses, right, replay, part, note, code, phone, workshop } = shown;
   setText(byId('say'), hint ?? say);
   setText(byId('left'), left === undefined || hint !== undefined ? '' : `${left} s left`);
   setText(byId('note'), note);
@@ -69,22 +60,23 @@ function showPanel({
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
   stopButton.hidden = act === undefined;
   const isPollOpen = guesses !== undefined && asked === undefined;
-  byId('vote').hidden = !isPollOpen || join === undefined;
+  byId('vote').hidden = !isPollOpen;
+  setText(byId('voted'), String(guesses?.reduce((sum, [, count]) => sum + count, 0)));
   byId('guesses').hidden = guesses === undefined;
   byId('guesses').replaceChildren(
     ...(guesses ?? []).map(([answer, count], i) =>
-      el('li', i === right ? { class: 'right' } : {}, answer, el('b', {}, String(count))),
+      el('li', i === right ? { class: 'right' } : {}, answer, el('b', {}, isPollOpen ? '' : String(count))),
     ),
   );
   words.hidden = !isPollOpen || (act !== 'rumor' && act !== 'loss');
   setText(byId('part'), part ?? '');
   setText(byId('next'), isPollOpen ? '→ Start' : describeReplay(replay));
   document.body.classList.toggle('replaying', replay !== undefined && replay.position > 0);
-  byId('join').hidden = join === undefined || asked !== undefined;
-  setText(byId('line'), join ?? '');
+  byId('join').hidden = code === undefined || asked !== undefined;
+  setText(byId('line'), code ?? '');
   setText(byId('workshop'), workshop?.replace('http://', '') ?? '');
   // A demonstration needs the space for its guesses.
-  byId('addresses').hidden = join === undefined || act !== undefined;
+  byId('addresses').hidden = code === undefined || act !== undefined;
   byId('qr').title = phone ?? '';
 }
 
@@ -98,15 +90,22 @@ addEventListener('keydown', (event) => {
   const { key, target, ctrlKey, metaKey, altKey, repeat } = event;
   if (ctrlKey || metaKey || altKey || view === undefined) return;
   if (target === words && !key.startsWith('Page')) {
-    if (key === 'Enter' || key === 'Escape') words.blur();
+    const isAtEnd = key === 'ArrowRight' && words.selectionStart === words.value.length && !repeat;
+    if (key === 'Enter' || key === 'Escape' || isAtEnd) stopTyping();
+    if (isAtEnd) sendCommand({ do: 'press', step: 1 });
     return;
+  }
+  if (isFramed && key.length === 1 && key !== ' ' && !words.hidden) {
+    event.preventDefault();
+    return type(key);
   }
   if (key === ' ' && target instanceof HTMLButtonElement) return;
   const act = Object.entries(ACTS).find(([, [letter]]) => letter === key.toLowerCase())?.[0];
   const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
-  const isPress = key in PRESSES && (view.act !== undefined || step === undefined);
+  const isBackToReplay = key === 'ArrowLeft' && view.lastAct !== undefined;
+  const isPress = key in PRESSES && (view.act !== undefined || step === undefined || isBackToReplay);
   if (isPress && repeat) return;
-  if (act !== undefined) sendCommand({ do: 'act', act });
+  if (act !== undefined && !isFramed) sendCommand({ do: 'act', act });
   else if (key === 'Escape') sendCommand({ do: 'act' });
   else if (key.toLowerCase() === 'h') sendCommand({ do: 'hide' });
   else if (key.toLowerCase() === 'w') words.focus();
@@ -116,14 +115,28 @@ addEventListener('keydown', (event) => {
   event.preventDefault();
 });
 // Only a page that knows the projector's key can frame this one.
-addEventListener('message', ({ source, data }: MessageEvent<object>) => {
-  if (source === parent && parent !== window) sendCommand(data);
+addEventListener('message', ({ source, data }: MessageEvent<{ readonly typed?: string }>) => {
+  if (source !== parent || !isFramed) return;
+  if (data.typed === undefined) sendCommand(data);
+  else type(data.typed);
 });
+parent.postMessage({}, '*');
 followEvents('/wall/events', receive, showClosed);
+
+function type(character: string): void {
+  words.focus();
+  words.value = (words.value + (words.value === '' ? character.toUpperCase() : character)).slice(0, MAX_RUMOR_LENGTH);
+  sendCommand({ do: 'words', words: words.value });
+}
+
+function stopTyping(): void {
+  words.blur();
+  if (isFramed) parent.focus();
+}
 
 function receive(data: string): void {
   const payload = JSON.parse(data) as View & { readonly qr?: string };
-  if (payload.qr !== undefined) byId('qr').innerHTML = payload.qr;
+  if (payload.qr !== undefined) byId('qr').innerHTML = qr = payload.qr;
   else view = payload;
   document.body.classList.remove('closed');
   if (view === undefined) return;
@@ -132,7 +145,9 @@ function receive(data: string): void {
   picture.show(view);
   const { act, dots, replay } = view;
   const isLast = replay !== undefined && replay.position === replay.length;
-  parent.postMessage({ act, isLast, hasClass: dots.some(({ belief }) => belief !== 'dead') }, '*');
+  const hasClass = dots.some(({ belief }) => belief !== 'dead');
+  const state: DeckState = { act, isLast, hasClass, takesWords: !words.hidden, view, qr };
+  if (isFramed) parent.postMessage(state, '*');
 }
 
 function showClosed(): void {

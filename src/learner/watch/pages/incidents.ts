@@ -7,7 +7,6 @@ import type { NodeId } from '../../../gossip/types.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { DIGITS } from '../../../terminal/bindings.ts';
 import type { Line } from '../../../terminal/line.ts';
-import { observerOf } from '../../incidents/observe.ts';
 import {
   CAUSE_QUESTION,
   causeLines,
@@ -52,7 +51,7 @@ function open(session: Session, all: readonly Incident[], incident: Incident): v
   const variant = chosenVariants.get(incident.number) ?? 1;
   simulate(
     session,
-    () => investigate(incident, variant, code !== 'solutions', observerOf(code)),
+    () => investigate(incident, variant, code !== 'solutions', session.host.observe),
     (investigation) => {
       const again = (wanted: number): void => {
         chosenVariants.set(incident.number, wanted);

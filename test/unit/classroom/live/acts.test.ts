@@ -48,9 +48,9 @@ test('a part says "your code" only for own code, and "pushed" only for a push', 
       'You told Ben and Cy.',
     ],
     [
-      'It came from Ann, in an anti-entropy sync.',
+      'Your node got it by comparing its data with Ann.',
       'Your node received it twice, and pushed it 4 times.',
-      '2 of 4, including you, told nobody new. Redundant pushes are the subject of step 04.',
+      '2 of 4, including you, told nobody new. Pushes that bring no news are the subject of step 04.',
     ],
     ['It came from Ann.', expect.stringContaining('told nobody new')],
     ['Your node received the rumor twice, but did not store it.'],
@@ -123,4 +123,43 @@ test('a phone that locks itself is not taken for the volunteer', () => {
 test('a node that has forgotten the outage in a restart counts as a missing report', () => {
   const reports = [{ subject: DEE, hasRestarted: true }, { subject: DEE }, { subject: DEE }];
   expect(begin('lid')(10, 'aaad', reports).conclude().say).toContain('No report came from the projector and Ann.');
+});
+
+test('code that sent no push is not told about wasted pushes', () => {
+  const heard = new Map([ANN, BEN].map((id) => [id, { via: PROJECTOR, by: 'push' }]));
+  const rumor = { received: 3, pushed: 0 };
+  const reports = [
+    { rumor, hasOwnPush: true },
+    { rumor, isPhone: true },
+  ];
+  const outcome = begin('rumor')(25, 'aaaa', reports, heard).conclude();
+  expect(outcome.partOf!(ANN).join(' ')).toMatch(/your code never pushed it. Check .* steps 01 and 02.$/);
+  expect(outcome.partOf!(BEN).join(' ')).toMatch(/3 times, but never pushed it.$/);
+});
+
+test('the count of a phone that locked early does not lower the average', () => {
+  const heard = new Map([ANN, BEN, CY, DEE].map((id) => [id, { via: PROJECTOR }]));
+  const locked = { rumor: { received: 1, pushed: 1 }, at: 1_000 };
+  const reports = [{ rumor: { received: 4, pushed: 4 } }, locked, locked, locked];
+  expect(begin('rumor')(25, 'aaaa', reports, heard).conclude().right).toBe(2);
+});
+
+test.each([
+  ['stays locked', 'sushi', 20_000, undefined],
+  ['is unlocked', 'pizza', 61_000, 0],
+])('a partition waits for a side that %s', (_, lunch, reportedAt, right) => {
+  const statusAt = begin('cut');
+  const reports = (plan: string, at: number) => [
+    { lunch: plan },
+    { lunch: plan },
+    { lunch: 'pizza', at },
+    { lunch: 'pizza', at },
+  ];
+  statusAt(30, 'aaaa', reports('sushi', 20_000));
+  expect(statusAt(40, 'aadd', reports('sushi', 20_000))).toMatchObject({
+    isOver: false,
+    say: expect.stringContaining('Cy and Dee: wake your screen.'),
+  });
+  const end = statusAt(right === undefined ? 100 : 61, 'aaaa', reports(lunch, reportedAt));
+  expect([end.isOver, end.conclude().right]).toEqual([true, right]);
 });

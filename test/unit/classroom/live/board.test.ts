@@ -66,12 +66,12 @@ test('reports need the secret, cannot be read back, and fail quietly once the ro
   const board = new ProgressBoard(() => 0);
   const web = await startWebServer('127.0.0.1', 0, new Map(), { [REPORT_PATH]: reportRoute(board, 'secret') });
   onTestFinished(web.close);
-  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe(true);
-  expect(await sendReport('127.0.0.1', web.port, 'wrong', report('Eve'))).toBe(false);
+  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe('accepted');
+  expect(await sendReport('127.0.0.1', web.port, 'wrong', report('Eve'))).toBe('refused');
   expect(board.view().rows).toEqual([{ name: 'Ann', need: 'working', status: report('Ann').status }]);
   expect((await fetch(`http://127.0.0.1:${web.port}${REPORT_PATH}`)).status).toBe(404);
   await web.close();
-  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe(false);
+  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe('unreachable');
 });
 
 test("the board's data needs the key in its URL", async () => {

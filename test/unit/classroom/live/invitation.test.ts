@@ -1,10 +1,28 @@
 import { expect, test } from 'vitest';
-import { connectionAdvice, joinCommand } from '../../../../src/classroom/live/invitation.ts';
+import { connectionAdvice, joinCode, joinCommand, parseJoinCode } from '../../../../src/classroom/live/invitation.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
 test('the join command quotes the secret as one shell argument', () => {
   const lines = ['a-b', 'blue horse', 'Pa$$word'].map((secret) => joinCommand('wall:7946', secret));
   expect(lines).toEqual(['a-b', '"blue horse"', "'Pa$$word'"].map((word) => `node rumor room wall ${word}`));
+});
+
+test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClassroom2'])(
+  'the secret %s survives its code',
+  (secret) => {
+    for (const text of [joinCode('10.0.0.1:8000', secret), ` ${joinCommand('10.0.0.1:8000', secret)} `]) {
+      expect(parseJoinCode(text)).toMatchObject({
+        address: '10.0.0.1:8000',
+        secrets: expect.arrayContaining([secret]),
+      });
+    }
+  },
+);
+
+test('a code survives Caps Lock and missing dashes, but not a broken address', () => {
+  expect(parseJoinCode('10.0.0.1  K7F39QMX 2WTB')!.secrets).toContain('k7f3-9qmx-2wtb');
+  for (const text of ['', '10.0.0.1', '10.0.1 k7f3-9qmx-2wtb', '10.0.0.1:0 a'])
+    expect(parseJoinCode(text)).toBeUndefined();
 });
 
 test('warns the instructor about anything that may keep learners from joining', () => {

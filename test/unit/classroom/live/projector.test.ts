@@ -111,3 +111,36 @@ test('ending a demonstration early takes a deliberate second press, and settles 
   expect(view).toMatchObject({ replay: { length: 0 }, right: undefined });
   expect(notAlive(view)).toEqual([]);
 });
+
+test("a slide's poll takes one vote each, keeps them for a second visit, and ends with the deck", async () => {
+  const { projector, simulated, advance } = await openVirtualProjector(4);
+  const asked = { text: 'Which?', answers: ['a', 'b', 'c'] } as const;
+  const votes = (): number => projector.view().poll!.counts.reduce((sum, count) => sum + count);
+  for (let second = 0; second < 12; second++) {
+    projector.polls.show(asked);
+    advance(1);
+  }
+  expect(votes()).toBe(4);
+  void simulated[0]!.leave();
+  advance(3);
+  expect(votes()).toBe(3);
+  advance(10);
+  expect([projector.view().poll, simulated[1]!.news().question]).toEqual([undefined, undefined]);
+  projector.polls.show(asked);
+  expect(votes()).toBe(3);
+});
+
+test.each(['rumor', 'cut', 'lid'] as const)('%s uses no term of step 07, and its replay reopens', async (act) => {
+  const { projector, simulated, advance } = await openVirtualProjector(12);
+  projector.act(act);
+  projector.act(act);
+  const said: unknown[] = [advance(70).map(({ say }) => say), simulated.map((member) => member.news())];
+  while (projector.view().act !== undefined) {
+    said.push(projector.view().say);
+    projector.press(1);
+  }
+  expect(JSON.stringify(said)).not.toMatch(/sync|anti-entropy|incarnation/i);
+  // Two presses too many open the next poll.
+  for (const by of [1, -1, -1] as const) projector.press(by);
+  expect(projector.view()).toMatchObject({ act, say: said.at(-1) });
+});
