@@ -6,6 +6,7 @@ import { resumeSession } from '../../classroom/live/session.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 import { joinRoom } from '../room/join-room.ts';
 import { showRoom } from '../room/show-room.ts';
+import { startDeck } from '../room/start-deck.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
 import { MAX_RUMOR_LENGTH } from '../../classroom/live/notice.ts';
 import { openRoom } from '../../classroom/live/open-room.ts';
@@ -19,7 +20,7 @@ const MAX_SIMULATED = 200;
 /** Hosts a classroom session, or joins one if an address is given. */
 export const room: Command = {
   name: 'room',
-  summary: "Classroom mode: join everyone's laptops and phones into one cluster, shown on the projector.",
+  summary: "Teach a class: serve the slides, with a room that joins everyone's laptops and phones into one cluster.",
   usage: '[ADDRESS SECRET] [flags]',
   flags: {
     name: { type: 'string', value: 'NAME', help: 'when joining: the name shown next to your node (default: prompt)' },
@@ -47,8 +48,8 @@ export const room: Command = {
     },
   },
   examples: [
-    'node rumor room                               opens a room and shows the join command',
-    'node rumor room 192.168.1.5 k7f3-9qmx-2wtb    joins it',
+    'node rumor room                               opens the room and its slides',
+    'node rumor room 192.168.1.5 k7f3-9qmx-2wtb    joins it, as j does in watch mode',
     'node rumor room --alone 30                    simulates a class of 30',
   ],
   async run(args) {
@@ -80,7 +81,9 @@ async function hostRoom(args: Arguments): Promise<number> {
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
   const opened = await withUsageErrors(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
   opened.projector.setRumor(words);
-  await showRoom(opened, given && host);
+  const deck = startDeck();
+  await showRoom(opened, deck.url, given && host);
+  deck.stop();
   await opened.close();
   return 0;
 }

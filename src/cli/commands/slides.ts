@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import { findBrokenSimulations } from '../../classroom/deck/broken-simulations.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { parentGone } from '../../platform/process/background-command.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 
@@ -53,6 +54,7 @@ async function serveUntilStopped(port: number): Promise<number> {
   await new Promise((stop) => {
     process.once('SIGINT', stop);
     process.once('SIGTERM', stop);
+    void parentGone().then(stop);
   });
   await server.close();
   return 0;

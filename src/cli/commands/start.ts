@@ -33,7 +33,15 @@ export const start: Command = {
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
       const { runWatchMode } = await import('../../learner/watch/watch-mode.ts');
-      return runWatchMode({ code, step, plain: !display.animated, poll: args.on('poll'), open: !args.on('no-open'), editor: editorIn(args) });
+      return runWatchMode({
+        code,
+        step,
+        plain: !display.animated,
+        poll: args.on('poll'),
+        open: !args.on('no-open'),
+        editor: editorIn(args),
+        askToJoin: async () => (await import('../room/prompts.ts')).askToJoin(resolve(ROOT, code)),
+      });
     }
     if (code === 'steps') process.stderr.write(checkRepository(ROOT));
     await showOnce(code, args.on('plain'), step);

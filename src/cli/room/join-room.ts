@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline/promises';
 import { transform } from 'esbuild';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
@@ -9,33 +8,31 @@ import { joinHosted } from '../../classroom/live/join-hosted.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
 import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
 import { FAULT_DURATION_MS } from '../../classroom/live/notice.ts';
-import { PORT } from '../../classroom/live/invitation.ts';
+import { parseAddress } from '../../classroom/live/invitation.ts';
 import type { PeerCounts } from '../../classroom/live/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { UsageError, type Arguments } from '../../terminal/usage.ts';
-import { isMistyped } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
-import { userName } from '../arguments/user-name.ts';
+import { askName, defaultName } from './prompts.ts';
 import { NewsRelay } from './news-relay.ts';
 import { isCaughtUp } from '../../learner/progress/catch-up-history.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { shareProgress, WHAT_IS_SHARED } from './share-progress.ts';
 
-const ADDRESS = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 const JOIN_WARNING_SECONDS = 10;
 /** Longer than an injected partition, which makes the projector unreachable on purpose. */
 const PROJECTOR_WARNING_SECONDS = FAULT_DURATION_MS / 1_000 + 10;
 const HOSTED = "on the instructor's machine, because running your code needs solutions that are not released";
-const REJOIN_ADVICE = ' If this continues, press q and rejoin with the command on the projector.';
+const REJOIN_ADVICE = ' If this continues, press q and rejoin with the code on the projector.';
 
 /** Joins the room at `address` and runs a node until the learner quits. */
 export async function joinRoom(address: string, secret: string | undefined, args: Arguments): Promise<number> {
-  const [, host, port = String(PORT)] = ADDRESS.exec(address) ?? [];
-  if (host === undefined || isMistyped(host) || Number(port) < 1 || Number(port) > 65_534) {
+  const projector = parseAddress(address);
+  if (projector === undefined) {
     throw new UsageError(
-      `${address} is not a valid address; use the command on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
+      `${address} is not a valid address; use the code on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
     );
   }
   if (secret === undefined) throw new UsageError('missing the secret after the address; copy it from the projector');
@@ -46,7 +43,6 @@ export async function joinRoom(address: string, secret: string | undefined, args
   const join = open === undefined ? joinWithOwnCode : joinHosted;
   const name = await nameOf(args);
   if (name === undefined) return 0;
-  const projector = { host, port: Number(port) };
   const reporter = new StatusReporter();
   const relay = new NewsRelay(
     (sentence) => reporter.say(sentence),
@@ -54,7 +50,7 @@ export async function joinRoom(address: string, secret: string | undefined, args
   );
   const connection: RoomConnection = join({
     ...{ name, code, secret },
-    host: host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
+    host: projector.host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
     projector,
     onNews: (news) => relay.show(news),
     isOwnWork: (step) => lookAt(ROOT, code)[step - 1]?.file === 'own' && !isCaughtUp(ROOT, STEPS[step - 1]!),
@@ -85,26 +81,13 @@ async function nameOf(args: Arguments): Promise<string | undefined> {
     if (why !== undefined) throw new UsageError(`--name: ${why}`);
     return sanitizeName(given);
   }
-  const defaultName = validateName(userName()) === undefined ? userName() : 'anonymous';
-  if (!displayOf({ plain: false }).keys) return defaultName;
+  if (!displayOf({ plain: false }).keys) return defaultName();
   // Node restores the terminal on a normal exit, but not when Ctrl+Break kills it.
   const end = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
   for (const signal of ENDINGS) process.once(signal, end);
-  const reader = createInterface({ input: process.stdin, output: process.stdout });
   try {
-    for (;;) {
-      const typed = (
-        await reader.question(`Your name on the projector (default: ${printableName(defaultName)}): `)
-      ).trim();
-      const why = typed === '' ? undefined : validateName(typed);
-      if (why === undefined) return typed === '' ? defaultName : sanitizeName(typed);
-      process.stdout.write(`${why}.\n`);
-    }
-  } catch (error) {
-    if ((error as Error).name === 'AbortError') return undefined;
-    throw error;
+    return await askName();
   } finally {
-    reader.close();
     for (const signal of ENDINGS) process.off(signal, end);
   }
 }

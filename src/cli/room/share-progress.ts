@@ -2,10 +2,11 @@ import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { encodeSolved } from '../../classroom/live/badge.ts';
 import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room.ts';
-import { REPORT_INTERVAL, sendReport } from '../../classroom/live/board/reporting.ts';
+import { REPORT_INTERVAL, sendReport, type ReportResult } from '../../classroom/live/board/reporting.ts';
 import { HTTP_PORT_OFFSET } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
 import { readRoomLink, writeRoomLink } from '../../learner/watch/room/help-request.ts';
+import { writeRoomFile } from '../../learner/watch/room/news-file.ts';
 import { readStatus } from '../../learner/watch/files/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
@@ -25,12 +26,18 @@ interface SharedProgress {
   stop(): void;
 }
 
+/** Identifies the learner on the board, across restarts. */
+export function learnerId(code: string, name: string): string {
+  return createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
+}
+
 /** Forwards watch mode's status and help requests to the instructor's board. */
 export function shareProgress({ name, code, secret, projector, attending, say }: Sharing): SharedProgress {
-  const learner = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
+  const learner = learnerId(code, name);
   let announced = '';
   let instance: string | undefined;
   let wantsHelp = false;
+  let lastResult: ReportResult | undefined;
 
   function tellWatchMode(): void {
     writeRoomLink({ root: ROOT, pid: process.pid, code, wantsHelp });
@@ -46,7 +53,7 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
 
   function toggleHelp(): void {
     if (wantsHelp) setHelp(false, 'Help request canceled.');
-    else setHelp(true, 'The projector shows that you need help. Press h again to cancel.');
+    else setHelp(true, 'You asked the instructor for help. Press h again to cancel.');
   }
 
   function onAccepted(current: string, isHelpCleared: boolean): void {
@@ -57,7 +64,12 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
 
   function report(): void {
     const progress = { learner, name, help: wantsHelp, status: readStatus(ROOT, code) };
-    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, progress, onAccepted);
+    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, progress, onAccepted).then(noteResult);
+  }
+
+  function noteResult(result: ReportResult): void {
+    if (result !== lastResult) writeRoomFile({ root: ROOT, pid: process.pid }, 'connection', { result });
+    lastResult = result;
   }
 
   function share(): void {

@@ -21,9 +21,10 @@ const KEYS =
 const REFRESH_MS = 1_000;
 
 /** Mirrors the projector view as text in the terminal, with the same keys, until the instructor quits. */
-export async function showRoom({ projector, page, boardPage, advice }: Room, host = ''): Promise<void> {
+export async function showRoom(room: Room, deckUrl: Promise<string | undefined>, host = ''): Promise<void> {
+  const { projector, page, boardPage, advice } = room;
   let { join } = projector.view();
-  print(`Open this on the projector: ${page}`);
+  print(`Without the slides, open this on the projector: ${page}`);
   if (join !== undefined) print(`Join with: ${join}`);
   print(`Your private progress board: ${boardPage}`);
   const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
@@ -31,6 +32,7 @@ export async function showRoom({ projector, page, boardPage, advice }: Room, hos
   let printed = new Set(advice());
   printed.forEach(print);
   print(keysLine(KEYS));
+  void deckUrl.then((url) => url && print(`\nOpen the slides: ${url}  (press S there for your notes and the board)\n`));
   const printChanges = (): void => {
     const view = projector.view();
     if (view.join !== join) print(`This machine's address has changed. Join with: ${(join = view.join)}`);

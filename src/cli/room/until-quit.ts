@@ -1,5 +1,6 @@
 import { displayOf } from '../../terminal/display.ts';
 import { listenToKeys } from '../../terminal/keys.ts';
+import { parentGone } from '../../platform/process/background-command.ts';
 import { ENDINGS } from '../../terminal/signals.ts';
 
 const QUIT = ['q', 'ctrl-c'];
@@ -9,11 +10,12 @@ export function keysLine(keys: string): string {
   return displayOf({ plain: false }).keys ? keys : 'Keys do not work through a pipe. Press Ctrl-C to stop.';
 }
 
-/** Waits for q, Ctrl-C or a signal, and hands over the other keys. */
+/** Waits for q, Ctrl-C, a signal, or the end of a parent that forked this process. Hands over the other keys. */
 export async function untilQuit(onKey: (key: string) => void): Promise<void> {
   let stopListening = (): void => {};
   await new Promise<void>((quit) => {
     for (const signal of ENDINGS) process.once(signal, quit);
+    void parentGone().then(quit);
     if (!displayOf({ plain: false }).keys) return;
     // A stray Ctrl+Z must not stop a class.
     stopListening = listenToKeys(process.stdin, (key) => (QUIT.includes(key) ? quit() : onKey(key)), {

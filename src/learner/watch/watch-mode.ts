@@ -26,6 +26,7 @@ import { TestRunner } from '../../runner/tests/runner.ts';
 import { processIo, type Io } from '../../terminal/io.ts';
 import { neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
+import { observerOf } from '../incidents/observe.ts';
 import { OPEN_APPLICATIONS } from '../model/finish.ts';
 import { readBasis, type Basis } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/written-files.ts';
@@ -34,6 +35,7 @@ import { describeUndoOfReset } from '../progress/undo.ts';
 import { outdated } from '../progress/update.ts';
 import { followNews } from './room/banner.ts';
 import { followRoom } from './room/ask-instructor.ts';
+import { MembershipKeeper, type Membership } from './room/membership.ts';
 import { BackgroundWork } from './work/background-work.ts';
 import { catchUpTo, resetStep, updateSteps, type FileReport } from './files/file-changes.ts';
 import { followCourse } from './files/follow-course.ts';
@@ -68,6 +70,8 @@ export interface WatchOptions {
   readonly open: boolean;
   /** The editor command to remember, or `auto` to choose one from the environment. */
   readonly editor?: string | undefined;
+  /** Uses the terminal to ask for a class's code. Resolves to undefined if the learner cancels. */
+  readonly askToJoin: () => Promise<Membership | undefined>;
 }
 
 /** Steps from this one on need provided code that the first release's earlier steps lack. */
@@ -90,6 +94,7 @@ export async function runWatchMode(options: WatchOptions): Promise<never> {
 
 class WatchMode implements Host {
   readonly plain: boolean;
+  readonly observe: Host['observe'];
   readonly #options: WatchOptions;
   readonly #io = processIo();
   readonly #status = new StatusWriter(ROOT);
@@ -97,6 +102,7 @@ class WatchMode implements Host {
   readonly #session: WatchSession;
   readonly #surface: Surface;
   readonly #work: BackgroundWork;
+  readonly #keeper: MembershipKeeper;
   #onOutcome: ((outcome: StepOutcome) => void) | undefined;
   #watcher: Watcher | undefined;
   #watched: readonly string[] = [];
@@ -111,7 +117,9 @@ class WatchMode implements Host {
 
   constructor(options: WatchOptions, runner: TestRunner) {
     this.plain = options.plain;
+    this.observe = observerOf(options.code);
     this.#options = options;
+    this.#keeper = new MembershipKeeper(ROOT, resolve(ROOT, options.code));
     this.#progress = new ProgressFile(options.code);
     const { progress } = this.#progress.loaded;
     const state = initialState(choosingEditor(progress, options.editor), options.code, wantsMotion(this.#io.env));
@@ -141,7 +149,9 @@ class WatchMode implements Host {
     this.#enter(step ?? stepOf(this.#session.state));
     if (isWelcome && !this.plain) showWelcome(this.#session);
     if (step === undefined && !this.#progress.loaded.found) this.#skipIfDone();
-    this.#session.notify(this.#progress.loaded.notice);
+    const name = this.nameInClass();
+    this.#session.notify(this.#progress.loaded.notice ?? (name && `Rejoining the class as ${name}. Press j to leave.`));
+    this.#keeper.start();
     followRoom(ROOT, this.#session);
     followNews(this.#session);
     followCourse(ROOT, this.#session);
@@ -239,6 +249,24 @@ class WatchMode implements Host {
     void finished.then((wantsFix) => {
       if (wantsFix === true) this.goTo(APPLICATIONS_STEP);
     });
+  }
+
+  nameInClass(): string | undefined {
+    return this.#keeper.membership?.name;
+  }
+
+  joinClass(): void {
+    void this.takeTerminal(async () => {
+      const membership = await this.#options.askToJoin();
+      if (membership === undefined) return undefined;
+      this.#keeper.join(membership);
+      this.#session.notify(`You have joined as ${membership.name}. Press ! to ask for help, or j to leave.`);
+      return undefined;
+    });
+  }
+
+  leaveClass(): void {
+    this.#keeper.leave();
   }
 
   quit(code = 0): void {

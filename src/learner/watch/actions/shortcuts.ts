@@ -1,5 +1,6 @@
 import { askInstructorShortcut } from '../room/ask-instructor.ts';
 import { hideNewsShortcut, voteShortcut } from '../room/banner.ts';
+import { joinClassShortcut } from '../room/join-class.ts';
 import type { Page, Shortcut } from '../session/page.ts';
 import { byHandShortcut } from '../pages/by-hand.ts';
 import { compareShortcut } from '../pages/compare.ts';
@@ -55,6 +56,7 @@ const REST: readonly Shortcut[] = [
   actions.reset,
   actions.catchUp,
   actions.rerun,
+  joinClassShortcut,
 ];
 
 const close: Shortcut = {

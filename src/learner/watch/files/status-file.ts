@@ -1,6 +1,6 @@
 /**
  * Watch mode leaves its status in a local file, and `room` forwards it if the learner has joined a class.
- * Watch mode itself never uses the network, so losing the room cannot disturb it.
+ * That is a process of its own, so losing the room cannot disturb it.
  */
 import { join, resolve } from 'node:path';
 import { parseStatus, type StepStatus } from '../../../course/content/step-status.ts';

@@ -1,4 +1,5 @@
 import { HELP_FILE, readRoomLink, writeRoomLink } from './help-request.ts';
+import { connectionProblem } from './news-file.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 
 const POLL_INTERVAL_MS = 1_000;
@@ -25,8 +26,10 @@ export const askInstructorShortcut: Shortcut = {
   label: ({ room }) => (room?.wantsHelp === true ? 'cancel request' : 'ask instructor'),
   run(session) {
     const before = session.state.room!;
+    const problem = connectionProblem(before);
+    if (problem !== undefined && !before.wantsHelp) return session.notify(`${problem} Raise your hand instead.`);
     const room = { ...before, wantsHelp: !before.wantsHelp };
-    if (!writeRoomLink(room)) return session.notify(`Cannot write ${HELP_FILE}. Press h in the room's terminal.`);
+    if (!writeRoomLink(room)) return session.notify(`Cannot write ${HELP_FILE}, so raise your hand.`);
     session.dispatch({ type: 'room', room });
     session.notify(room.wantsHelp ? 'You asked for help. Press ! again to cancel.' : 'Help request canceled.');
   },

@@ -63,6 +63,6 @@ export const voteShortcut: Shortcut = {
   run(session, key) {
     const { room, news } = session.state;
     const vote = { question: news!.question!.number, answer: Number(key) - 1, at: Date.now() };
-    if (!writeRoomFile(room!, 'vote', vote)) session.notify("Cannot write to .workshop. Vote in the room's terminal.");
+    if (!writeRoomFile(room!, 'vote', vote)) session.notify('Cannot write to .workshop, so vote by hand.');
   },
 };

@@ -1,4 +1,4 @@
-/** `room` leaves a demonstration's news in one local file, and watch mode leaves the learner's vote in another. */
+/** `room` leaves its news and the state of its connection in local files, and watch mode leaves the learner's vote. */
 import { join } from 'node:path';
 import { readIfThere } from '../../../platform/fs/files.ts';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
@@ -14,6 +14,8 @@ export interface RoomNews {
 
 interface Files {
   news: RoomNews;
+  /** What became of the last progress report. */
+  connection: { readonly result: 'accepted' | 'refused' | 'unreachable' };
   /** The timestamp distinguishes a repeated vote from the previous one. */
   vote: { readonly question: number; readonly answer: number; readonly at: number };
 }
@@ -32,6 +34,12 @@ export function readRoomFile<Name extends keyof Files>({ root, pid }: Owner, nam
   } catch {
     return undefined;
   }
+}
+
+export function connectionProblem(owner: Owner): string | undefined {
+  const { result } = readRoomFile(owner, 'connection') ?? {};
+  if (result === 'refused') return 'The room has a new code.';
+  return result === 'unreachable' ? 'The room is not responding.' : undefined;
 }
 
 /** Returns whether the file could be written. */

@@ -1,6 +1,7 @@
 /** What a page implements, and what it may use. To add a page, register its shortcut in `shortcuts.ts`. */
 import type { Reading } from '../../../course/claims/claims.ts';
 import type { Step } from '../../../course/content/steps.ts';
+import type { Observe } from '../../../course/incidents/investigation.ts';
 import type { Spot } from '../../../course/scenario/replay.ts';
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
 import type { Measurement } from '../../../runner/claims/measure.ts';
@@ -150,10 +151,17 @@ export interface Host {
     signal: AbortSignal,
     onMeasured?: (measurement: Measurement) => void,
   ): Promise<readonly Measurement[]>;
+  /** Simulates a run of an incident. */
+  readonly observe: Observe;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */
   takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void;
   runCluster(): void;
+  /** Undefined unless the learner has joined a class from watch mode. */
+  nameInClass(): string | undefined;
+  /** Asks for the code and a name. */
+  joinClass(): void;
+  leaveClass(): void;
   quit(): void;
 }

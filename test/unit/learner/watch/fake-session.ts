@@ -95,9 +95,13 @@ export function openSession({
     view: vi.fn<Host['view']>(async () => undefined),
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),
     measure: vi.fn<Host['measure']>(async () => [{ figures: [] }]),
+    observe: vi.fn<Host['observe']>(() => new Promise(() => undefined)),
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),
+    nameInClass: vi.fn<Host['nameInClass']>(),
+    joinClass: vi.fn(),
+    leaveClass: vi.fn(),
     runExamples: vi.fn(),
     quit: vi.fn(),
   };

@@ -1,0 +1,83 @@
+/** The questions that a learner answers to join a room. */
+import { createInterface } from 'node:readline/promises';
+import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
+import { sendReport } from '../../classroom/live/board/reporting.ts';
+import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
+import { HTTP_PORT_OFFSET, parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
+import type { Membership } from '../../learner/watch/room/membership.ts';
+import { printableName } from '../../terminal/printable.ts';
+import { wrap } from '../../terminal/wrap.ts';
+import { userName } from '../arguments/user-name.ts';
+import { learnerId } from './share-progress.ts';
+
+const EXAMPLE = 'A code looks like this: 192.168.1.5 k7f3-9qmx-2wtb';
+const PROBLEMS = {
+  refused: 'The room refused the second part of the code. Compare it with the slide.',
+  unreachable:
+    'No room answers there. Compare the code with the slide, and check your Wi-Fi. If it is right, the network ' +
+    'may block laptops from reaching each other: you can do every step without the room.',
+};
+
+export function defaultName(): string {
+  return validateName(userName()) === undefined ? userName() : 'anonymous';
+}
+
+/** Undefined if the learner cancels. */
+export async function askName(): Promise<string | undefined> {
+  for (;;) {
+    const typed = await ask(`Your name on the projector (default: ${printableName(defaultName())}): `);
+    if (typed === undefined) return undefined;
+    const why = typed === '' ? undefined : validateName(typed);
+    if (why === undefined) return typed === '' ? defaultName() : sanitizeName(typed);
+    say(`${why}.`);
+  }
+}
+
+/** Asks until a room accepts the code, or the learner cancels. `folder` is the absolute path of their steps. */
+export async function askToJoin(folder: string): Promise<Membership | undefined> {
+  say(`\n${SHARING_NOTICE.join(' ')}`);
+  let typed: string | undefined = '';
+  let name: string | undefined;
+  while ((typed = await ask('Code on the slide (esc cancels): ', typed))) {
+    const code = parseJoinCode(typed);
+    if (code === undefined) {
+      say(EXAMPLE);
+      continue;
+    }
+    name ??= await askName();
+    if (name === undefined) return undefined;
+    say('Connecting …');
+    const { host, port } = parseAddress(code.address)!;
+    const report = { learner: learnerId(folder, name), name, help: false };
+    const results = await Promise.all(
+      code.secrets.map((each) => sendReport(host, port + HTTP_PORT_OFFSET, each, report)),
+    );
+    const secret = code.secrets[results.indexOf('accepted')];
+    if (secret !== undefined) return { address: code.address, secret, name };
+    say(PROBLEMS[results.includes('refused') ? 'refused' : 'unreachable']);
+  }
+  return undefined;
+}
+
+/** Undefined after Escape, Ctrl-C or Ctrl-D. `draft` is offered for editing. */
+async function ask(prompt: string, draft = ''): Promise<string | undefined> {
+  const reader = createInterface({ input: process.stdin, output: process.stdout });
+  const closed = new Promise<undefined>((resolve) => reader.once('close', () => resolve(undefined)));
+  const onKey = (_: unknown, key?: { readonly name?: string }): void => {
+    if (key?.name === 'escape') reader.close();
+  };
+  process.stdin.on('keypress', onKey);
+  try {
+    const answer = reader.question(prompt).catch(() => undefined);
+    reader.write(draft);
+    return (await Promise.race([answer, closed]))?.trim();
+  } finally {
+    process.stdin.off('keypress', onKey);
+    reader.close();
+  }
+}
+
+function say(text: string): void {
+  const rows = text.split('\n').flatMap((each) => wrap(each, (process.stdout.columns || 80) - 1));
+  process.stdout.write(`${rows.join('\n')}\n`);
+}
