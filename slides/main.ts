@@ -13,12 +13,16 @@ import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
 import { highlightListings } from './stage/highlights.ts';
+import { Invitation } from './stage/invitation.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
 import { mendSpeakersPage, quietStart } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { RoomSlides } from './stage/room.ts';
+import { RoomLink } from './stage/room-link.ts';
+import { RoomPolls } from './stage/room-poll.ts';
+import { showBoardInSpeakerView } from './stage/speaker-board.ts';
 import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
 import { Windows } from './stage/windows.ts';
@@ -38,7 +42,8 @@ const windows = new Windows(isCopy);
 const countdowns = new Map<Element, Countdown>();
 const tallies = new Map<Element, Tally>();
 const theme = new Theme();
-let room: RoomSlides | undefined;
+/** What may take a key before the deck does. */
+const roomControls: (RoomSlides | RoomPolls)[] = [];
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
@@ -72,7 +77,7 @@ const deck = new Reveal({
   // What is pressed in the speaker's page comes as the number of a key, and nothing else.
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
     if (event.keyCode === SPACE && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
-    return room?.press(event) !== true;
+    return !roomControls.some((control) => control.press(event));
   },
 });
 
@@ -106,7 +111,7 @@ deck.on('ready', () => {
   if (!isCopy) mendSpeakersPage();
   // Of the speaker view's two frames, Reveal gives this parameter only to the current slide.
   if (isCopy && query.has('postMessageEvents')) showNextPress(deck);
-  if (!onPaper && (!isCopy || query.has('postMessageEvents'))) room = new RoomSlides(deck, !isCopy);
+  if (!onPaper && (!isCopy || query.has('postMessageEvents'))) connectToRoom();
   windows.join([...countdowns.values(), ...tallies.values(), theme]);
   enter();
 });
@@ -162,6 +167,13 @@ function nameLandmarks(): void {
   const number = document.querySelector('.slide-number')!;
   number.setAttribute('role', 'navigation');
   number.setAttribute('aria-label', 'Slide number');
+}
+
+function connectToRoom(): void {
+  const link = new RoomLink();
+  roomControls.push(new RoomSlides(deck, link, !isCopy), new RoomPolls(deck, link, tallies, !isCopy));
+  new Invitation(deck, link).start();
+  if (isCopy) showBoardInSpeakerView();
 }
 
 function addCountdowns(): void {

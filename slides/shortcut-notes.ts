@@ -1,4 +1,6 @@
-const VOTING_KEYS = 'A, B and C each add a vote, and Backspace undoes the last one. ';
+const VOTING_KEYS =
+  'A, B and C each add a raised hand, and Backspace undoes the last one. With a class in the room, the first press ' +
+  'reveals the votes. ';
 /** Matches a simulation that waits for the speaker. The one on the title slide plays automatically. */
 const SIMULATION = /<gossip-sim (?![^>]*\bautoplay\b)[^>]*>/g;
 const ROUND = /(?:"|\| )(\d+): /g;
@@ -14,7 +16,7 @@ function keysOf(text: string): string | undefined {
   if (text.includes(' data-room='))
     return (
       'Right arrow opens the poll, starts the demonstration, and steps through its replay. Without a class, ' +
-      'it plays a simulation instead. If the network fails midway, go back until this slide returns, and then on.'
+      'it plays a simulation instead. If the network fails midway, press Escape. Going back reopens a replay.'
     );
   if (text.includes('<gossip-decision')) return 'Right arrow shows the runs, and then marks the winner.';
   if (/<gossip-(walkthrough|replicas)/.test(text)) return 'Right arrow shows the next row. Left arrow goes back.';

@@ -2,6 +2,7 @@ import type { RevealApi } from 'reveal.js';
 import { el, setText } from '../../src/canvas/draw/controls.ts';
 import { SHOWN, type GossipSim } from '../element/gossip-sim.ts';
 import { describeBeat } from '../model/beats.ts';
+import { ROOM_CHANGED } from './room-link.ts';
 
 /** Tells the speaker what the clicker will do. Reveal's preview cannot, because a beat's fragments are invisible. */
 export function showNextPress(deck: RevealApi): void {
@@ -9,7 +10,7 @@ export function showNextPress(deck: RevealApi): void {
   const update = (): void => setText(line, `Next press: ${nextPress(deck)}`);
   deck.getRevealElement()!.append(line);
   for (const event of ['slidechanged', 'fragmentshown', 'fragmenthidden']) deck.on(event, update);
-  document.addEventListener(SHOWN, update);
+  for (const event of [SHOWN, ROOM_CHANGED]) document.addEventListener(event, update);
   update();
 }
 
@@ -21,6 +22,7 @@ function nextPress(deck: RevealApi): string {
     const title = slide.nextElementSibling?.querySelector('h1, h2')?.textContent;
     return title ? `go to “${title}”` : 'go to the next slide';
   }
+  if (slide.matches(':has(.unrevealed)')) return 'reveal the votes';
   if (slide.matches(':has([data-room]):not(:has(.beat.visible))')) return 'advance the demonstration';
   if (fragment.matches('.row')) return `show “${fragment.querySelector('p')?.textContent}”`;
   if (fragment.matches('.pair')) return 'reveal the answer';

@@ -1,18 +1,15 @@
 import type { RevealApi } from 'reveal.js';
-import { el } from '../../src/canvas/draw/controls.ts';
+import type { RoomLink } from './room-link.ts';
 
-declare const SERVED: boolean;
-
-const RETRY_MS = 2_000;
 /** By key code: Space, PageUp, PageDown, and the arrows. */
-const PRESSES: Readonly<Record<number, number>> = { 32: 1, 33: -1, 34: 1, 37: -1, 38: -1, 39: 1, 40: 1 };
-const [ESCAPE, H] = [27, 72];
+export const PRESSES: Readonly<Record<number, number>> = { 32: 1, 33: -1, 34: 1, 37: -1, 38: -1, 39: 1, 40: 1 };
+const [ESCAPE, SPACE, H, PERIOD] = [27, 32, 72, 190];
 
-/** What the projector view tells the page that frames it. It is empty once the room has closed. */
-interface RoomState {
-  readonly act?: string;
-  readonly isLast?: boolean;
-  readonly hasClass?: boolean;
+/** What is pressed in the speaker view has only a key code. */
+export type KeyPress = Pick<KeyboardEvent, 'keyCode'> & Partial<KeyboardEvent>;
+
+export function isSimulating(slide: Element): boolean {
+  return slide.querySelector('[data-moment=begun], [data-moment=told]') !== null;
 }
 
 /**
@@ -21,81 +18,83 @@ interface RoomState {
  */
 export class RoomSlides {
   readonly #deck: RevealApi;
+  readonly #link: RoomLink;
   /** False in the speaker view, which follows the projector's slide changes. */
   readonly #isLeader: boolean;
-  #frame: HTMLIFrameElement | undefined;
-  #state: RoomState = {};
+  #wasLast = false;
   /** The speaker has backed out of the demonstration, so the next presses play the simulation. */
   #isDeclined = false;
+  #isTyping = false;
 
-  constructor(deck: RevealApi, isLeader: boolean) {
+  constructor(deck: RevealApi, link: RoomLink, isLeader: boolean) {
     this.#deck = deck;
+    this.#link = link;
     this.#isLeader = isLeader;
-    deck.on('slidechanged', () => {
-      this.#frame?.remove();
-      this.#frame = undefined;
-      this.#state = {};
-      this.#isDeclined = false;
-      void this.#connect();
-    });
-    addEventListener('message', ({ source, data }: MessageEvent<RoomState>) => {
-      if (source === this.#frame?.contentWindow) this.#follow(data);
-    });
-    setInterval(() => void this.#connect(), RETRY_MS);
-    void this.#connect();
+    deck.on('slidechanged', (event) => this.#enter((event as Event & { previousSlide?: Element }).previousSlide));
+    link.onChange(() => this.#follow());
   }
 
   /** Returns whether the room took the key. */
-  press({ keyCode, repeat }: { readonly keyCode: number; readonly repeat?: boolean }): boolean {
-    const command = this.#commandFor(keyCode);
-    if (command !== undefined && repeat !== true) this.#frame!.contentWindow!.postMessage(command, '*');
-    return command !== undefined;
+  press(event: KeyPress): boolean {
+    const { frame, state } = this.#link;
+    if (frame === undefined || this.#deck.isOverview() || this.#deck.isPaused()) return false;
+    const step = PRESSES[event.keyCode];
+    const press = { do: 'press', step, act: this.#act };
+    if (frame.hidden) {
+      const isOffered = this.#act !== undefined && state.hasClass === true && !this.#isDeclined;
+      return step === 1 && isOffered && !isSimulating(this.#deck.getCurrentSlide()) && this.#send(press, event);
+    }
+    const typed = state.takesWords === true ? characterOf(event) : undefined;
+    // The field has the focus only a moment after the first letter.
+    if (typed !== undefined && (this.#isTyping || (event.keyCode !== SPACE && event.keyCode !== PERIOD))) {
+      this.#isTyping = true;
+      return this.#send({ typed }, event);
+    }
+    if (step !== undefined) return this.#send(press, event);
+    if (event.keyCode === ESCAPE) return this.#send({ do: 'act' }, event);
+    if (event.keyCode === H) return this.#send({ do: 'hide' }, event);
+    return false;
   }
 
   get #act(): string | undefined {
     return this.#deck.getCurrentSlide().querySelector<HTMLElement>('[data-room]')?.dataset['room'];
   }
 
-  #commandFor(keyCode: number): object | undefined {
-    if (this.#frame === undefined || this.#deck.isOverview() || this.#deck.isPaused()) return undefined;
-    const step = PRESSES[keyCode];
-    const press = { do: 'press', step, act: this.#act };
-    if (this.#frame.hidden) {
-      const isSimulating =
-        this.#deck.getCurrentSlide().querySelector('[data-moment=begun], [data-moment=told]') !== null;
-      return step === 1 && this.#state.hasClass === true && !isSimulating && !this.#isDeclined ? press : undefined;
+  #send(command: object, event: KeyPress): true {
+    event.preventDefault?.();
+    if (event.repeat !== true) this.#link.send(command);
+    return true;
+  }
+
+  /** Going back to a demonstration reopens its replay. */
+  #enter(previous: Element | undefined): void {
+    const { frame, state } = this.#link;
+    if (frame === undefined) return;
+    frame.hidden = true;
+    this.#isDeclined = false;
+    const isBack = previous === this.#deck.getCurrentSlide().nextElementSibling;
+    if (this.#isLeader && isBack && this.#act !== undefined && state.view?.lastAct === this.#act) {
+      this.#link.send({ do: 'press', step: -1, act: this.#act });
     }
-    if (keyCode === ESCAPE) return { do: 'act' };
-    if (keyCode === H) return { do: 'hide' };
-    return step === undefined ? undefined : press;
+    this.#follow();
   }
 
-  async #connect(): Promise<void> {
-    const isWanted = (): boolean => this.#frame === undefined && this.#act !== undefined;
-    const src = isWanted() ? await findRoom() : '';
-    if (!src.startsWith('http://') || !isWanted()) return;
-    this.#frame = el('iframe', { class: 'room', title: 'The class as a cluster', src, hidden: '' });
-    document.body.append(this.#frame);
-  }
-
-  #follow(state: RoomState): void {
-    const frame = this.#frame!;
-    const isFinished = !frame.hidden && this.#state.isLast === true && state.act === undefined;
-    this.#isDeclined ||= !frame.hidden && state.act === undefined;
-    this.#state = state;
-    frame.hidden = state.act === undefined || (frame.hidden && state.act !== this.#act);
+  #follow(): void {
+    const { act, isLast = false, takesWords = false } = this.#link.state;
+    const frame = this.#link.frame!;
+    const hasEnded = !frame.hidden && act === undefined;
+    const isFinished = hasEnded && this.#wasLast && this.#link.state.view !== undefined;
+    this.#isDeclined ||= hasEnded && this.#link.state.view !== undefined;
+    this.#isTyping &&= takesWords;
+    this.#wasLast = isLast;
+    frame.hidden = act === undefined || (frame.hidden && act !== this.#act);
     // After a click in the frame, it would keep the clicker.
     if (frame.hidden && document.activeElement === frame) frame.blur();
     if (isFinished && this.#isLeader) this.#deck.slide(this.#deck.getIndices().h + 1);
   }
 }
 
-/** The projector view's address, or an empty string. */
-async function findRoom(): Promise<string> {
-  const given = new URLSearchParams(location.search).get('room');
-  if (given !== null || !SERVED) return given ?? '';
-  return fetch('/room').then(
-    (response) => response.text(),
-    () => '',
-  );
+function characterOf({ key, keyCode, ctrlKey, metaKey }: KeyPress): string | undefined {
+  if (key !== undefined) return key.length === 1 && ctrlKey !== true && metaKey !== true ? key : undefined;
+  return /^[A-Z\d ]$/.exec(String.fromCharCode(keyCode))?.[0].toLowerCase();
 }

@@ -1,4 +1,5 @@
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import type { SlidePollView } from '../../src/classroom/live/projector-view.ts';
 import type { Shared } from './windows.ts';
 
 interface Votes {
@@ -8,15 +9,25 @@ interface Votes {
   readonly changes: number;
 }
 
-/** Counts a show of hands for each answer. The counts stay visible while the simulation runs. */
+/** Counts the raised hands and a room's votes for each answer. The counts stay visible while the simulation runs. */
 export class Tally implements Shared {
+  readonly question: { readonly text: string; readonly answers: readonly string[] };
+  isRevealed = false;
+  readonly #list: Element;
+  readonly #status = el('p', { class: 'eyebrow voted' });
   readonly #counts: readonly HTMLElement[];
+  /** The room's votes, by answer. Undefined without a poll. */
+  #polled: readonly number[] | undefined;
   #votes: Votes = { raised: [], changes: 0 };
   /** Called when a vote is added or undone in this window. */
   onUse: (tally: Tally) => void = () => {};
 
   /** Turns each item of the slide's answer list into a button. */
   constructor(answers: Element) {
+    const textOf = (element: Element): string => element.textContent.trim();
+    const asked = answers.closest('section')!.querySelectorAll('.before, h2');
+    this.question = { text: [...asked].map(textOf).join(' '), answers: [...answers.children].map(textOf) };
+    this.#list = answers;
     this.#counts = [...answers.children].map((answer, i) => {
       const count = el('b');
       const label = el('span');
@@ -35,11 +46,33 @@ export class Tally implements Shared {
   adopt(votes: Votes): void {
     if (votes.changes < this.#votes.changes) return;
     this.#votes = votes;
-    const max = Math.max(...this.#counts.map((_, i) => this.#countFor(i)));
-    this.#counts.forEach((count, i) => {
-      setText(count, max === 0 ? '' : String(this.#countFor(i)));
-      count.parentElement!.style.setProperty('--share', String(max === 0 ? 0 : this.#countFor(i) / max));
-    });
+    this.#draw();
+  }
+
+  get isPoll(): boolean {
+    return this.#polled !== undefined;
+  }
+
+  get hasHiddenVotes(): boolean {
+    return this.isPoll && !this.isRevealed && this.#totals().some((count) => count > 0);
+  }
+
+  showPoll({ counts, isOpen }: SlidePollView): void {
+    // A room that has restarted knows none of the votes that were revealed.
+    if (!this.isRevealed || counts.some((count) => count > 0)) this.#polled = counts;
+    this.isRevealed ||= !isOpen;
+    this.#draw();
+  }
+
+  /** The room has closed, so the slide is back to raised hands. */
+  losePoll(): void {
+    if (!this.isRevealed) this.#polled = undefined;
+    this.#draw();
+  }
+
+  reveal(): void {
+    this.isRevealed = true;
+    this.#draw();
   }
 
   givesWayTo(): boolean {
@@ -56,8 +89,28 @@ export class Tally implements Shared {
     this.#setVotes(this.#votes.raised.slice(0, -1));
   }
 
-  #countFor(answer: number): number {
-    return this.#votes.raised.filter((each) => each === answer).length;
+  #totals(): number[] {
+    const { raised } = this.#votes;
+    return this.#counts.map((_, i) => raised.filter((each) => each === i).length + (this.#polled?.[i] ?? 0));
+  }
+
+  #draw(): void {
+    const totals = this.#totals();
+    const isHidden = this.isPoll && !this.isRevealed;
+    const max = isHidden ? 0 : Math.max(...totals);
+    this.#counts.forEach((count, i) => {
+      setText(count, max === 0 ? '' : String(totals[i]));
+      count.parentElement!.style.setProperty('--share', String(max === 0 ? 0 : totals[i]! / max));
+    });
+    const voted = `Votes: ${totals.reduce((sum, count) => sum + count, 0)}`;
+    setText(
+      this.#status,
+      isHidden ? `Press 1, 2 or 3 in watch mode, tap an answer, or raise your hand. ${voted}` : voted,
+    );
+    this.#list.classList.toggle('polled', this.isPoll);
+    this.#list.classList.toggle('unrevealed', this.hasHiddenVotes);
+    if (!this.isPoll) this.#status.remove();
+    else if (!this.#status.isConnected) this.#list.after(this.#status);
   }
 
   #setVotes(raised: readonly number[]): void {

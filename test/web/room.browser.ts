@@ -98,9 +98,11 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
     expect(await background()).not.toBe(before);
   }
   await projector.locator('.name.help', { hasText: 'Phil' }).waitFor();
-  await board.locator('#summary', { hasText: '2 asked for help' }).waitFor();
-  for (const name of ['Tess', 'Bea']) await board.getByRole('button', { name: `Clear request: ${name}` }).click();
-  await learner.getByRole('button', { name: 'I need help', pressed: false }).waitFor();
+  await board.locator('#summary', { hasText: '3 asked for help' }).waitFor();
+  for (const name of ['Tess', 'Bea', 'Phil'])
+    await board.getByRole('button', { name: `Clear request: ${name}` }).click();
+  for (const page of [learner, phone])
+    await page.getByRole('button', { name: 'I need help', pressed: false }).waitFor();
   await expect.poll(() => terminal().wantsHelp).toBe(false);
 
   const whereToVote = projector.getByText('Vote on your phone');
@@ -112,10 +114,11 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   expect(poll.y).toBeGreaterThanOrEqual(save.y + save.height);
   await expect.poll(() => readRoomFile(terminal(), 'news')?.question).toBeDefined();
   writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
-  await projector.locator('#guesses li', { hasText: 'about twice1' }).waitFor();
+  await projector.locator('#voted', { hasText: '1' }).waitFor();
+  expect(await projector.textContent('#guesses')).not.toMatch(/\d/);
   await Promise.all([projector.waitForResponse(/wall\/do/), projector.fill('#words', '<b>Cake</b>')]);
   await projector.keyboard.press('PageDown');
-  await whereToVote.waitFor({ state: 'hidden' });
+  await projector.locator('#guesses li', { hasText: 'about twice1' }).waitFor();
   for (const page of [learner, phone]) await page.getByText('You heard the rumor: "<b>Cake</b>"').waitFor();
   await expect.poll(() => readRoomFile(terminal(), 'news')?.headline).toContain('<b>Cake</b>');
 
@@ -141,28 +144,79 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   expect(await home.locator('#dialog').isVisible()).toBe(false);
 });
 
-test("the deck's clicker runs a demonstration, also from the speaker view, and then goes on", async () => {
-  const workshop = Workshop.fresh();
-  start(workshop, '--alone', '4', '--port', String((await freePort()) - 1));
-  const slides = spawn(process.execPath, ['rumor.js', 'slides'], { cwd: workshop.root });
-  onTestFinished(() => void slides.kill());
+/** Opens a room with one command, and both of the instructor's windows. */
+async function teach(...args: string[]) {
+  const room = start(Workshop.fresh(), '--port', String((await freePort()) - 1), ...args);
   let output = '';
-  slides.stdout.on('data', (data: Buffer) => (output += data.toString()));
-  await expect.poll(() => output).toMatch(/http:\S+\s/);
+  room.stdout!.on('data', (data: Buffer) => (output += data.toString()));
+  await expect.poll(() => output).toMatch(/Open the slides: \S+\s/);
   const browser = await launch();
   onTestFinished(() => browser.close());
   const deck = await browser.newPage();
-  await deck.goto(/http:\S+/.exec(output)![0]);
+  await deck.goto(/Open the slides: (\S+)/.exec(output)![1]!);
   await deck.locator('.reveal.ready').waitFor();
-  await deck.$$eval('.slides > section', (all) => {
-    location.hash = `#/${all.findIndex((slide) => slide.matches('.demo'))}`;
-  });
+  async function goTo(selector: string): Promise<void> {
+    await deck.$$eval(
+      '.slides > section',
+      (all, wanted) => void (location.hash = `#/${all.findIndex((slide) => slide.matches(wanted))}`),
+      selector,
+    );
+    await deck.locator(`section.present${selector}`).waitFor();
+  }
+  const openSpeakerView = async () =>
+    (await Promise.all([deck.context().waitForEvent('page'), deck.keyboard.press('s')]))[0];
+  return { browser, deck, goTo, openSpeakerView, output };
+}
+
+test('the deck invites a phone, which has one vote in any number of tabs, and hides the tally', async () => {
+  const { browser, deck, goTo, openSpeakerView, output } = await teach('--host', '127.0.0.1');
+  await goTo(':has([data-invitation])');
+  await deck.getByText(/Join with: node rumor room (.+)/.exec(output)![1]!).waitFor();
+  await deck.getByText('Other devices cannot reach this machine').waitFor();
+  const device = await browser.newContext();
+  const tabs = [await device.newPage(), await device.newPage()] as const;
+  const address = /edition.*: (\S+)/.exec(output)![1]!.replace('/workshop', '/');
+  await tabs[0].goto(address);
+  await tabs[0].fill('#name', '<i>Phil');
+  await tabs[0].click('form button');
+  await deck.getByRole('button', { name: '<i>Phil' }).waitFor();
+  await tabs[1].goto(address);
+  await tabs[1].click('#help');
+  const speaker = await openSpeakerView();
+  await speaker.frameLocator('#board').getByText('1 asked for help').waitFor();
+  expect(deck.frames().filter((frame) => frame.url().includes('/board'))).toEqual([]);
+
+  await goTo('.guess');
+  await tabs[0].locator('.poll button').nth(0).click();
+  await tabs[1].locator('.poll button').nth(1).click();
+  await tabs[0].locator('.poll button:nth-of-type(2)[aria-pressed=true]').waitFor();
+  await deck.keyboard.press('c');
+  await speaker.frameLocator('#current-slide iframe').getByText('Votes: 2').waitFor();
+  const counts = () => deck.locator('section.present .answers b').allTextContents();
+  expect(await counts()).toEqual(['', '', '']);
+  await speaker.keyboard.press('PageDown');
+  await expect.poll(counts).toEqual(['0', '1', '1']);
+  await tabs[0].locator('.poll').waitFor({ state: 'detached' });
+  expect(await deck.locator('section.present .beat.visible').count()).toBe(0);
+});
+
+test("the deck's clicker runs a demonstration, also from the speaker view, and can go back to it", async () => {
+  const { deck, goTo, openSpeakerView } = await teach('--alone', '4');
+  await goTo('.exercise');
+  await deck.getByText('4 of 4 finished').waitFor();
+  await goTo('.demo');
   const room = deck.frameLocator('iframe.room');
   await room.locator('.name', { hasText: 'Dmitri' }).waitFor({ state: 'attached' });
-  const [speaker] = await Promise.all([deck.context().waitForEvent('page'), deck.keyboard.press('s')]);
+  const speaker = await openSpeakerView();
 
   await deck.keyboard.press('PageDown');
   await speaker.frameLocator('#current-slide iframe').locator('iframe.room').waitFor();
+  await room.locator('#words').waitFor();
+  await deck.keyboard.press('o');
+  await expect.poll(() => room.locator('#words').inputValue()).toBe('O');
+  await deck.keyboard.type('h, boots.');
+  expect(await room.locator('#words').inputValue()).toBe('Oh, boots.');
+  await deck.keyboard.press('Enter');
   await speaker.keyboard.press('PageDown');
   const next = room.locator('#next');
   await next.getByText('Replay').waitFor();
@@ -173,4 +227,6 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and t
   await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
   await speaker.keyboard.press('PageDown');
   await deck.locator('section.present h2', { hasText: 'Break' }).waitFor();
+  await deck.keyboard.press('PageUp');
+  await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
 });

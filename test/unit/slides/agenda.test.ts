@@ -134,3 +134,13 @@ test('an exercise that was planned to be short has a countdown, and a long one t
   const on90 = (minutes: number) => isExercise({ classes: 'exercise', minutes, short: 2 } as Slide, '90');
   expect([on90(4), on90(22)]).toEqual([true, false]);
 });
+
+test.each(['90', 'half'] as const)('path %s shows no term of a later step, except as an outlook', (path) => {
+  const shown = deckOf(path, texts).map((slide) => textOf(slide, path).split(/^Note:$/m)[0]!);
+  const using = (term: RegExp) => shown.filter((text) => term.test(text) && !text.includes('## Where to go next'));
+  expect(using(/anti-entropy|\bsync|incarnation|tombstone/i)).toEqual([]);
+  for (const term of ['partition', 'suspect', 'refute']) {
+    const [first = `*${term}*`] = using(new RegExp(term, 'i'));
+    expect(first).toContain(`*${term}*`);
+  }
+});
