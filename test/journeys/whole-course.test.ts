@@ -21,15 +21,16 @@ async function tryRemedies(watch: Drive) {
     ['v', 'Anti-entropy, remedy'],
     ['q', 'This works'],
     ['q', /Write the correct table again.* junk/],
+    ['e', 'Amazon S3'],
+    ['q', 'Which remedy would you ship?'],
+    ['q', 'Incident 1: Bad routes'],
+    ['q', 'open an incident'],
+    ['q', 'n next step'],
   ] as const;
   for (const [keys, text] of moves) {
     watch.press(keys);
     await watch.shows(text);
   }
-  watch.press('e');
-  await watch.shows('Amazon S3');
-  watch.press('g');
-  await watch.shows('n next step');
 }
 
 test.runIf(HAS_TERMINAL)(

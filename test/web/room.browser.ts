@@ -203,7 +203,7 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
 test("the deck's clicker runs a demonstration, also from the speaker view, and can go back to it", async () => {
   const { deck, goTo, openSpeakerView } = await teach('--alone', '4');
   await goTo('.exercise');
-  await deck.getByText('4 of 4 finished').waitFor();
+  await deck.locator('.finished', { hasText: '4 of 4 finished' }).waitFor();
   await goTo('.demo');
   const room = deck.frameLocator('iframe.room');
   await room.locator('.name', { hasText: 'Dmitri' }).waitFor({ state: 'attached' });
