@@ -6,7 +6,11 @@ export const PRESSES: Readonly<Record<number, number>> = { 32: 1, 33: -1, 34: 1,
 const [ESCAPE, SPACE, H, PERIOD] = [27, 32, 72, 190];
 
 /** What is pressed in the speaker view has only a key code. */
-export type KeyPress = Pick<KeyboardEvent, 'keyCode'> & Partial<KeyboardEvent>;
+export interface KeyPress extends Partial<
+  Pick<KeyboardEvent, 'key' | 'repeat' | 'ctrlKey' | 'metaKey' | 'preventDefault'>
+> {
+  readonly keyCode: number;
+}
 
 export function isSimulating(slide: Element): boolean {
   return slide.querySelector('[data-moment=begun], [data-moment=told]') !== null;

@@ -7,6 +7,7 @@ const QUIET_ZONE = 4;
 export function qrSvg(text: string): string {
   const { data, size } = encode(text, { ecc: 'L', maskPattern: 0, border: QUIET_ZONE });
   const squares = data.flatMap((row, y) => row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : '')));
-  const attributes = `xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}" role="img" aria-label="QR code: join by phone"`;
-  return `<svg ${attributes} shape-rendering="crispEdges"><path d="${squares.join('')}"/></svg>`;
+  const attributes = `viewBox="0 0 ${size} ${size}" role="img" aria-label="QR code: join by phone"`;
+  const path = `<path shape-rendering="crispEdges" d="${squares.join('')}"/>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${attributes}>${path}</svg>`;
 }
