@@ -30,6 +30,7 @@ import { Windows } from './stage/windows.ts';
 const SPACE = 32;
 const ENTER = 13;
 const BACKSPACE = 8;
+const DIGIT_1 = 49;
 /** The keys of the answers a, b and c. */
 const ANSWERS = [65, 66, 67];
 const texts: Record<string, string> = import.meta.glob('./content/*.md', { query: '?raw', import: 'default', eager: true });
@@ -97,6 +98,8 @@ ANSWERS.forEach((keyCode, answer) => {
     else if (key === 'b') deck.togglePause();
   });
 });
+// A poll numbers its answers, as learners see them.
+for (const answer of ANSWERS.keys()) deck.addKeyBinding(DIGIT_1 + answer, () => tallies.get(deck.getCurrentSlide())?.raise(answer));
 deck.addKeyBinding({ keyCode: BACKSPACE, key: 'Backspace', description: 'On a question: undo the last vote' }, () => tallies.get(deck.getCurrentSlide())?.takeBack());
 deck.addKeyBinding({ keyCode: 77, key: 'M', description: 'Show more simulation controls' }, () => currentSims().forEach((sim) => sim.toggleAttribute('more')));
 deck.addKeyBinding({ keyCode: 84, key: 'T', description: 'Switch between the light and dark themes' }, () => theme.toggle());

@@ -23,7 +23,7 @@ function nextPress(deck: RevealApi): string {
     return title ? `go to “${title}”` : 'go to the next slide';
   }
   if (slide.matches(':has(.unrevealed)')) return 'reveal the votes';
-  if (slide.matches(':has([data-room]):not(:has(.beat.visible))')) return 'advance the demonstration';
+  if (slide.matches('.live:not(:has(.beat.visible))')) return 'advance the demonstration';
   if (fragment.matches('.row')) return `show “${fragment.querySelector('p')?.textContent}”`;
   if (fragment.matches('.pair')) return 'reveal the answer';
   if (!fragment.matches('.beat')) return 'show the next part of this slide';

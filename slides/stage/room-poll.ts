@@ -1,34 +1,37 @@
 import type { RevealApi } from 'reveal.js';
-import { RETRY_MS, type RoomLink } from './room-link.ts';
-import { isSimulating, PRESSES, type KeyPress } from './room.ts';
+import { RETRY_MS, ROOM_CHANGED, type RoomLink } from './room-link.ts';
+import { hasRunBegun, PRESSES, type KeyPress } from './room.ts';
 import type { Tally } from './vote-tally.ts';
 
-/** While a class is in the room, a slide's question is a poll. The first press closes it, and reveals the tally. */
+/**
+ * While a class is in the room, a slide's question is a poll. The first press closes it and reveals the tally, and a
+ * press backward reopens it.
+ */
 export class RoomPolls {
   readonly #deck: RevealApi;
   readonly #link: RoomLink;
   readonly #tallies: ReadonlyMap<Element, Tally>;
+  /** Only the projector's window talks to the room. The speaker view shares its tallies. */
+  readonly #isLeader: boolean;
   #isAsking = false;
 
-  /** Only the leader opens polls. The speaker view can close one. */
   constructor(deck: RevealApi, link: RoomLink, tallies: ReadonlyMap<Element, Tally>, isLeader: boolean) {
     this.#deck = deck;
     this.#link = link;
     this.#tallies = tallies;
+    this.#isLeader = isLeader;
     link.onChange(() => this.#show());
-    if (!isLeader) return;
-    for (const event of ['slidechanged', 'fragmentshown']) deck.on(event, () => this.#ask());
+    for (const event of ['slidechanged', 'fragmentshown', 'fragmenthidden']) deck.on(event, () => this.#ask());
     setInterval(() => this.#ask(), RETRY_MS);
   }
 
   /** Returns whether the poll took the key. */
   press({ keyCode, repeat }: KeyPress): boolean {
     const tally = this.#tally;
-    const isDue = PRESSES[keyCode] === 1 && !this.#deck.isOverview() && !this.#deck.isPaused();
-    if (!isDue || tally?.hasHiddenVotes !== true) return false;
-    if (repeat === true) return true;
-    // At once, so that the deck goes on even if the room hangs.
-    tally.reveal();
+    if (tally?.isPoll !== true || this.#deck.isOverview() || this.#deck.isPaused() || this.#hasRunBegun) return false;
+    const step = PRESSES[keyCode];
+    if (!(step === 1 && tally.hasHiddenVotes) && !(step === -1 && tally.isRevealed)) return false;
+    if (repeat !== true) tally.setRevealed(step === 1);
     this.#ask();
     return true;
   }
@@ -37,10 +40,15 @@ export class RoomPolls {
     return this.#tallies.get(this.#deck.getCurrentSlide());
   }
 
+  get #hasRunBegun(): boolean {
+    return hasRunBegun(this.#deck.getCurrentSlide(), this.#isLeader);
+  }
+
   #ask(): void {
     const tally = this.#tally;
-    const slide = this.#deck.getCurrentSlide();
-    if (isSimulating(slide) || slide.querySelector('.beat.visible') !== null) tally?.reveal();
+    tally?.followRun(this.#hasRunBegun);
+    document.dispatchEvent(new Event(ROOM_CHANGED));
+    if (!this.#isLeader) return;
     const isAsking = tally !== undefined && (this.#link.state.hasClass === true || tally.isPoll) && !document.hidden;
     if (isAsking) this.#link.send({ do: 'poll', question: tally.question, isClosed: tally.isRevealed });
     else if (this.#isAsking) this.#link.send({ do: 'poll' });

@@ -12,8 +12,10 @@ export interface KeyPress extends Partial<
   readonly keyCode: number;
 }
 
-export function isSimulating(slide: Element): boolean {
-  return slide.querySelector('[data-moment=begun], [data-moment=told]') !== null;
+/** The speaker view's copy of a run may lag behind, but its fragments do not. */
+export function hasRunBegun(slide: Element, isLeader: boolean): boolean {
+  if (slide.querySelector('.beat.visible') !== null) return true;
+  return isLeader && slide.querySelector('[data-moment=begun], [data-moment=told]') !== null;
 }
 
 /**
@@ -45,8 +47,8 @@ export class RoomSlides {
     const step = PRESSES[event.keyCode];
     const press = { do: 'press', step, act: this.#act };
     if (frame.hidden) {
-      const isOffered = this.#act !== undefined && state.hasClass === true && !this.#isDeclined;
-      return step === 1 && isOffered && !isSimulating(this.#deck.getCurrentSlide()) && this.#send(press, event);
+      const hasBegun = hasRunBegun(this.#deck.getCurrentSlide(), this.#isLeader);
+      return step === 1 && this.#isOffered && !hasBegun && this.#send(press, event);
     }
     const typed = state.takesWords === true ? characterOf(event) : undefined;
     // The field has the focus only a moment after the first letter.
@@ -62,6 +64,10 @@ export class RoomSlides {
 
   get #act(): string | undefined {
     return this.#deck.getCurrentSlide().querySelector<HTMLElement>('[data-room]')?.dataset['room'];
+  }
+
+  get #isOffered(): boolean {
+    return this.#act !== undefined && this.#link.state.hasClass === true && !this.#isDeclined;
   }
 
   #send(command: object, event: KeyPress): true {
@@ -92,6 +98,7 @@ export class RoomSlides {
     this.#isTyping &&= takesWords;
     this.#wasLast = isLast;
     frame.hidden = act === undefined || (frame.hidden && act !== this.#act);
+    this.#deck.getCurrentSlide().classList.toggle('live', this.#isOffered);
     // After a click in the frame, it would keep the clicker.
     if (frame.hidden && document.activeElement === frame) frame.blur();
     if (isFinished && this.#isLeader) this.#deck.slide(this.#deck.getIndices().h + 1);

@@ -5,6 +5,8 @@ import type { Shared } from './windows.ts';
 interface Votes {
   /** The answer that each vote was for, in counting order. */
   readonly raised: readonly number[];
+  /** The speaker has revealed a poll. */
+  readonly isRevealed?: boolean;
   /** A version counter, so that a stale echo from the other window cannot overwrite newer votes. */
   readonly changes: number;
 }
@@ -12,13 +14,13 @@ interface Votes {
 /** Counts the raised hands and a room's votes for each answer. The counts stay visible while the simulation runs. */
 export class Tally implements Shared {
   readonly question: { readonly text: string; readonly answers: readonly string[] };
-  isRevealed = false;
   readonly #list: Element;
   readonly #status = el('p', { class: 'eyebrow voted' });
   readonly #counts: readonly HTMLElement[];
   /** The room's votes, by answer. Undefined without a poll. */
   #polled: readonly number[] | undefined;
   #votes: Votes = { raised: [], changes: 0 };
+  #hasRunBegun = false;
   /** Called when a vote is added or undone in this window. */
   onUse: (tally: Tally) => void = () => {};
 
@@ -53,14 +55,17 @@ export class Tally implements Shared {
     return this.#polled !== undefined;
   }
 
+  get isRevealed(): boolean {
+    return this.#hasRunBegun || this.#votes.isRevealed === true;
+  }
+
   get hasHiddenVotes(): boolean {
     return this.isPoll && !this.isRevealed && this.#totals().some((count) => count > 0);
   }
 
-  showPoll({ counts, isOpen }: SlidePollView): void {
+  showPoll({ counts }: SlidePollView): void {
     // A room that has restarted knows none of the votes that were revealed.
     if (!this.isRevealed || counts.some((count) => count > 0)) this.#polled = counts;
-    this.isRevealed ||= !isOpen;
     this.#draw();
   }
 
@@ -70,8 +75,13 @@ export class Tally implements Shared {
     this.#draw();
   }
 
-  reveal(): void {
-    this.isRevealed = true;
+  setRevealed(isRevealed: boolean): void {
+    this.#change({ isRevealed });
+  }
+
+  /** The run gives the answer away, so it closes the poll too. */
+  followRun(hasBegun: boolean): void {
+    this.#hasRunBegun = hasBegun;
     this.#draw();
   }
 
@@ -81,12 +91,12 @@ export class Tally implements Shared {
 
   /** Adds a vote. */
   raise(answer: number): void {
-    if (answer < this.#counts.length) this.#setVotes([...this.#votes.raised, answer]);
+    if (answer < this.#counts.length) this.#change({ raised: [...this.#votes.raised, answer] });
   }
 
   /** Undoes the last vote. */
   takeBack(): void {
-    this.#setVotes(this.#votes.raised.slice(0, -1));
+    this.#change({ raised: this.#votes.raised.slice(0, -1) });
   }
 
   #totals(): number[] {
@@ -113,8 +123,8 @@ export class Tally implements Shared {
     else if (!this.#status.isConnected) this.#list.after(this.#status);
   }
 
-  #setVotes(raised: readonly number[]): void {
-    this.adopt({ raised, changes: this.#votes.changes + 1 });
+  #change(changes: Partial<Votes>): void {
+    this.adopt({ ...this.#votes, ...changes, changes: this.#votes.changes + 1 });
     this.onUse(this);
   }
 }

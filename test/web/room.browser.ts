@@ -198,6 +198,9 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await expect.poll(counts).toEqual(['0', '1', '1']);
   await tabs[0].locator('.poll').waitFor({ state: 'detached' });
   expect(await deck.locator('section.present .beat.visible').count()).toBe(0);
+  await deck.keyboard.press('PageUp');
+  await tabs[0].locator('.poll').waitFor();
+  expect(await counts()).toEqual(['', '', '']);
 });
 
 test("the deck's clicker runs a demonstration, also from the speaker view, and can go back to it", async () => {

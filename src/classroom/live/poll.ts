@@ -45,4 +45,8 @@ export class Poll {
   close(): void {
     this.#closedAt = Math.min(this.#closedAt, this.#now());
   }
+
+  reopen(): void {
+    this.#closedAt = Infinity;
+  }
 }

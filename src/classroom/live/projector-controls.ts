@@ -6,6 +6,8 @@ import type { Projector } from './projector.ts';
 import type { Route } from './web-server.ts';
 
 const REFRESH_INTERVAL_MS = 150;
+/** The view is repeated this often, so that the page can tell a quiet room from a frozen one. */
+const REPEAT_INTERVAL_MS = 3_000;
 /** A longer question would not fit in a bulletin, so its slide keeps to raised hands. */
 const MAX_QUESTION_BYTES = 1_000;
 
@@ -24,8 +26,11 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
           if (json !== lastView) send((lastView = json));
         };
         sendChanges();
-        const timer = setInterval(sendChanges, REFRESH_INTERVAL_MS);
-        return () => clearInterval(timer);
+        const timers = [
+          setInterval(sendChanges, REFRESH_INTERVAL_MS),
+          setInterval(() => send(lastView), REPEAT_INTERVAL_MS),
+        ];
+        return () => timers.forEach(clearInterval);
       },
     },
     '/wall/do': {
@@ -50,6 +55,5 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
 function showPoll({ polls }: Projector, data: unknown, isClosed: boolean): void {
   const question: unknown = { ...Object(data), number: 0 };
   const isValid = isQuestion(question) && Buffer.byteLength(JSON.stringify(question)) <= MAX_QUESTION_BYTES;
-  polls.show(isValid ? { text: question.text, answers: question.answers } : undefined);
-  if (isClosed) polls.current?.close();
+  polls.show(isValid ? { text: question.text, answers: question.answers } : undefined, isClosed);
 }

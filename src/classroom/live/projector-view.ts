@@ -6,7 +6,6 @@ import type { StepTotal } from './board/board.ts';
 export interface SlidePollView {
   readonly text: string;
   readonly counts: readonly number[];
-  readonly isOpen: boolean;
 }
 
 /** The ways to join. It is empty if the room is not open to other machines. */

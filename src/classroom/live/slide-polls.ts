@@ -28,11 +28,11 @@ export class SlidePolls {
 
   get view(): SlidePollView | undefined {
     const poll = this.current;
-    return poll && { text: poll.question.text, counts: poll.counts, isOpen: poll.isOpen };
+    return poll && { text: poll.question.text, counts: poll.counts };
   }
 
   /** Pass undefined when the deck leaves the slide. */
-  show(asked: Omit<Question, 'number'> | undefined): void {
+  show(asked: Omit<Question, 'number'> | undefined, isClosed = false): void {
     if (asked === undefined) {
       this.#endsAt = Math.min(this.#endsAt, this.#now());
       return;
@@ -40,6 +40,8 @@ export class SlidePolls {
     this.#latest = this.#polls.get(asked.text) ?? new Poll({ ...asked, number: this.#nextNumber() }, this.#now);
     this.#polls.set(asked.text, this.#latest);
     this.#endsAt = this.#now() + LIFETIME_MS;
+    if (isClosed) this.#latest.close();
+    else this.#latest.reopen();
   }
 
   bulletin(): Bulletin | undefined {

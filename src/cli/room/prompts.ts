@@ -12,7 +12,7 @@ import { learnerId } from './share-progress.ts';
 
 const EXAMPLE = 'A code looks like this: 192.168.1.5 k7f3-9qmx-2wtb';
 const PROBLEMS = {
-  refused: 'The room refused the second part of the code. Compare it with the slide.',
+  refused: 'The room refused the second part of the code. The up arrow brings it back to edit.',
   unreachable:
     'No room answers there. Compare the code with the slide, and check your Wi-Fi. If it is right, the network ' +
     'may block laptops from reaching each other: you can do every step without the room.',
@@ -36,9 +36,10 @@ export async function askName(): Promise<string | undefined> {
 /** Asks until a room accepts the code, or the learner cancels. `folder` is the absolute path of their steps. */
 export async function askToJoin(folder: string): Promise<Membership | undefined> {
   say(`\n${SHARING_NOTICE.join(' ')}`);
-  let typed: string | undefined = '';
+  const history: string[] = [];
+  let typed: string | undefined;
   let name: string | undefined;
-  while ((typed = await ask('Code on the slide (esc cancels): ', typed))) {
+  while ((typed = await ask('Code on the slide (esc cancels): ', history))) {
     const code = parseJoinCode(typed);
     if (code === undefined) {
       say(EXAMPLE);
@@ -59,9 +60,9 @@ export async function askToJoin(folder: string): Promise<Membership | undefined>
   return undefined;
 }
 
-/** Undefined after Escape, Ctrl-C or Ctrl-D. `draft` is offered for editing. */
-async function ask(prompt: string, draft = ''): Promise<string | undefined> {
-  const reader = createInterface({ input: process.stdin, output: process.stdout });
+/** Undefined after Escape, Ctrl-C or Ctrl-D. Readline adds the answer to `history`. */
+async function ask(prompt: string, history: string[] = []): Promise<string | undefined> {
+  const reader = createInterface({ input: process.stdin, output: process.stdout, history });
   const closed = new Promise<undefined>((resolve) => reader.once('close', () => resolve(undefined)));
   const onKey = (_: unknown, key?: { readonly name?: string }): void => {
     if (key?.name === 'escape') reader.close();
@@ -69,7 +70,6 @@ async function ask(prompt: string, draft = ''): Promise<string | undefined> {
   process.stdin.on('keypress', onKey);
   try {
     const answer = reader.question(prompt).catch(() => undefined);
-    reader.write(draft);
     return (await Promise.race([answer, closed]))?.trim();
   } finally {
     process.stdin.off('keypress', onKey);

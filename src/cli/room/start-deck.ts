@@ -18,5 +18,5 @@ export function startDeck(): Deck {
     });
     child.once('close', () => resolve(undefined));
   });
-  return { url, stop: () => void child.kill() };
+  return { url, stop: () => void child.kill('SIGKILL') };
 }

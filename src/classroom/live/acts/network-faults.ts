@@ -7,6 +7,8 @@ import { Spread } from './rumor.ts';
 
 /** By now the fault also holds at members that learn of it through gossip. */
 const WRITE_AT_MS = FAULT_DELAY_MS + 4_000;
+/** Both plans have normally spread through their side by then. */
+const PLANS_DUE_MS = WRITE_AT_MS + 10_000;
 /** How long to wait for a sync between the sides, and then for any further node to change its plan. */
 const HEAL_LIMIT_MS = 60_000;
 const STALL_LIMIT_MS = 25_000;
@@ -104,7 +106,7 @@ export const cut: Act = {
         stateOf: (id) => (at < FAULT_DELAY_MS ? undefined : planOf(id, snapshot)),
         partOf(id) {
           if (snapshot.reports.get(id)?.lunch === undefined) {
-            return at < FAULT_DELAY_MS ? [] : ['No lunch plan has reached your node since it last started.'];
+            return at < PLANS_DUE_MS ? [] : ['No lunch plan has reached your node since it last started.'];
           }
           return [isHealed ? 'The partition has healed.' : 'The network is partitioned. What does your neighbor see?'];
         },
@@ -116,7 +118,11 @@ export const cut: Act = {
 
 function planOf(id: NodeId, snapshot: Snapshot): MemberState {
   if (!isReporting(id, snapshot)) return 'silent';
-  return PLANS.find((plan) => plan === snapshot.reports.get(id)!.lunch) ?? 'unreached';
+  return reportedPlan(id, snapshot) ?? 'unreached';
+}
+
+function reportedPlan(id: NodeId, { reports }: Snapshot): Plan | undefined {
+  return PLANS.find((plan) => plan === reports.get(id)?.lunch);
 }
 
 function holders(ids: readonly NodeId[], state: MemberState, snapshot: Snapshot): NodeId[] {
@@ -169,10 +175,14 @@ function concludePartition(
     stale.length === 0 && `The ${loser === 'sushi' ? 'later' : 'earlier'} write, ${loser}, was lost without an error.`,
     missing,
   );
+  // A phone that locked during the partition still held the plan that it last reported.
+  const heldBefore = (id: NodeId): MemberState => reportedPlan(id, before) ?? planOf(id, before);
   const frame = (caption: string, snapshot: Snapshot): Frame => ({
     say: caption,
     columns: [sides.sushi, sides.pizza].map((side) =>
-      side.filter((id) => id !== projector).map((id) => ({ id, state: planOf(id, snapshot) })),
+      side
+        .filter((id) => id !== projector)
+        .map((id) => ({ id, state: snapshot === before ? heldBefore(id) : planOf(id, snapshot) })),
     ),
     isSplit: snapshot === before,
   });
@@ -180,7 +190,9 @@ function concludePartition(
   const ending = isByRule
     ? paragraph('After it heals, the higher writer ID wins the tie, and sushi is lost.', missing)
     : say;
-  const counts = PLANS.map((plan) => `${plan} for ${holders(ids, plan, before).length}`).join(' of you, and ');
+  const counts = PLANS.map((plan) => `${plan} for ${ids.filter((id) => heldBefore(id) === plan).length}`).join(
+    ' of you, and ',
+  );
   return {
     say,
     // Only a wrong merge lets sushi win, and the missing nodes may yet reverse that.
@@ -189,8 +201,8 @@ function concludePartition(
     partOf(id) {
       if (stale.includes(id)) return [`Your node had not switched to ${winner} by the end.`];
       if (planOf(id, after) === 'silent') return [`While your node was away, ${winner} won.`];
-      if (planOf(id, before) === loser) return [`Your node held ${loser} during the partition. That write was lost.`];
-      return planOf(id, before) === winner ? [`The other side's ${loser} was lost.`] : [];
+      if (heldBefore(id) === loser) return [`Your node held ${loser} during the partition. That write was lost.`];
+      return heldBefore(id) === winner ? [`The other side's ${loser} was lost.`] : [];
     },
   };
 }

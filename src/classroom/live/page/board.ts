@@ -37,7 +37,7 @@ function clearHelp(learner: string): void {
 }
 
 function showClosed(): void {
-  setText(summary, 'The room has closed. This board resumes when you open it again.');
+  setText(summary, 'The room is not responding, so this board is out of date. It resumes when the room is back.');
 }
 
 function renderRow({ name, need, status }: BoardRow): HTMLElement {

@@ -54,8 +54,7 @@ function show(answer: SeatAnswer): void {
   if (answer === 'refused') return setText(byId('said'), 'This invitation is no longer valid. Scan the code again.');
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
   const { name, help = false, guess } = device.badge;
-  const peers = `${name}, you are one of ${answer.others - answer.dead + 1} nodes.`;
-  setText(byId('said'), answer.others < 1 ? 'Joining …' : peers);
+  setText(byId('said'), answer.others < 1 ? 'Joining …' : `You are in the class as ${name}.`);
   setHelp(help && answer.isHelpCleared !== true);
   panel.show(answer, guess);
 }

@@ -123,7 +123,9 @@ addEventListener('message', ({ source, data }: MessageEvent<{ readonly typed?: s
 parent.postMessage({}, '*');
 followEvents('/wall/events', receive, showClosed);
 
+/** Typing afresh replaces the words, which may be a stray letter or have been replaced in the other window. */
 function type(character: string): void {
+  if (document.activeElement !== words) words.value = '';
   words.focus();
   words.value = (words.value + (words.value === '' ? character.toUpperCase() : character)).slice(0, MAX_RUMOR_LENGTH);
   sendCommand({ do: 'words', words: words.value });
@@ -154,6 +156,6 @@ function showClosed(): void {
   view = undefined;
   parent.postMessage({}, '*');
   document.body.classList.add('closed');
-  setText(byId('say'), 'The classroom session has ended. This page resumes if the room is opened again.');
+  setText(byId('say'), 'The room is not responding. This page resumes when it is back.');
   setText(byId('left'), '');
 }

@@ -162,4 +162,5 @@ test.each([
   });
   const end = statusAt(right === undefined ? 100 : 61, 'aaaa', reports(lunch, reportedAt));
   expect([end.isOver, end.conclude().right]).toEqual([true, right]);
+  if (right === 0) expect(end.conclude().replay[0]!.say).toContain('pizza for 2 of you, and sushi for 2');
 });

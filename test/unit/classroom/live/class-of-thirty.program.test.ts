@@ -138,9 +138,7 @@ test.skipIf(skipReason !== undefined)(
       await projector.until(`document.getElementById('say').textContent.includes('The rumor has reached')`);
 
       program.kill('SIGTERM');
-      await projector.until(
-        `document.getElementById('say').textContent.startsWith('The classroom session has ended.')`,
-      );
+      await projector.until(`document.getElementById('say').textContent.startsWith('The room is not responding.')`);
     });
   },
 );
