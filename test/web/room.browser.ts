@@ -171,8 +171,9 @@ async function teach(...args: string[]) {
 test('the deck invites a phone, which has one vote in any number of tabs, and hides the tally', async () => {
   const { browser, deck, goTo, openSpeakerView, output } = await teach('--host', '127.0.0.1');
   await goTo(':has([data-invitation])');
-  await deck.getByText(/Join with: node rumor room (.+)/.exec(output)![1]!).waitFor();
-  await deck.getByText('Other devices cannot reach this machine').waitFor();
+  const invitation = deck.locator('[data-invitation]');
+  await invitation.getByText(/Join with: node rumor room (.+)/.exec(output)![1]!).waitFor();
+  await invitation.getByText('Other devices cannot reach this machine').waitFor();
   const device = await browser.newContext();
   const tabs = [await device.newPage(), await device.newPage()] as const;
   const address = /edition.*: (\S+)/.exec(output)![1]!.replace('/workshop', '/');
@@ -191,7 +192,7 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await tabs[1].locator('.poll button').nth(1).click();
   await tabs[0].locator('.poll button:nth-of-type(2)[aria-pressed=true]').waitFor();
   await deck.keyboard.press('c');
-  await speaker.frameLocator('#current-slide iframe').getByText('Votes: 2').waitFor();
+  await speaker.frameLocator('#current-slide iframe').locator('.voted', { hasText: 'Votes: 2' }).waitFor();
   const counts = () => deck.locator('section.present .answers b').allTextContents();
   expect(await counts()).toEqual(['', '', '']);
   await speaker.keyboard.press('PageDown');
@@ -230,6 +231,7 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
   await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
   await speaker.keyboard.press('PageDown');
   await deck.locator('section.present h2', { hasText: 'Break' }).waitFor();
+  await speaker.frameLocator('#current-slide iframe').locator('section.present h2', { hasText: 'Break' }).waitFor();
   await deck.keyboard.press('PageUp');
   await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
 });
