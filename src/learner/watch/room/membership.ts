@@ -1,8 +1,8 @@
 /** Keeps a learner who has joined a class in it, by running `room` in the background. */
 import type { ChildProcess } from 'node:child_process';
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { readIfThere } from '../../../platform/fs/files.ts';
+import { removeFile } from '../../../platform/fs/remove.js';
 import { replaceFile } from '../../../platform/fs/replace-file.ts';
 import { startInBackground } from '../../../platform/process/background-command.ts';
 import { readRoomLink } from './help-request.ts';
@@ -59,7 +59,7 @@ export class MembershipKeeper {
   }
 
   leave(): void {
-    rmSync(join(this.#root, FILE), { force: true });
+    removeFile(join(this.#root, FILE));
     this.#stop();
   }
 
