@@ -62,7 +62,7 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['liar', '4', '5'], 'liar 4 5: expected a step, then one liar number from 1 to 4'],
     [['liar', '4', '--say', 'e'], '--say e: expected a, b, c or d'],
     [['room', '127.0.0.1'], 'missing the secret after the address'],
-    [['room', '127.0.0.1:0', 'a-b-c'], '127.0.0.1:0 is not a valid address; use the command on the projector'],
+    [['room', '127.0.0.1:0', 'a-b-c'], '127.0.0.1:0 is not a valid address; use the code on the projector'],
     [['room', '127.0.0.1', 'a-b-c', '--name', 'x'.repeat(21)], '--name: that name is too long; the limit is 20 characters'],
     [['dance'], 'unknown command "dance"; run node rumor help for a list'],
     [['toString'], 'unknown command "toString"'],
