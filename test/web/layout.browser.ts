@@ -58,11 +58,19 @@ function failureFaults(): string[] {
   ];
 }
 
-const pages = [...ALL_STEPS.map(({ number, title }) => ({ id: String(number), title })), ...articlesIn(ROOT)];
+const pages = [
+  ...ALL_STEPS.map(({ number, title }) => ({ id: String(number), title, query: '' })),
+  // An incident opens on its evidence, but a link to its run opens the picture.
+  ...articlesIn(ROOT).map(({ id, title, incident }) => ({
+    id,
+    title,
+    query: `?${new URLSearchParams({ play: `${incident!.run.join(' ')} --code solutions` })}`,
+  })),
+];
 
-test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title }) => {
+test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, query }) => {
   await page.setViewportSize(ZOOMED);
-  await page.goto(`${url}#${id}`);
+  await page.goto(`${url}#${id}${query}`);
   await expectText(page, '#page-title', title);
   await page.click('button[data-pane=simulation]');
   await page.waitForSelector('#simulation[aria-busy=false] .stage:not(.empty)');
