@@ -10,15 +10,15 @@ export const MEMBER_STATES = {
   source: { label: '', role: 'hot' },
   knows: { label: 'has heard', role: 'hot' },
   told: { label: 'told someone new', role: 'hot' },
-  redundant: { label: 'told nobody new', role: 'neglected' },
+  redundant: { label: 'told nobody new', role: 'redundant' },
   sushi: { label: 'sushi', role: 1 },
   pizza: { label: 'pizza', role: 0 },
   unreached: { label: 'not reached', role: 'empty' },
   closed: { label: 'closed', role: 'down' },
   suspects: { label: 'suspects the laptop', role: 'suspect' },
   declares: { label: 'has declared it dead', role: 'aware' },
-  reopened: { label: '', role: 'refutation' },
-  convinced: { label: 'sees it alive again', role: 'refutation' },
+  reopened: { label: '', role: 'convinced' },
+  convinced: { label: 'sees it alive again', role: 'convinced' },
   silent: { label: 'no report (?)', role: 'paused' },
 } as const satisfies Record<string, { label: string; role: Role }>;
 

@@ -1,4 +1,7 @@
-/** The one table that gives every role its color and shape. Front ends only choose shades for their background. */
+/**
+ * The one table that gives every role its color and shape. No two meanings share both, and the states of one view
+ * differ in shape. Front ends only choose shades for their background.
+ */
 
 /** What a node, a message or a curve means. A number is a group of values. */
 export type Role = keyof typeof MARKERS | number;
@@ -22,11 +25,13 @@ const MARKERS = {
   paused: { hue: 'gray', shape: 'ring', ascii: 'z' },
 
   picked: { hue: 'green', shape: 'disc', ascii: '#' },
-  neglected: { hue: 'violet', shape: 'square', ascii: '-' },
-  favored: { hue: 'red', shape: 'diamond', ascii: '+' },
+  neglected: { hue: 'gray', shape: 'triangle', ascii: '-' },
+  favored: { hue: 'orange', shape: 'diamond', ascii: '+' },
 
   hot: { hue: 'orange', shape: 'disc', ascii: '#' },
   cooled: { hue: 'navy', shape: 'square', ascii: 'o' },
+  /** A member of the room who heard the rumor, and told nobody new. */
+  redundant: { hue: 'gray', shape: 'square', ascii: '-' },
   reached: { hue: 'blue', shape: 'disc', ascii: '*' },
 
   suspect: { hue: 'pink', shape: 'triangle', ascii: '?', badge: 's' },
@@ -35,15 +40,17 @@ const MARKERS = {
   /** The node is up, but a peer has declared it dead. */
   dead: { hue: 'red', shape: 'diamond', ascii: '!' },
   /** The same around a partition, for up to one third of its peers, and for up to two thirds. */
-  deadToFew: { hue: 'blue', shape: 'disc', ascii: '-' },
-  deadToMany: { hue: 'violet', shape: 'square', ascii: '=' },
+  deadToFew: { hue: 'blue', shape: 'triangle', ascii: '-' },
+  deadToMany: { hue: 'pink', shape: 'square', ascii: '=' },
   /** The node was declared dead while it was up, but no peer considers it dead now. */
   cleared: { hue: 'red', shape: 'square', ascii: '*' },
-  firstCamp: { hue: 'green', shape: 'disc', ascii: 'A' },
+  /** The node considers the subject alive again. */
+  convinced: { hue: 'green', shape: 'triangle', ascii: '+' },
+  firstCamp: { hue: 'green', shape: 'diamond', ascii: 'A' },
   secondCamp: { hue: 'orange', shape: 'square', ascii: 'B' },
 
-  right: { hue: 'green', shape: 'disc', ascii: '#' },
-  wrong: { hue: 'red', shape: 'square', ascii: '!' },
+  right: { hue: 'green', shape: 'square', ascii: '#' },
+  wrong: { hue: 'red', shape: 'triangle', ascii: '!' },
   counted: { hue: 'orange', shape: 'disc', ascii: '*' },
 
   // These are for messages only.
@@ -57,17 +64,19 @@ const MARKERS = {
 /** The second value is often the corrupt or conflicting one, so it must not be green. */
 const VALUE_MARKERS: readonly Marker[] = [
   { hue: 'orange', shape: 'disc', ascii: 'a' },
-  { hue: 'violet', shape: 'square', ascii: 'b' },
-  { hue: 'green', shape: 'diamond', ascii: 'c' },
-  { hue: 'pink', shape: 'triangle', ascii: 'd' },
-  { hue: 'ink', shape: 'disc', ascii: 'e' },
-  { hue: 'green', shape: 'square', ascii: 'f' },
-  { hue: 'orange', shape: 'diamond', ascii: 'g' },
-  { hue: 'gray', shape: 'triangle', ascii: '+' },
+  { hue: 'blue', shape: 'diamond', ascii: 'b' },
+  { hue: 'violet', shape: 'triangle', ascii: 'c' },
+  { hue: 'ink', shape: 'square', ascii: 'd' },
+  { hue: 'pink', shape: 'disc', ascii: 'e' },
+  { hue: 'violet', shape: 'diamond', ascii: 'f' },
+  { hue: 'orange', shape: 'triangle', ascii: 'g' },
+  { hue: 'gray', shape: 'diamond', ascii: '+' },
 ];
 
 /** This many values differ in shape. Further ones repeat a shape in another color. */
 export const DISTINCT_VALUE_SHAPES = 4;
+
+export const ROLES: readonly Role[] = [...(Object.keys(MARKERS) as Role[]), ...VALUE_MARKERS.keys()];
 
 export function markerOf(role: Role): Marker {
   return typeof role === 'number' ? VALUE_MARKERS[role]! : MARKERS[role];
