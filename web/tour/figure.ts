@@ -7,7 +7,7 @@ import { Ticker } from '../../src/canvas/draw/ticker.ts';
 import { NUMBERED } from '../../src/canvas/draw/viewport.ts';
 import { places } from '../../src/canvas/model/place.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
-import { clipOf, resultOf, scriptAttack, type Clip } from '../../src/canvas/model/tour-clip.ts';
+import { clipOf, isDecided, resultOf, scriptAttack, type Clip } from '../../src/canvas/model/tour-clip.ts';
 import type { Attributes, Screen } from '../../src/canvas/model/tour.ts';
 import { prefersStillness } from '../page/dom.ts';
 import { TourChart } from './chart.ts';
@@ -28,6 +28,8 @@ interface Subject {
   readonly isHeld: boolean;
   /** Called whenever the picture starts or stops. */
   readonly onChange: () => void;
+  /** Takes the taps of a screen on which the reader writes. */
+  readonly onWrite: (node: number) => void;
 }
 
 interface Shown extends Subject {
@@ -56,8 +58,8 @@ export class TourFigure {
     this.element = el('figure', {}, this.#title, this.#cost, network, this.#legend.list, chart, this.#key);
     listenToTaps(
       canvas,
-      () => places(this.#shown?.run.places.length ?? 0),
-      (node) => (this.#shown?.screen.attributes.tap === 'crash' ? this.crash(node) : this.#startAt(node)),
+      () => (this.#shown?.picture.hasCards ? this.#shown.run.places : places(this.#shown?.run.places.length ?? 0)),
+      (node) => this.#onTap(node),
     );
     const observer = new ResizeObserver(() => {
       this.#surface.measureAgain();
@@ -122,6 +124,8 @@ export class TourFigure {
       run.restart();
       run.seek(screen.from);
     }
+    // Another crash would only put off the result.
+    if (isDecided(run.frame!) && run.now.round > screen.from) return;
     const { position } = run.head;
     const node = wanted ?? picture.looksAt(position).findIndex(({ role }) => role === 'hot');
     if (node === -1 || picture.tapped.has(node)) return;
@@ -146,10 +150,27 @@ export class TourFigure {
     this.#shown = undefined;
   }
 
+  /** Shows the reader's first write, on nodes that hold nothing else. */
+  showFirstWrite(node: number): void {
+    if (this.#shown === undefined) return;
+    const { screen, run, figure, clip, onChange } = this.#shown;
+    this.#ticker.stop();
+    run.seek(0);
+    this.#shown = { ...this.#shown, isHeld: true, picture: new TourPicture(screen, run, figure, clip, node) };
+    this.#paint();
+    onChange();
+  }
+
+  #onTap(node: number): void {
+    const tap = this.#shown?.screen.attributes.tap;
+    if (tap === 'crash') this.crash(node);
+    else if (tap === 'write') this.#shown!.onWrite(node);
+    else if (tap !== undefined) this.#startAt(node);
+  }
+
   /** All nodes are alike, so the first one simply moves to the tapped place. That also works for a recording. */
   #startAt(node: number): void {
-    if (this.#shown === undefined || !('tap' in this.#shown.screen.attributes)) return;
-    const { run } = this.#shown;
+    const { run } = this.#shown!;
     const usual = places(run.places.length);
     run.places = usual.with(0, usual[node]!).with(node, usual[0]!);
     this.replay();

@@ -3,7 +3,7 @@ import type { Line } from '../../src/canvas/draw/curves.ts';
 import { lookOf, type Look } from '../../src/canvas/draw/looks.ts';
 import { reachOf, type MovingFlight } from '../../src/canvas/draw/messages.ts';
 import { Picture } from '../../src/canvas/draw/picture.ts';
-import { GROUND, INK, MUTED, VERMILLION } from '../../src/canvas/draw/palette.ts';
+import { GROUND, INK, MUTED, VERMILLION, YELLOW } from '../../src/canvas/draw/palette.ts';
 import { paintShape } from '../../src/canvas/draw/shapes.ts';
 import { toScreen, viewOf, type Viewport } from '../../src/canvas/draw/viewport.ts';
 import { RING } from '../../src/canvas/model/place.ts';
@@ -17,14 +17,18 @@ import { bright, bringsWatchedKey, faint, isSync } from '../../src/recording/vie
 import type { Role } from '../../src/recording/views/roles.ts';
 import type { SceneMessage } from '../../src/recording/views/view.ts';
 
-/** A color keeps one meaning. The second value would look like news of a crash, so it takes the third's. */
-const SUBSTITUTES = new Map<Role, Role>([[1, 2]]);
+/** Four nodes stand in a square, which leaves room for their cards above and below it. */
+const CORNERS = [-0.6, 0.6].flatMap((y) => [1.25 * y, -1.25 * y].map((x) => ({ x, y })));
 
 export class TourPicture extends Picture {
   /** By the role that the view gives a node. */
   readonly legend = new Map<Role | undefined, Look>();
   /** The nodes that the reader has crashed. They are drawn so at once, and stop when the next round begins. */
   readonly tapped = new Set<number>();
+  /** Each node shows its value, with the version and the writer. */
+  readonly hasCards: boolean;
+  /** The node on which the reader has made the first of two writes. */
+  readonly #firstWriter: number | undefined;
   readonly #screen: Screen;
   /** The kinds of message that stay in view, with their words. */
   readonly #lines: ReadonlyMap<string | undefined, string>;
@@ -32,8 +36,11 @@ export class TourPicture extends Picture {
   readonly #clip: Clip;
   readonly #looks = new WeakMap<readonly Look[], readonly Look[]>();
 
-  constructor(screen: Screen, run: Run, figure: Attributes, clip: Clip) {
+  constructor(screen: Screen, run: Run, figure: Attributes, clip: Clip, firstWriter?: number) {
     super(run);
+    this.hasCards = 'cards' in figure;
+    this.#firstWriter = firstWriter;
+    if (this.hasCards) run.places = CORNERS;
     this.#screen = screen;
     this.#lines = new Map(pairsIn(screen.attributes.lines));
     this.#run = run;
@@ -42,7 +49,7 @@ export class TourPicture extends Picture {
     this.about = figure.about === undefined ? undefined : Number(figure.about);
     for (const [name, label] of pairsIn(figure.legend)) {
       const role = /^\d/.test(name) ? Number(name) : (name as Role);
-      this.legend.set(role, lookOf({ label, role: SUBSTITUTES.get(role) ?? role }));
+      this.legend.set(role, lookOf({ label, role }));
     }
   }
 
@@ -51,6 +58,7 @@ export class TourPicture extends Picture {
     if (!this.#looks.has(original)) {
       const roles = new Map<number, Role>(this.#wronglyDeclaredDead().map((node) => [node, 'dead']));
       for (const node of this.tapped) roles.set(node, 'down');
+      if (this.#firstWriter !== undefined) roles.set(this.#firstWriter, 0);
       this.#looks.set(
         original,
         original.map((look, node) => this.legend.get(roles.get(node) ?? look.role) ?? look),
@@ -100,7 +108,7 @@ export class TourPicture extends Picture {
   traces(): Map<number, Look> {
     const { film, frame } = this.#run;
     const traces = new Map<number, Look>();
-    if (film!.view !== 'values') return traces;
+    if (film!.view !== 'values' || this.hasCards) return traces;
     const history = film!.frames.slice(0, Math.floor(this.#run.head.position) + 1);
     for (const node of frame!.cells.keys()) {
       const held = history.map(({ cells }) => valueIn(cells[node]!)).filter((value) => value !== -1);
@@ -127,7 +135,48 @@ export class TourPicture extends Picture {
         if (role === 'empty') mark(node, { shape: 'ring', color: INK }, 1.8);
       }
     }
+    if (this.hasCards) this.#paintCards(context, view);
+    if (!head.playing) this.#paintNotes(context, view);
     this.#paintCable(context, view);
+  }
+
+  /** On a node's inner side, where the ring has room. */
+  #paintNotes(context: CanvasRenderingContext2D, view: Viewport): void {
+    for (const [node, text] of pairsIn(this.#screen.attributes.notes)) {
+      const place = this.#run.places[Number(node)]!;
+      const { x, y } = toScreen(view, place);
+      const side = place.x > 0.01 ? -1 : 1;
+      context.save();
+      context.font = `bold ${Math.max(14, Math.min(20, view.scale / 10))}px system-ui, sans-serif`;
+      context.textAlign = side < 0 ? 'right' : 'left';
+      context.textBaseline = 'middle';
+      paintOutlined(context, text, x + side * 1.5 * view.radius, y, YELLOW);
+      context.restore();
+    }
+  }
+
+  #paintCards(context: CanvasRenderingContext2D, view: Viewport): void {
+    const { places, head, film } = this.#run;
+    const size = Math.max(14, Math.min(20, view.scale / 10));
+    context.save();
+    context.textAlign = 'center';
+    context.textBaseline = 'middle';
+    for (const [node, { role, word, color }] of this.looksAt(head.position).entries()) {
+      if (typeof role !== 'number') continue;
+      const { version, node: writer } = film!.scenario.writes[role]!;
+      const { x, y } = toScreen(view, places[node]!);
+      const top = places[node]!.y < 0 ? y - view.radius - 2.4 * size : y + view.radius + 1.2 * size;
+      context.font = `bold ${1.15 * size}px system-ui, sans-serif`;
+      context.fillStyle = color;
+      const lost = film!.scenario.writes.findIndex((write, index) => write.node === node && index !== role);
+      const isReplaced =
+        lost !== -1 && this.#firstWriter === undefined && film!.scenario.writes[lost]!.round <= head.position;
+      context.fillText(isReplaced ? `${word} (was ${this.legend.get(lost)!.word})` : word, x, top, 1.4 * view.scale);
+      context.font = `${size}px system-ui, sans-serif`;
+      context.fillStyle = INK;
+      context.fillText(`version ${version}, writer ${this.#firstWriter ?? writer}`, x, top + 1.25 * size);
+    }
+    context.restore();
   }
 
   /** Names the partition, and keeps its line in view after it has healed. */
@@ -145,12 +194,7 @@ export class TourPicture extends Picture {
     context.setLineDash([]);
     context.font = `bold ${Math.max(13, view.scale / 12)}px system-ui, sans-serif`;
     context.textAlign = 'center';
-    context.strokeStyle = GROUND;
-    context.lineJoin = 'round';
-    context.lineWidth = 10;
-    context.strokeText(...label);
-    context.fillStyle = isBroken ? VERMILLION : MUTED;
-    context.fillText(...label);
+    paintOutlined(context, ...label, isBroken ? VERMILLION : MUTED);
     context.restore();
   }
 
@@ -199,7 +243,7 @@ export class TourPicture extends Picture {
   /** A message has the color of the news that it spreads. All others are white. */
   #roleOf(flight: Flight): Role {
     if (flight.message.type !== 'push') return 'probe';
-    if (flight.value !== -1) return SUBSTITUTES.get(flight.value) ?? flight.value;
+    if (flight.value !== -1) return flight.value;
     const belief = flight.news.find(({ about }) => about === this.about)?.belief;
     if (belief === BELIEF_CODES.dead) return 'aware';
     return belief === BELIEF_CODES.suspect ? 'suspect' : 'probe';
@@ -210,4 +254,14 @@ export class TourPicture extends Picture {
     const { film, frame } = this.#run;
     return this.legend.has('dead') ? film!.falseDeaths.slice(0, frame!.everFalselyDead).map(({ peer }) => peer) : [];
   }
+}
+
+/** The outline keeps lines from striking out the text. */
+function paintOutlined(context: CanvasRenderingContext2D, text: string, x: number, y: number, color: string): void {
+  context.strokeStyle = GROUND;
+  context.lineJoin = 'round';
+  context.lineWidth = 10;
+  context.strokeText(text, x, y);
+  context.fillStyle = color;
+  context.fillText(text, x, y);
 }

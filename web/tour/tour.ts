@@ -2,7 +2,7 @@
 import { decisions, markdown } from 'generated:tour';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
-import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
+import { findScreen, parseTour, settingsOf, writesOn, type Screen } from '../../src/canvas/model/tour.ts';
 import type { Verdict } from '../../src/course/claims/decision.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
@@ -29,6 +29,8 @@ interface Showing {
   status: 'loading' | 'loaded' | 'failed';
   /** Next has been pressed once, to get to the result. */
   isHurried?: boolean;
+  /** The node on which the reader has made the first of two writes. */
+  firstWriter?: number;
 }
 
 const figures = [new TourFigure(), new TourFigure()];
@@ -90,6 +92,7 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   if (figures[0]!.awaitsAttack) return figures[0]!.attack();
+  if (shown !== undefined && awaitsWrites(shown)) return startWrites(shown.screen.options[0]!.value);
   const decision = shown?.screen.decision;
   if (
     decision &&
@@ -104,6 +107,38 @@ function goOn(): void {
   if (shown.isHurried && !figures[0]!.isPlaying) return move(1);
   shown.isHurried = true;
   for (const figure of figures) figure.finish();
+}
+
+function awaitsWrites({ screen, choice, firstWriter }: Showing): boolean {
+  return screen.attributes.tap === 'write' && (choice === undefined || firstWriter !== undefined);
+}
+
+function write(node: number): void {
+  const { firstWriter } = shown!;
+  if (firstWriter !== undefined) {
+    if (node !== firstWriter) startWrites(writesOn(firstWriter, node));
+    return;
+  }
+  shown!.firstWriter = node;
+  figures[0]!.showFirstWrite(node);
+  labelWriters();
+}
+
+/** The reader may choose the same writes twice, which does not change the address. */
+function startWrites(value: string): void {
+  const { screen } = shown!;
+  choices.set(screen, value);
+  location.replace(linkTo(screen, value));
+  void play({ screen, choice: value, value, status: 'loading' });
+}
+
+function labelWriters(): void {
+  const { screen, firstWriter } = shown!;
+  if (screen.attributes.tap !== 'write') return;
+  for (const [node, control] of [...byId('tour-guesses').children].entries()) {
+    control.textContent = `${firstWriter === undefined || node === firstWriter ? 'Pizza' : 'Sushi'} on ${node}`;
+    control.ariaPressed = node === firstWriter ? 'true' : null;
+  }
 }
 
 function replay(): void {
@@ -173,11 +208,13 @@ function showText(screen: Screen, previous: Screen | undefined): void {
   byId('tour-text').replaceChildren(
     ...text.split('**').map((part, index) => (index % 2 === 0 ? part : el('strong', {}, part))),
   );
+  const writers = attributes.tap === 'write' ? Number(screen.figures[0]!.nodes) : 0;
   byId('tour-guesses').replaceChildren(
+    ...Array.from({ length: writers }, (_, node) => button('', () => write(node))),
     ...guesses.map((guess, index) => button(guess.text, () => move(1, String(index)))),
     ...(attributes.tap === 'crash' ? [button('Crash a node that has heard', () => figures[0]!.crash())] : []),
   );
-  byId('tour-decision').hidden = options.length === 0;
+  byId('tour-decision').hidden = options.length === 0 || writers > 0;
   byId('tour-trials').replaceChildren(...(decision ? [trialsOf(decision).goals] : []));
   byId('tour-history').replaceChildren(...(decision ? [trialsOf(decision).history] : []));
   byId('tour-replay').hidden = screen.figures.length > 1 || guesses.length > 0;
@@ -209,6 +246,7 @@ async function play(showing: Showing): Promise<void> {
   const { screen, value } = showing;
   shown = showing;
   for (const figure of figures) figure.clear();
+  labelWriters();
   showOutcome();
   const view = screen.decision && trialsOf(screen.decision);
   try {
@@ -232,10 +270,10 @@ async function showFigures(showing: Showing, seed?: number): Promise<void> {
   const trials = seed === undefined ? undefined : trialsOf(screen.decision!).trials;
   const caption = trials && { title: trials.describeRun(value!, seed!) };
   const cost = trials && { label: trials.decision.goals.at(-1)!.label, share: trials.costOf(value!, seed!) };
-  const isHeld = screen.decision ? seed === undefined : screen.attributes.tap === 'crash';
+  const isHeld = screen.decision ? seed === undefined : screen.attributes.tap === 'crash' || awaitsWrites(showing);
   for (const [index, run] of runs.entries()) {
     const figure = { ...screen.figures[index], ...caption };
-    figures[index]!.show({ screen, figure, run, baseline, cost, isHeld, onChange: showOutcome });
+    figures[index]!.show({ screen, figure, run, baseline, cost, isHeld, onChange: showOutcome, onWrite: write });
     if (showing.isHurried) figures[index]!.finish();
   }
 }

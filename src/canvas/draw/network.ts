@@ -53,7 +53,7 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
   ctx.clearRect(0, 0, width, height);
   const drawn = places.length <= CROWD ? finished : [];
   if (cut !== undefined || apart !== undefined || drawn.length > 0) {
-    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight, drawn[0]?.isFaint, scene.selected], (under) => {
+    kept.lines.put(ctx, width, height, [places, cut, apart, drawn.length, drawn[0]?.flight, drawn[0]?.isFaint, drawn.at(-1)?.hasArrow, scene.selected], (under) => {
       if (apart !== undefined) paintSide(under, view, apart.map((node) => places[node]!));
       paintLines(under, view, places, drawn);
       if (cut !== undefined) paintCut(under, view, cut);

@@ -49,11 +49,15 @@ export function clipOf({ from, to, messages }: Screen, run: Run): Clip {
   };
 }
 
-/** The first round after `from` in which all live nodes have heard, or none has. */
+/** All live nodes have heard, or none has. */
+export function isDecided({ knowing, susceptible }: Frame): boolean {
+  return knowing === 0 || susceptible === 0;
+}
+
+/** The first round after `from` that is decided. */
 function roundOfLastNews({ source }: Run, from: number): number {
-  const isSpreading = ({ knowing, susceptible }: Frame): boolean => knowing > 0 && susceptible > 0;
   let round = from + 1;
-  while (source!.record(round) >= round && isSpreading(source!.recording.frames[round]!)) round++;
+  while (source!.record(round) >= round && !isDecided(source!.recording.frames[round]!)) round++;
   return Math.min(round, source!.record(round));
 }
 
@@ -75,6 +79,8 @@ const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => n
   messages: ({ total }) => total.sent + total.others,
   rate: ({ now }) => now.sent,
   wasted: ({ total }) => total.duplicates,
+  winner: ({ latest }, { scenario }) => scenario.writes[latest]!.node,
+  loser: ({ latest }, { scenario }) => scenario.writes[1 - latest]!.node,
   fanout: (_, { scenario }) => scenario.fanout,
 };
 
@@ -86,7 +92,8 @@ export function fillIn(text: string, frame: Frame, recording: Recording): string
   });
 }
 
-export function resultOf({ results }: Screen, { frame, film }: Run, isScripted = false): string {
+export function resultOf({ results, attributes }: Screen, { frame, film }: Run, isScripted = false): string {
+  if (attributes.tap === 'write') return fillIn(results[frame!.latest]!, frame!, film!);
   const [usual = '', stopped = usual, scripted = usual] = results;
   const own = frame!.knowing === 0 ? stopped : usual;
   return fillIn(isScripted ? scripted : own, frame!, film!);

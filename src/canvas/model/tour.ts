@@ -101,13 +101,27 @@ function parseChapter(markdown: string, decisions: Decisions): Screen[] {
       to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
       messages: pairsIn(attributes.messages).map(parseMessage),
       decision,
-      options: decision?.options ?? pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
+      options: decision?.options ?? optionsIn(attributes, figures.at(-1)!),
       text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
       results: lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2)),
       guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),
     });
   }
   return screens;
+}
+
+/** Every pair of writers is an option, so that a student edition can publish each run. */
+function optionsIn({ tap, values }: Attributes, figure: Attributes): Option[] {
+  if (tap !== 'write') return pairsIn(values).map(([value, label]) => ({ value, label }));
+  const nodes = [...Array(Number(figure.nodes)).keys()];
+  return nodes.flatMap((first) =>
+    nodes.filter((second) => second !== first).map((second) => ({ value: writesOn(first, second), label: '' })),
+  );
+}
+
+/** The `writes` of a figure in which two nodes write at once. */
+export function writesOn(first: NodeId, second: NodeId): string {
+  return `1:${first}:a 1:${second}:b`;
 }
 
 function parseMessage([path, label]: readonly [string, string]): FeaturedMessage {

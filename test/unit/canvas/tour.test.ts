@@ -76,6 +76,19 @@ test('a reader who stops the rumor is told what that took', () => {
   expect(resultOf(screen, run)).toMatch(/^You stopped it.*14 crashes/);
 });
 
+test('whichever two nodes the reader writes on, all end on the value of the higher one', () => {
+  const screen = named('conflict-5');
+  expect(screen.options).toHaveLength(12);
+  for (const { value } of screen.options) {
+    const { run } = play(screen, value);
+    const [pizza, sushi] = run.film!.scenario.writes.map(({ node }) => node) as [number, number];
+    const roles = rolesAfter(contextOf(run.film!, run.frame!));
+    expect(roles, value).toEqual(Array(4).fill(pizza > sushi ? 0 : 1));
+    const winner = `Writer ${Math.max(pizza, sushi)} beats writer ${Math.min(pizza, sushi)}.`;
+    expect(resultOf(screen, run)).toContain(`${winner} The price: the ${pizza > sushi ? 'sushi' : 'pizza'} plan`);
+  }
+});
+
 test('a decision pictures the median run that lost, or else one that won', () => {
   const trials = new Trials(named('stop-5').decision!);
   for (const seed of SEEDS) {
@@ -94,7 +107,7 @@ test('a decision pictures the median run that lost, or else one that won', () =>
 });
 
 test.each([
-  ['slow-5', { node: 1, cause: 'spreading' }, { 'suspicion-timeout': '6500' }],
+  ['slow-5', { node: 2, cause: 'spreading' }, { 'suspicion-timeout': '6500' }],
   ['slow-6', { node: 4, cause: 'cooled' }, { k: '4' }],
 ])('screen %s names the cause that its control run confirms', (name, death, remedy) => {
   const screen = named(name);
