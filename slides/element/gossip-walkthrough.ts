@@ -5,7 +5,7 @@ import { parseScript } from '../../src/canvas/walkthrough/script.ts';
 import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import '../../src/canvas/draw/scene.css';
 import './walkthrough.css';
-import { partOf } from '../../src/recording/walkthrough.ts';
+import { frameAt, partOf, type Row } from '../../src/recording/walkthrough.ts';
 
 const SIZE = { width: 620, height: 224 };
 
@@ -36,7 +36,7 @@ export class GossipWalkthrough extends HTMLElement {
     this.replaceChildren(...items);
 
     // The captions describe one run. The presenter's own code may pick different peers.
-    const walkthrough = await traceWalkthrough(
+    const traced = await traceWalkthrough(
       { attributes: this, cues },
       (settings) =>
         this.hasAttribute('standalone')
@@ -44,6 +44,7 @@ export class GossipWalkthrough extends HTMLElement {
           : loadNode(settings, 'solutions'),
       loadRuntime,
     );
+    const walkthrough = { ...traced, rows: traced.rows.map((row, index) => (index === 0 ? afterCrashes(row) : row)) };
     for (const [index, row] of walkthrough.rows.entries()) {
       const scene = new Scene(walkthrough, SIZE).show(index);
       items[index]!.prepend(scene.element);
@@ -53,9 +54,14 @@ export class GossipWalkthrough extends HTMLElement {
     const [first] = walkthrough.rows;
     if (first === undefined) return;
     // Before the first press, the nodes stand by themselves.
-    const cards = first.cards.map(({ node }) => ({ node, entries: [] }));
+    const cards = frameAt(first, -1).cards.map(({ node, isDown }) => ({ node, isDown, entries: [] }));
     const blank = { ...first, events: [], cards, crowd: first.crowd && { ...first.crowd, fanout: 0 } };
     const opening = new Scene({ ...walkthrough, rows: [blank, ...walkthrough.rows] }, SIZE).show(0);
     this.prepend(el('div', { class: 'head', 'aria-hidden': 'true' }, opening.element, el('p')));
   }
+}
+
+/** A crash that no caption tells has happened before the scene opens. */
+function afterCrashes(row: Row): Row {
+  return { ...row, events: row.events.filter(({ type, isNamed }) => type !== 'crashed' || isNamed === true) };
 }

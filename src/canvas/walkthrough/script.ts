@@ -25,15 +25,17 @@ export interface Cue extends Pick<Row, 'isProblem' | 'round' | 'caption' | 'gaps
 const EVENT = /([\w-]+)(?: ([a-z]+))? (?:(\d+|all) to|at) (\d+|all)|fanout (\d+)/;
 const CUE = new RegExp(`^(problem, )?(skip to )?round (\\d+)(?:, (?:${EVENT.source}))?(?: \\(([\\w, ]+)\\))?: (.+)$`);
 
-/** The walkthroughs in a section of the deck. */
+/** The walkthroughs in a section of the deck. The first is the lesson's, so a `checked` one goes ahead of the others. */
 export function walkthroughsIn(markdown: string): Script[] {
-  return [...markdown.matchAll(/<gossip-walkthrough( [^>]*)>([^<]*)</g)].map(([, tag, script]) => {
+  const scripts = [...markdown.matchAll(/<gossip-walkthrough( [^>]*)>([^<]*)</g)].map(([, tag, script]) => {
     const getAttribute = (name: string): string | null => {
       const match = new RegExp(` ${name}(?:="([^"]*)"|(?= |$))`).exec(tag!);
       return match === null ? null : (match[1] ?? '');
     };
     return { attributes: { getAttribute }, cues: parseScript(script!) };
   });
+  const isChecked = ({ attributes }: Script): number => Number(attributes.getAttribute('checked') !== null);
+  return scripts.sort((a, b) => isChecked(b) - isChecked(a));
 }
 
 /** Parses lines such as `round 1, push 0 to 2 (handle): Caption` and `problem, skip to round 9: Caption`. */
