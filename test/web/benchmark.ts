@@ -8,7 +8,7 @@ import { pickStep } from '../../src/course/content/pick-step.ts';
 import { fileOf } from '../../src/course/content/steps.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import { buildInto, launch, replaceCode } from './support.ts';
+import { buildInto, choose, launch, replaceCode } from './support.ts';
 
 const WARM_UPS = 3;
 const PAUSE_MS = 1500;
@@ -77,7 +77,7 @@ function median(times: readonly number[]): number {
 try {
   await page.goto(`${await buildInto(folder)}#${step.number}`);
   if (step.number > 1) {
-    await page.click('#catch-up');
+    await choose(page, '#catch-up');
     await page.click('text=Use the solutions');
   }
   await replaceCode(page, source);

@@ -9,7 +9,7 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, contentsOf, launch } from './support.ts';
+import { buildInto, choose, contentsOf, launch } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
 const url = await buildInto(folder, { releasedThrough: 2 });
@@ -69,7 +69,7 @@ test('a correction of one operator reaches a begun step, and can be undone', asy
   expect(await savedSource(page, 5)).toBe(begin(starter));
   await page.reload();
   expect(await page.textContent('#update')).toBe('');
-  await page.click('#undo');
+  await choose(page, '#undo');
   await page.click('dialog p:has-text("Before update") button');
   expect(await savedSource(page, 5)).toBe(source);
 });
@@ -90,7 +90,7 @@ test('Catch up names the withheld step that fails, not an earlier one that passe
   const page = await openWith(Object.fromEntries([1, 2, 3].map((step) => [path(step), { source: solution(step) }])));
   await page.goto(`${url}#4`);
   await expectText(page, '#filename', 'rumor-decay');
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await expectText(page, 'dialog', 'The solution to step 4 is not released');
 });
 
@@ -104,7 +104,7 @@ test("Download previews the grader's points, and says which step is waiting", as
     [path(3)]: { source: `${starterOf(solution(3), 3, 1)}function helper(`, caughtUp: false },
     [path(4)]: { source: solution(4), caughtUp: false },
   });
-  await page.click('#download');
+  await choose(page, '#download');
   await expectText(page, 'dialog', `Total: at least 13.8 of ${10 * REQUIRED_STEPS.length} points`);
   await expectText(page, 'dialog', 'isNewer is written; merge is unwritten (at least 6 of 10 points)');
   await expectText(page, 'dialog', 'push is correct; handle fails (5 of 10 points)');

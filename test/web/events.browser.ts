@@ -9,7 +9,7 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, launch, replaceCode } from './support.ts';
+import { buildInto, choose, launch, replaceCode } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-events-'));
 const url = await buildInto(folder);
@@ -30,7 +30,7 @@ const markedLines = async () => (await page.locator('.cm-executed').allTextConte
 
 test('a failure leads to the source of its test', async () => {
   await page.goto(`${url}#4`);
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await replaceCode(page, NO_RESET);
   await expectText(page, '.failure', 'resets the counter');

@@ -4,7 +4,7 @@ import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
 
 const browser = await launch();
@@ -22,7 +22,7 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   const ANSWER = 'The other side serves stale reads';
   const source = styledSolution(ROOT, ALL_STEPS[2]!, 'plain')!;
   await page.goto(`${inject('page')}#3`);
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await replaceCode(page, source);
   await page.waitForSelector('#tests .success');

@@ -12,7 +12,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildRunner } from '../../web/build/build.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, contentsOf, launch, replaceCode } from './support.ts';
+import { buildInto, choose, contentsOf, launch, replaceCode } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-journey-'));
 const incident = '# Split brain\n\nTwo halves.\n\n```sh\nnode rumor play 2 --scenario incidents/split/run.json\n```\n';
@@ -93,10 +93,10 @@ test('a reload keeps the open panel, and does not bring back the reference after
 });
 
 test('direct manipulation edits a command that the terminal and a link reproduce', async () => {
-  await page.click('nav [href="#6"]');
-  await page.click('#catch-up');
+  await choose(page, 'nav [href="#6"]');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
-  await page.click('nav [href="#5"]');
+  await choose(page, 'nav [href="#5"]');
   await page.click('[data-panel=lesson]');
   await page.click('#lesson .walkthrough .next');
   await expectText(page, '#lesson .walkthrough', '2 of 17');
@@ -164,7 +164,7 @@ test('Back and a new visit return to the same place', async () => {
   await page.click('[data-panel=lesson]');
   await page.locator('#lesson').evaluate((lesson) => (lesson.scrollTop = 900));
   await page.waitForFunction(() => localStorage['rumor-has-it:scroll:5']?.includes('900'));
-  await page.click('nav [href="#2"]');
+  await choose(page, 'nav [href="#2"]');
   await page.goBack();
   await expectText(page, '#filename', 'failure-detection');
   await page.goto(url);
@@ -174,7 +174,7 @@ test('Back and a new visit return to the same place', async () => {
 });
 
 test('lab, hunt, and a warning about the step that was broken on purpose', async () => {
-  await page.click('nav [href="#4"]');
+  await choose(page, 'nav [href="#4"]');
   await page.click('[data-panel=lesson]');
   await page.click('#lesson .quote .play');
   await page.click('#lab-cancel');
@@ -185,7 +185,7 @@ test('lab, hunt, and a warning about the step that was broken on purpose', async
   expect(await page.locator('.plot g.expected').count()).toBe(3);
   await expectAccessible();
 
-  await page.click('nav [href="#2"]');
+  await choose(page, 'nav [href="#2"]');
   await expectText(page, '#tests', 'Step 2 was caught up');
   await replaceCode(
     page,
@@ -193,7 +193,7 @@ test('lab, hunt, and a warning about the step that was broken on purpose', async
   );
   await page.click('#tests :text("hunt 2")');
   await page.waitForSelector('#lab .sequence');
-  await page.click('#download');
+  await choose(page, '#download');
   await expectText(page, 'dialog', 'Step 2 used to pass');
   await page.click('text=Restore the passing version');
   await page.keyboard.press('Escape');
@@ -207,7 +207,7 @@ test('step 09 works without its solution, which the page does not contain', asyn
     .filter((line) => !/['"`\\*]/.test(line))
     .sort((a, b) => b.length - a.length);
   expect(contentsOf(url)).not.toContain(longest[0]);
-  await page.click('nav [href="#9"]');
+  await choose(page, 'nav [href="#9"]');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .notice', 'The solution to step 09 is not released');
   const buffer = Buffer.from(solution(9));
@@ -226,7 +226,7 @@ test('an incident and the cluster lesson draw their runs', async () => {
   await page.click('h1 a');
   await page.click('text=Split brain');
   await page.waitForSelector('#simulation [aria-label^="The network of 7 nodes"]');
-  await page.click('nav [href="#8"]');
+  await choose(page, 'nav [href="#8"]');
   await page.click('[data-panel=lesson]');
   await page.locator('figure.run').last().scrollIntoViewIfNeeded();
   await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 40"]');

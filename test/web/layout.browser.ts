@@ -51,7 +51,7 @@ function layoutFaults(): string[] {
 /** Runs in the page. Lists what keeps the learner from reading the failure and editing the code, without scrolling. */
 function failureFaults(): string[] {
   const box = (selector: string): DOMRect => document.querySelector(selector)!.getBoundingClientRect();
-  const hidden = box('.failure').bottom - Math.min(innerHeight, box('#tests').bottom);
+  const hidden = box('.failure :is(dl, .details)').bottom - Math.min(innerHeight, box('#tests').bottom);
   return [
     ...(hidden > 0 ? [`${hidden} pixels of the failure are below the fold`] : []),
     ...(box('#editor').height < 100 ? [`the editor has only ${box('#editor').height} pixels`] : []),
@@ -91,17 +91,35 @@ test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, qu
 test.each([
   ['no-preference', 'Pause'],
   ['reduce', 'Play'],
-] as const)('a pass shows its run beside 18 lines of code, with motion set to %s', async (reducedMotion, toggle) => {
+] as const)('a pass shows its run, and moves no code, with motion set to %s', async (reducedMotion, toggle) => {
   const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion });
   await fresh.goto(`${url}#1`);
+  const layout = async () => Promise.all(['#editor', '#guide'].map((part) => fresh.locator(part).boundingBox()));
+  await fresh.waitForSelector('#tests .primary');
+  const before = await layout();
+  await replaceCode(fresh, mistakesOf(ROOT, ALL_STEPS[0]!)[0]!.source);
+  await fresh.waitForSelector('.failure');
+  expect(await layout()).toEqual(before);
   await replaceCode(fresh, solutionOf(ROOT, ALL_STEPS[0]!));
   await fresh.waitForSelector('#guide .author.learner');
   expect(await fresh.textContent('#guide .toggle')).toBe(toggle);
   expect(await fresh.isVisible('.cm-content:focus')).toBe(true);
-  const lines = await fresh
-    .locator('.cm-scroller')
-    .evaluate((editor) => editor.clientHeight / parseFloat(getComputedStyle(editor).lineHeight));
-  expect(lines).toBeGreaterThanOrEqual(18);
+  expect(await layout()).toEqual(before);
+  await fresh.close();
+});
+
+test.each([1, 2, 3, 4])('the task of step %i fits together with its example', async (number) => {
+  const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
+  await fresh.goto(url);
+  const solved = ALL_STEPS.slice(0, number - 1).map((each) => [
+    `rumor-has-it:steps/${fileOf(each)}`,
+    JSON.stringify({ version: 1, value: { source: solutionOf(ROOT, each) } }),
+  ]);
+  await fresh.evaluate((items) => void Object.assign(localStorage, items), Object.fromEntries(solved));
+  await fresh.goto(`${url}#${number}?task`);
+  await fresh.waitForSelector('#guide .example .scene svg');
+  const { y, height } = (await fresh.locator('#guide .example figcaption').boundingBox())!;
+  expect(y + height).toBeLessThanOrEqual(LAPTOP.height);
   await fresh.close();
 });
 

@@ -5,7 +5,7 @@ import { STEPS } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
 const SOLUTION = solutionOf(ROOT, STEPS[0]!);
@@ -57,7 +57,7 @@ async function expectNewerCode(page: Page): Promise<void> {
 
 test.each(['#reset', '#catch-up'])('%s keeps code that was saved while its dialog was open', async (command) => {
   const page = await open();
-  await page.click(command);
+  await choose(page, command);
   await page.waitForSelector('dialog .primary');
   await saveInAnotherTab(page);
   await page.click('dialog .primary');
@@ -85,7 +85,7 @@ test('a late recording leaves the address of the next page alone', async () => {
 
 test('an experiment concludes on the code that it played', async () => {
   const page = await open(2);
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await page.click('dialog .primary');
   await replaceCode(page, solutionOf(ROOT, STEPS[1]!));
   await expectText(page, '#tests', 'Step 2 is done');

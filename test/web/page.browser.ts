@@ -15,7 +15,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { zip as writeZip } from '../../src/platform/fs/zip-writer.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 import { articlesIn } from '../../web/build/content.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
@@ -47,12 +47,12 @@ async function open(setup = '', screen: object = LAPTOP): Promise<Page> {
 }
 
 async function goToStep(page: Page, number: number): Promise<void> {
-  await page.click(`nav [href="#${number}"]`);
+  await choose(page, `nav [href="#${number}"]`);
   await expectText(page, '#filename', STEPS[number - 1]!.file);
 }
 
 async function downloadAs(page: Page, name: string): Promise<string> {
-  await page.click('#download');
+  await choose(page, '#download');
   await page.fill('dialog input', name);
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   const zip = join(folder, download.suggestedFilename());
@@ -81,8 +81,8 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.click('[data-panel=hints]');
   await expectText(page, '#hints', 'statement');
   await replaceCode(page, '// my attempt');
-  await page.click('nav [href="#7"]');
-  await page.click('#catch-up');
+  await choose(page, 'nav [href="#7"]');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   const zip = await downloadAs(page, 'ann');
 
@@ -99,8 +99,8 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     attempt: '// my attempt',
   });
 
-  await page.click('nav [href="#6"]');
-  await page.click('#undo');
+  await choose(page, 'nav [href="#6"]');
+  await choose(page, '#undo');
   await page.click('button:text-is("Restore")');
   await expectText(page, '#editor', '// my attempt');
   await page.setInputFiles('#file', { name: 'bad.zip', mimeType: 'application/zip', buffer: Buffer.from('no') });
@@ -158,7 +158,7 @@ test('hints are for the faulty gap, even if the failing test is about another on
   const mistake = mistakesOf(ROOT, step).find(({ names }) => names.includes('Pushes cooled rumors too'))!;
   const page = await open();
   await goToStep(page, step.number);
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await replaceCode(page, mistake.source!);
   await expectText(page, '#status', 'tests pass');
@@ -195,7 +195,7 @@ test('data in a newer format is never overwritten', async () => {
   await expectText(page, '#warning', 'newer version');
   expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toBe('{"version":2}');
   await page.reload();
-  await page.click('#download');
+  await choose(page, '#download');
   await expectText(page, 'dialog', 'Your saved select-peers.ts could not be read');
 });
 
@@ -217,7 +217,7 @@ test('helper files and step 09 survive Import and Download, and Undo removes the
   unpackSteps(await downloadAs(page, 'bo'), join(folder, 'bo'));
   for (const [name, text] of Object.entries(files)) expect(readText(join(folder, 'bo'), name)).toBe(text);
 
-  await page.click('#undo');
+  await choose(page, '#undo');
   await page.click('button:text-is("Restore")');
   unpackSteps(await downloadAs(page, 'cy'), join(folder, 'cy'));
   expect(existsSync(join(folder, 'cy', 'steps', fileOf(CHALLENGE)))).toBe(false);
@@ -230,7 +230,7 @@ test('stored code is not overwritten while its backup does not fit', async () =>
       store.call(this, key, value);
     };`);
   await replaceCode(page, '// my only copy');
-  await page.click('#reset');
+  await choose(page, '#reset');
   await page.click('text=Restore the starter');
   await replaceCode(page, '// typed after the reset');
   await expectText(page, '#warning', 'full');
@@ -249,7 +249,7 @@ test('code that was broken on purpose can be recovered after switching steps or 
 
   await replaceCode(page, '// broken');
   await page.reload();
-  await page.click('#undo');
+  await choose(page, '#undo');
   await page.click('button:text-is("Restore")');
   await expectText(page, '#editor', '// mine');
 });
@@ -287,7 +287,7 @@ test('a language mistake is named above the failure and in the editor, and the p
   await expect
     .poll(async () => (await page.locator('.cm-lintRange-error').allTextContents()).join(''))
     .toBe('self in all');
-  await page.click('#reading [data-document="docs/typescript.md"]');
+  await choose(page, '#actions [data-document="docs/typescript.md"]');
   await expectText(page, '#dialog', 'Tagged unions');
 });
 
@@ -295,7 +295,7 @@ test('step 09 opens from where earlier versions of the page kept it', async () =
   const value = { [`steps/${fileOf(CHALLENGE)}`]: { source: '// my protocol', caughtUp: false } };
   const page = await open(`localStorage['rumor-has-it:other-files'] ??= '${JSON.stringify({ version: 1, value })}'`);
   await page.reload();
-  await page.click('nav [href="#9"]');
+  await choose(page, 'nav [href="#9"]');
   await expectText(page, '#editor', '// my protocol');
 });
 
@@ -317,7 +317,7 @@ test('shortcuts leave characters typed with AltGr alone', async () => {
 
 test('lesson 07 leads to an incident, whose remedies follow the diagnosis', async () => {
   const page = await open();
-  await page.click('nav [href="#7"]');
+  await choose(page, 'nav [href="#7"]');
   await page.click('[data-panel=lesson]');
   await page.click('#lesson >> text=the incidents');
   await page.click('dialog >> text=Bad routes');

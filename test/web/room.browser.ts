@@ -72,7 +72,8 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await learner.locator('#room', { hasText: 'Your code is never shared' }).waitFor();
   await learner.evaluate((items) => void Object.assign(localStorage, items), solved(9, 10));
   await learner.fill('#room input', 'Bea');
-  await learner.click('#room button');
+  const editor = await learner.locator('#editor').boundingBox();
+  await learner.getByRole('button', { name: 'Join the class' }).click();
 
   const everyoneIsShown = async () => {
     for (const name of ['Tess', 'Bea', 'Phil']) await projector.locator('.name.alive', { hasText: name }).waitFor();
@@ -110,8 +111,8 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await projector.keyboard.press('r');
   await whereToVote.waitFor();
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
-  const save = (await learner.getByRole('button', { name: 'Save for home' }).boundingBox())!;
-  expect(poll.y).toBeGreaterThanOrEqual(save.y + save.height);
+  expect(await learner.locator('#editor').boundingBox()).toEqual(editor);
+  expect(poll.x + poll.width).toBeLessThan(editor!.x);
   await expect.poll(() => readRoomFile(terminal(), 'news')?.question).toBeDefined();
   writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
   await projector.locator('#voted', { hasText: '1' }).waitFor();
@@ -130,6 +131,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await learner.locator('#room', { hasText: 'You are in the class as Bea' }).waitFor();
 
   await replaceCode(learner, '// in class </script><!--');
+  await learner.getByRole('button', { name: 'Bea', exact: true }).click();
   await learner.context().setOffline(true);
   const download = learner.waitForEvent('download');
   await learner.getByRole('button', { name: 'Save for home' }).click();
@@ -138,9 +140,9 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   const home = await open(pathToFileURL(file).href);
   await home.locator('.cm-content', { hasText: '// in class </script><!--' }).waitFor();
   await replaceCode(home, solutionOf(ROOT, ALL_STEPS[0]!));
-  await home.locator('#steps a.done[href="#1"]').waitFor();
+  await home.locator('#steps a.done[href="#1"]').waitFor({ state: 'attached' });
   await home.reload();
-  await home.locator('#steps a.done[href="#1"]').waitFor();
+  await home.locator('#steps a.done[href="#1"]').waitFor({ state: 'attached' });
   expect(await home.locator('#dialog').isVisible()).toBe(false);
 });
 

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vites
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-saved-'));
 const file = join(folder, 'home.html');
@@ -29,7 +29,7 @@ beforeAll(async () => {
   const page = await editedOn(10, '// from the file');
   // Saving the page later does not make its work newer.
   await page.clock.setFixedTime(Date.UTC(2026, 2, 20));
-  await page.click('#download');
+  await choose(page, '#download');
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('dialog >> text=Save for home')]);
   await download.saveAs(file);
   await page.close();
@@ -60,7 +60,7 @@ test.each([
   await page.goto(`${pathToFileURL(file).href}#1`);
   await page.click('dialog .primary');
   await page.reload();
-  await page.click('#undo');
+  await choose(page, '#undo');
   await page.click(`dialog p:has-text("${row}") button`);
   await expectText(page, '.cm-content', other);
 });

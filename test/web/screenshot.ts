@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import type { Page } from '../slides/driver.ts';
-import { buildInto, launch } from './support.ts';
+import { buildInto, choose, launch } from './support.ts';
 
 /** Shorter than in the tests, because a maintainer is waiting. */
 const WAIT_MS = 60_000;
@@ -16,7 +16,7 @@ const PRESSES = 7;
 /** Students get this image too, so the editor shows a starter. */
 async function openScene(page: Page, url: string): Promise<void> {
   await page.goto(`${url}#${STEP}`);
-  await page.click('#catch-up');
+  await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await page.waitForSelector('#status:has-text("Next: write")');
   for (let press = 0; press < PRESSES; press++) await page.click('#guide .primary');

@@ -9,7 +9,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 
 const STEPS = ALL_STEPS.slice(0, 4);
 const browser = await launch();
@@ -38,7 +38,7 @@ test('the same edits and catch-ups give the same standings and files in both edi
   async function catchUp(from: number, to: number) {
     await terminal.run('catch-up', String(to), '--keep');
     await open(from);
-    await page.click('#catch-up');
+    await choose(page, '#catch-up');
     await page.click('dialog .primary');
     await expectText(page, '#filename', ALL_STEPS[to - 1]!.file);
   }
@@ -65,7 +65,7 @@ test('the same edits and catch-ups give the same standings and files in both edi
     const saved = await page.evaluate((key) => JSON.parse(localStorage[key]).value.source, `rumor-has-it:${path}`);
     expect(saved).toBe(terminal.read(path));
   }
-  await page.click('#undo');
+  await choose(page, '#undo');
   await page.click('dialog p:has-text("merge.ts"):has-text("Before catch-up") button');
   await expect.poll(() => standingsIn(page)).toEqual(['done', 'done', 'open', 'open']);
 });

@@ -26,6 +26,15 @@ export async function buildInto(folder: string, options?: BuildOptions): Promise
   return pathToFileURL(file).href;
 }
 
+/** Clicks an item of one of the header's menus, such as `#catch-up`, or a step's link. */
+export async function choose(page: Page, item: string): Promise<void> {
+  if (!(await page.isVisible(item))) {
+    const isAction = !item.startsWith('nav') && (await page.isVisible('#actions-menu'));
+    await page.click(isAction ? '#actions-menu' : '#menu');
+  }
+  await page.click(item);
+}
+
 export async function replaceCode(page: Page, source: string): Promise<void> {
   await page.focus('.cm-content');
   await page.keyboard.press('ControlOrMeta+a');

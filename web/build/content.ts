@@ -88,11 +88,16 @@ function openingOf(markdown: string, hasWalkthrough: boolean): string {
   return [introduction ?? [], problemIn(markdown)?.replace(/:$/, '.') ?? []].flat().join('\n\n');
 }
 
-/** Subsections, the links to the tests, and the note about the rest of the lesson stay in the lesson. */
+/**
+ * Subsections, the links to the tests, and the note about the rest of the lesson stay in the lesson. What follows
+ * `<!-- more: TITLE -->` is folded, so that the task fits beside its example.
+ */
 function taskOf(markdown: string): string {
   const section = /^## Your task\n([^]*?)(?=^## |$(?![^]))/m.exec(markdown)?.[1] ?? '';
   const summary = section.replace(/^### [^]*/m, '[Read the whole task](#your-task).');
-  return summary.replace(/^(\*\*The rest of this lesson|.*\[(full|The) tests\]).*/gm, '');
+  return summary
+    .replace(/^(\*\*The rest of this lesson|.*\[(full|The) tests\]).*/gm, '')
+    .replace(/^<!-- more: (.+) -->$([^]*)/m, '<details>\n<summary>$1</summary>\n$2\n</details>');
 }
 
 /** The interactive walkthrough replaces a lesson's picture. A lesson without one embeds the picture. */

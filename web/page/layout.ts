@@ -1,6 +1,6 @@
 /** Arranges the panels in the column beside the code, and those below it. A small screen has one pane. */
-import { byId, isShown, onPress, press } from './dom.ts';
-import { emit, on } from './events.ts';
+import { byId, onPress, press } from './dom.ts';
+import { emit } from './events.ts';
 import { load, save } from './store.ts';
 import { updateHistory } from './route.ts';
 
@@ -17,20 +17,15 @@ export interface Place {
   readonly side?: SidePanel;
 }
 
-/** Default sizes, as a percentage of the parent. Beside a picture, the result leaves more room for the code. */
-const SIZES = { lesson: 42, text: 38, picture: 74, besideRun: 28 };
+/** Default sizes, as a percentage of the parent. The lab's charts need more height than a test result. */
+const SIZES = { lesson: 44, result: 44, picture: 74 };
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
 const KEY_STEP = 3;
-const FAILURE_MARGIN = 8;
 
 const workshop = byId('workshop');
 let side: SidePanel = 'guide';
 let resultPanel = 'tests';
-/** The pixels that the result needs to show a failure whole. */
-let failureHeight = 0;
-/** Once the learner has moved the divider, failures leave it alone until a double click or a reload. */
-let isResultSizedByHand = false;
 
 export function setUpLayout(): void {
   onPress('pane', (pane) => (isSidePanel(pane) ? revealPanel(pane) : showPane(pane as Pane)));
@@ -43,43 +38,7 @@ export function setUpLayout(): void {
   }
   setUpSplitter(byId('split-lesson'), () => 'lesson');
   setUpSplitter(byId('split-result'), resultSize);
-  for (const id of ['tests', 'lab-results']) new MutationObserver(fitFailure).observe(byId(id), { childList: true });
-  addEventListener('resize', refitFailure);
-  on('edited', () => enlargeGuide(false));
-  // A press must land where it was aimed, so the editor grows only after it.
-  for (const type of ['click', 'keyup']) byId('code').addEventListener(type, () => enlargeGuide(false));
-  // Any click outside the small screen's menu button is a choice, or dismisses the menu.
-  document.body.addEventListener('click', ({ target }) => {
-    const menu = byId('menu');
-    menu.ariaExpanded = String(menu.contains(target as Node) && menu.ariaExpanded !== 'true');
-  });
   applySizes();
-}
-
-/** While a run is what matters, the guide takes most of the editor's width. */
-export function enlargeGuide(isEnlarged: boolean): void {
-  workshop.classList.toggle('watching', isEnlarged);
-}
-
-/** The result only grows while the tests keep failing, so that the editor does not jump with every edit. */
-function fitFailure(): void {
-  const panel = byId(resultPanel);
-  const failure = panel.querySelector('.failure, .violation, .gap-task, .waiting, .success .row');
-  if (failure === null || failure.closest('.success') !== null) failureHeight = 0;
-  if (failure !== null && isShown(failure)) {
-    // The lab scrolls its choices out of view on purpose.
-    const start = (panel.querySelector('#lab-form') ?? panel).getBoundingClientRect().top;
-    const scrolled = resultPanel === 'lab' ? 0 : panel.scrollTop;
-    const bar = byId('result').offsetHeight - panel.offsetHeight;
-    const needed = bar + failure.getBoundingClientRect().bottom + scrolled - start + FAILURE_MARGIN;
-    failureHeight = Math.max(failureHeight, Math.ceil(needed));
-  }
-  workshop.style.setProperty('--failure', `${isResultSizedByHand ? 0 : failureHeight}px`);
-}
-
-function refitFailure(): void {
-  failureHeight = 0;
-  fitFailure();
 }
 
 function isSidePanel(name: string | undefined): name is SidePanel {
@@ -135,16 +94,15 @@ export function maximize(name: string | undefined): void {
   if (name === undefined) delete workshop.dataset.maximized;
   else workshop.dataset.maximized = name;
   for (const id of ['maximize', 'maximize-run']) byId(id).textContent = name === undefined ? 'Maximize' : 'Restore';
-  refitFailure();
 }
 
 function resultSize(): keyof typeof SIZES {
-  if (resultPanel === 'lab' && side !== 'events') return 'picture';
-  return resultPanel === 'tests' && side !== 'lesson' && side !== 'events' ? 'besideRun' : 'text';
+  return resultPanel === 'lab' && side !== 'events' ? 'picture' : 'result';
 }
 
 function sizeOf(name: keyof typeof SIZES): number {
-  return load(`size:${name}`, SIZES[name]);
+  // Earlier versions stored one height for each panel beside the code.
+  return load(`size:${name}`, name === 'result' ? load('size:besideRun', SIZES.result) : SIZES[name]);
 }
 
 function applySizes(): void {
@@ -152,14 +110,11 @@ function applySizes(): void {
   workshop.style.setProperty('--result', `${sizeOf(resultSize())}%`);
   byId('split-lesson').ariaValueNow = String(sizeOf('lesson'));
   byId('split-result').ariaValueNow = String(sizeOf(resultSize()));
-  refitFailure();
 }
 
 function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): void {
   const isVertical = splitter.ariaOrientation === 'vertical';
-  const resize = (size: number, isByHand = true): void => {
-    if (isVertical) enlargeGuide(false);
-    else isResultSizedByHand = isByHand;
+  const resize = (size: number): void => {
     save(`size:${name()}`, Math.round(10 * Math.min(MAX_SIZE, Math.max(MIN_SIZE, size))) / 10);
     applySizes();
   };
@@ -172,14 +127,11 @@ function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): v
     const { left, bottom, width, height } = splitter.parentElement!.getBoundingClientRect();
     resize(100 * (isVertical ? (clientX - left) / width : (bottom - clientY) / height));
   };
-  splitter.ondblclick = () => resize(SIZES[name()], false);
+  splitter.ondblclick = () => resize(SIZES[name()]);
   splitter.onkeydown = (event) => {
     const direction = (isVertical ? ['ArrowLeft', 'ArrowRight'] : ['ArrowDown', 'ArrowUp']).indexOf(event.key);
     if (direction === -1) return;
     event.preventDefault();
-    // A failure may have made the result taller than its stored size.
-    const grown = (100 * byId('result').offsetHeight) / splitter.parentElement!.offsetHeight;
-    const size = !isVertical && grown > sizeOf(name()) + 1 ? grown : sizeOf(name());
-    resize(size + (direction === 0 ? -KEY_STEP : KEY_STEP));
+    resize(sizeOf(name()) + (direction === 0 ? -KEY_STEP : KEY_STEP));
   };
 }

@@ -18,6 +18,7 @@ import { returnTo, revealPanel, selectPanel, setUpLayout, showPane, type Place }
 import { discardFigures } from './lesson/figure.ts';
 import { renderArticle, renderLesson } from './lesson/lesson.ts';
 import { scrollToSection, showDocument } from './lesson/markdown.ts';
+import { setUpMenus } from './menus.ts';
 import { setUpRoom } from './room.ts';
 import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
@@ -68,6 +69,7 @@ function openRoute(): void {
     return;
   }
   byId('menu-step').textContent = article ? '' : labelOf(step.number);
+  byId('menu-title').textContent = article ? 'Steps' : step.title;
   openPage(step, article);
   if (article) {
     lesson = undefined;
@@ -132,9 +134,9 @@ function openStep(step: Lesson): void {
   save('step', step.number);
   byId('filename').textContent = step.path;
   for (const id of ['tests', 'compare']) byId(id).replaceChildren();
+  byId('compare-tab').hidden = true;
   clearHints();
   selectPanel('tests');
-  links[step.number - 1]!.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   openEditor(step);
   beginVisit(step);
   openGuide(step);
@@ -233,6 +235,7 @@ restoreSavedWork();
 adoptImportedSteps();
 setUpTheme();
 setUpLayout();
+setUpMenus();
 setUpToolbar();
 setUpUpdates();
 setUpWelcome();

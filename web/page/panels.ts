@@ -10,7 +10,7 @@ import {
 } from '../../src/course/language/problem.ts';
 import { isHuntable } from '../../src/explore/hunt/scenarios.ts';
 import { printedFor } from '../../src/runner/tests/failed-input.ts';
-import { firstFailure, holds, isDone, required } from '../../src/runner/tests/outcome.ts';
+import { describeWritten, firstFailure, holds, isDone, required } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, TestReport } from '../protocol.ts';
 import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
@@ -19,7 +19,7 @@ import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
 import { load, workOn } from './store.ts';
-import { renderResult } from './test-result.ts';
+import { foldToFit, renderResult, renderWarnings } from './test-result.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
 import { nextPartOf, type NextActions } from '../../src/learner/model/phase.ts';
@@ -78,20 +78,24 @@ export function showReport(lesson: Lesson, report: TestReport): void {
       `Your ${phase.application?.name ?? 'node'} passes${phase.nextLevel ? ` ${phase.nextLevel - 1} levels` : ''}`,
       'good',
     );
-    panel.replaceChildren(renderSuccess(lesson, phase));
+    panel.replaceChildren(...renderWarnings(lesson, report), renderSuccess(lesson, phase));
   } else if (phase.kind === 'writing' && phase.gap !== undefined) {
     showStatus(`Next: write ${phase.gap.name}`, 'dim');
-    panel.replaceChildren(...renderTask(phase.gap, holds(outcome)));
+    panel.replaceChildren(...renderWarnings(lesson, report), ...renderTask(phase.gap, holds(outcome)));
   } else {
     const test = 'test' in phase ? phase.test : undefined;
     const tests = required(outcome);
-    const count = `${tests.filter(({ passed }) => passed).length} of ${tests.length} tests pass`;
+    const written = describeWritten(outcome);
+    const passing = tests.filter(({ passed }) => passed).length;
+    const count = written === undefined ? `${passing} of ${tests.length} tests pass` : `${written}, failing`;
     showStatus(phase.kind === 'broken' ? 'The tests cannot run' : count, phase.kind === 'passed' ? 'good' : 'bad');
     panel.replaceChildren(...renderResult(lesson, report, test));
     if (phase.kind === 'passed') panel.prepend(renderSuccess(lesson, phase));
     else if (phase.kind === 'failing' && isHuntable(lesson)) panel.append(renderHuntOffer(lesson));
   }
   if (outcome.printed) panel.append(el('h2', {}, 'Console output'), el('pre', {}, printedFor(outcome)));
+  foldToFit(panel);
+  if (phase.kind === 'passed') byId('compare-tab').hidden = false;
   showComparison(lesson, phase.kind === 'passed');
 }
 

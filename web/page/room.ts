@@ -1,6 +1,6 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
-import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/canvas/draw/controls.ts';
 import { encodeSolved, validateName } from '../../src/classroom/live/badge.ts';
 import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
 import { pollSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
@@ -25,8 +25,8 @@ let status: TrackedStatus | undefined;
 let failures = 0;
 let shown = '';
 const helpButton = button('I need help', () => setHelp(!device.badge.help));
-const helpStatus = el('span', { role: 'status' });
 const panel = new NewsPanel((guess) => device.update({ guess }), { canHide: true });
+panel.element.className = 'card';
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
@@ -65,50 +65,52 @@ function show(answer: SeatAnswer): void {
   const { name, help = false, guess } = device.badge;
   failures = answer === 'unreachable' ? failures + 1 : 0;
   if (answer === 'unreachable') {
-    if (failures >= FAILURES_UNTIL_LOST) render('lost', lostNotice);
+    if (failures >= FAILURES_UNTIL_LOST) render('No room', lostNotice);
   } else if (name === '' && location.search !== '') {
-    render('form', joinForm);
+    render('Join', joinForm);
   } else if (answer === 'refused') {
-    render('refused', () => ['To join the class, open the address that the projector shows now.']);
+    render('Class', () => [el('p', {}, 'To join the class, open the address that the projector shows now.')]);
   } else {
     setHelp(help && answer.isHelpCleared !== true);
-    render(`joined as ${name}`, controls, panel.element);
+    render(name, membership, true);
     panel.show(answer, guess);
   }
 }
 
-/** Redraws only on a change, so that typing and focus survive each poll. */
-function render(key: string, content: () => (Node | string)[], ...below: Node[]): void {
-  if (key === shown) return;
-  shown = key;
-  byId('room').replaceChildren(...content(), ' ', takeHomeNotice(), ...below);
+/**
+ * The header gets a button with this label, which shows or hides a card. A card that needs attention opens by itself.
+ * It is redrawn only on a change, so that typing and focus survive each poll.
+ */
+function render(label: string, content: () => Node[], isMember = false): void {
+  if (`${isMember} ${label}` === shown) return;
+  shown = `${isMember} ${label}`;
+  const card = el('div', { class: 'card' }, ...content(), takeHomeNotice());
+  const toggle = button(label, () => setOpen(card.hidden === true), 'membership');
+  function setOpen(isOpen: boolean): void {
+    card.hidden = !isOpen;
+    toggle.ariaExpanded = String(isOpen);
+  }
+  card.append(button('Hide', () => setOpen(false), 'link'));
+  setOpen(!isMember);
+  byId('room').replaceChildren(...(isMember ? [panel.element, helpButton] : []), toggle, card);
 }
 
 function takeHomeNotice(): HTMLElement {
   const text = 'Your work is stored under this address, which stops working after class. ';
-  return el('span', {}, text, button('Save for home', savePage));
+  return el('p', {}, text, button('Save for home', savePage));
 }
 
-function lostNotice(): (Node | string)[] {
+function lostNotice(): Node[] {
   const text =
     'The room is not responding. You can keep working, but save a copy before you close or reload this tab. ';
-  return [el('span', { role: 'alert' }, text), button('Download', download, 'primary')];
+  return [el('p', {}, el('span', { role: 'alert' }, text), button('Download', download, 'primary'))];
 }
 
 function joinForm(): Node[] {
   const name = el('input', { 'aria-label': 'Your name', placeholder: 'Your name' });
   const problem = el('span', { role: 'alert' });
-  const form = el(
-    'form',
-    {},
-    name,
-    ' ',
-    el('button', {}, 'Join the class'),
-    ' ',
-    problem,
-    ' ',
-    SHARING_NOTICE.join(' '),
-  );
+  const controls = el('p', {}, name, ' ', el('button', {}, 'Join the class'), ' ', problem);
+  const form = el('form', {}, controls, el('p', {}, SHARING_NOTICE.join(' ')));
   form.onsubmit = (event) => {
     event.preventDefault();
     problem.textContent = validateName(name.value) ?? '';
@@ -125,10 +127,9 @@ function setName(name: string): void {
 function setHelp(help: boolean): void {
   if (help !== device.badge.help) device.update({ help });
   helpButton.setAttribute('aria-pressed', String(help));
-  setText(helpStatus, help ? 'Press again to cancel.' : '');
 }
 
-function controls(): (Node | string)[] {
+function membership(): Node[] {
   const leave = button('Leave', () => setName(''));
-  return [`You are in the class as ${device.badge.name}. `, helpButton, ' ', helpStatus, ' ', leave];
+  return [el('p', {}, `You are in the class as ${device.badge.name}. `, leave)];
 }

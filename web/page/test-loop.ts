@@ -61,7 +61,7 @@ async function addNotices(lesson: Lesson, report: TestReport, isCurrent: () => b
   if (!isCurrent()) return;
   const unfinished = unfinishedDependency(lesson, writtenSteps(), testResults());
   if (unfinished && !isDone(report.outcome) && currentPhase({ isOpening: false }).kind !== 'waiting') {
-    showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or use Catch up.`);
+    showNotice(`Step ${unfinished.number} has not passed yet. Finish it first, or choose Catch up in the menu.`);
   }
 }
 

@@ -15,7 +15,13 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
 
-const MAX_GIVEN_ROWS = 6;
+/** Fewer would leave only the last event. */
+const MIN_GIVEN_ROWS = 3;
+
+/** Advice that applies whatever the tests say, such as on a pasted function. */
+export function renderWarnings(lesson: Lesson, { text }: TestReport): HTMLElement[] {
+  return text.warnings.map((line) => Object.assign(renderLine(lesson, line), { className: 'notice' }));
+}
 
 /** `failed` is the test to explain, if there is one. */
 export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOutcome): HTMLElement[] {
@@ -29,11 +35,11 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
       el('h2', {}, title),
       ...content,
       el('div', { class: 'details' }, ...paragraphs(text.details)),
-      ...paragraphs(text.warnings),
     );
+  const warnings = renderWarnings(lesson, report);
   const counts = el('div', { class: 'dim' }, ...paragraphs(text.counts));
-  if (outcome.trouble) return [card('The tests cannot run'), counts];
-  if (failed === undefined) return [...paragraphs(text.warnings), counts];
+  if (outcome.trouble) return [card('The tests cannot run'), ...warnings, counts];
+  if (failed === undefined) return [...warnings, counts];
 
   const { title, message = '', explanation } = failed;
   const parts = explanation
@@ -42,7 +48,7 @@ export function renderResult(lesson: Lesson, report: TestReport, failed?: TestOu
   const failure = card(failed.skipped ? `Skipped: ${title}` : headingOf(failed), ...parts);
   const events = historyButton(failed) || (hasEvents(failed) ? eventsButton(lesson, failed, replays) : '');
   failure.prepend(el('div', { class: 'failure-actions' }, sourceButton(lesson, failed), trafficButton(failed), events));
-  return [failure, counts];
+  return [...warnings, failure, counts];
 }
 
 function sourceButton(lesson: Lesson, test: TestOutcome): HTMLElement | string {
@@ -71,22 +77,33 @@ function eventsButton({ number }: Lesson, failed: TestOutcome, replays: Files): 
   return button('Show events', open, 'show-events');
 }
 
-/** A long list would crowd out the editor, so its earliest events open on request. */
-function renderGiven(given: readonly string[]): HTMLElement {
-  const items = given.map((event) => el('li', {}, event));
-  if (items.length <= MAX_GIVEN_ROWS) return el('ul', {}, ...items);
-  const start = given[0] === FURTHER_CASE ? 1 : 0;
-  const more = el('li');
-  const earlier = items.splice(start, items.length - MAX_GIVEN_ROWS + 1, more);
-  more.append(button(`Show ${earlier.length} earlier events`, () => more.replaceWith(...earlier), 'link'));
-  return el('ul', {}, ...items);
+/** Folds a failure's earliest events until its reason is in view, since the panel never grows by itself. */
+export function foldToFit(panel: HTMLElement): void {
+  const list = panel.querySelector('.given');
+  if (list === null) return;
+  const overflows = (): boolean =>
+    list.closest('dl')!.getBoundingClientRect().bottom + panel.scrollTop > panel.getBoundingClientRect().bottom;
+  const first = list.children[list.firstChild?.textContent === FURTHER_CASE ? 1 : 0];
+  if (first === undefined || list.children.length <= MIN_GIVEN_ROWS || !overflows()) return;
+  const earlier = [first];
+  const unfold = button('', () => more.replaceWith(...earlier), 'link');
+  const more = el('li', {}, unfold);
+  first.replaceWith(more);
+  do {
+    earlier.push(list.removeChild(more.nextElementSibling!));
+    unfold.textContent = `Show ${earlier.length} earlier events`;
+  } while (list.children.length > MIN_GIVEN_ROWS && overflows());
 }
 
 function renderExplanation({ given, did, expected, because, replay }: Explanation, replays: Files): HTMLElement {
   // Values on several lines may be aligned in columns.
   const values = (text: string): HTMLElement => el('dd', { class: text.includes('  ') ? 'columns' : '' }, text);
   const list = el('dl', { class: 'explanation' });
-  if (given !== undefined) list.append(el('dt', {}, 'Given'), el('dd', {}, renderGiven(given)));
+  if (given !== undefined)
+    list.append(
+      el('dt', {}, 'Given'),
+      el('dd', {}, el('ul', { class: 'given' }, ...given.map((event) => el('li', {}, event)))),
+    );
   list.append(el('dt', {}, 'Your code'), values(did), el('dt', {}, 'Expected'), values(expected));
   if (because !== undefined)
     list.append(

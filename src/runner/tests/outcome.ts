@@ -175,6 +175,12 @@ export function isWaiting(gaps: StepOutcome['gaps'], { failure }: TestOutcome): 
   return failure?.kind === 'todo' && gaps?.open.some(({ todo }) => failure.text.startsWith(todo)) === true;
 }
 
+/** Undefined once every gap is written. Until then, other code fills the open gaps, so a count of tests would flatter. */
+export function describeWritten({ gaps }: StepOutcome): string | undefined {
+  if (gaps === undefined || gaps.open.length === 0) return undefined;
+  return `${gaps.gaps.length - gaps.open.length} of ${gaps.gaps.length} written`;
+}
+
 /** The test to look at first. */
 export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
   const open = required(outcome).filter((test) => !test.passed && !isWaiting(outcome.gaps, test));

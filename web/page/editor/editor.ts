@@ -163,5 +163,8 @@ function scrollToCursor(): void {
 // The inspector that is now in front, if any, sets its own marks afterward.
 on('dockChanged', () => view.dispatch({ effects: setExecutedLines.of([]) }));
 
+// A learner who has scrolled has chosen what to look at.
+byId('editor').addEventListener('wheel', () => (isUnplaced = false), { passive: true });
+
 // The editor shrinks for the lab, and has no size while another pane is in front.
 new ResizeObserver(scrollToCursor).observe(byId('editor'));

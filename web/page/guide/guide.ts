@@ -5,7 +5,7 @@ import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { Lesson, TestReport } from '../../protocol.ts';
 import { byId, isShown } from '../dom.ts';
 import { on } from '../events.ts';
-import { enlargeGuide, selectPanel, sidePanel } from '../layout.ts';
+import { selectPanel, sidePanel } from '../layout.ts';
 import { partsOf, type Material } from './parts.ts';
 import { currentPhase, noteInVisit } from './visit.ts';
 import { isStarter, workOn } from '../store.ts';
@@ -44,7 +44,6 @@ export function setUpGuide(): void {
   on('movedOn', () => {
     const hadFocus = panel.contains(document.activeElement);
     render();
-    enlargeGuide(currentPhase().kind === 'experiment');
     panel.querySelector<HTMLElement>('.decision input')?.focus({ preventScroll: true });
     if (hadFocus && !panel.contains(document.activeElement)) (primaryButton() ?? panel).focus({ preventScroll: true });
   });
@@ -56,7 +55,6 @@ export function closeGuide(): void {
   clearTimeout(timer);
   isPending = false;
   isCoding = false;
-  enlargeGuide(false);
 }
 
 export function openGuide(lesson: Lesson): void {
@@ -115,7 +113,6 @@ function update(isFirst = false): void {
   const hasChanged = render();
   const isReplaceable = sidePanel() === 'hints' || (sidePanel() === 'lesson' && !byId('lesson').matches(':hover'));
   if (isFirstPass && isCoding && isReplaceable) selectPanel('guide');
-  if (isFirstPass && isCoding) enlargeGuide(true);
   markTab(hasChanged && !isFirst);
 }
 

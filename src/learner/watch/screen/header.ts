@@ -1,5 +1,5 @@
 import { fileOf, REQUIRED_STEPS } from '../../../course/content/steps.ts';
-import { isDone, required } from '../../../runner/tests/outcome.ts';
+import { describeWritten, isDone, required } from '../../../runner/tests/outcome.ts';
 import { join, line, widthOf, type Line } from '../../../terminal/line.ts';
 import { BUSY } from '../../../terminal/progress.ts';
 import { standingsOf, type Standing } from '../../model/standing.ts';
@@ -85,11 +85,10 @@ function statusOf(state: WatchState): Line {
   if (trouble?.promise) return line('uses a promise', 'bad');
   if (trouble?.inGrader) return line('fails in the grader', 'bad');
   if (trouble !== undefined) return line(trouble.stopped === true ? 'stopped' : 'failed to run', 'bad');
-  if (gaps !== undefined && gaps.open.length > 0) {
-    const written = gaps.gaps.length - gaps.open.length;
-    const count = `${written} of ${gaps.gaps.length} written`;
-    if (shownFailure(state) !== undefined) return line(`${count}, failing`, 'bad');
-    return line(count, written === 0 ? 'plain' : 'good');
+  const written = describeWritten(outcome);
+  if (written !== undefined) {
+    if (shownFailure(state) !== undefined) return line(`${written}, failing`, 'bad');
+    return line(written, gaps!.open.length === gaps!.gaps.length ? 'plain' : 'good');
   }
   const needed = required(outcome);
   if (isDone(outcome)) return line(`all ${needed.length} pass`, 'good');
