@@ -97,7 +97,7 @@ test.each([
   const layout = async () => Promise.all(['#editor', '#guide'].map((part) => fresh.locator(part).boundingBox()));
   await fresh.waitForSelector('#tests .primary');
   const before = await layout();
-  await replaceCode(fresh, mistakesOf(ROOT, ALL_STEPS[0]!)[0]!.source);
+  await replaceCode(fresh, mistakesOf(ROOT, ALL_STEPS[0]!)[0]!.source!);
   await fresh.waitForSelector('.failure');
   expect(await layout()).toEqual(before);
   await replaceCode(fresh, solutionOf(ROOT, ALL_STEPS[0]!));
