@@ -30,6 +30,7 @@ panel.element.className = 'card';
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
+  byId('room').classList.add('served');
   device = new Device({ load, save });
   on('resultsChanged', (lesson, outcome, gap) => {
     if (lesson === openLesson()) track(lesson, outcome, gap);
@@ -85,7 +86,7 @@ function render(label: string, content: () => Node[], isMember = false): void {
   if (`${isMember} ${label}` === shown) return;
   shown = `${isMember} ${label}`;
   const card = el('div', { class: 'card' }, ...content(), takeHomeNotice());
-  const toggle = button(label, () => setOpen(card.hidden === true), 'membership');
+  const toggle = button(label, () => setOpen(card.hidden === true));
   function setOpen(isOpen: boolean): void {
     card.hidden = !isOpen;
     toggle.ariaExpanded = String(isOpen);
