@@ -68,12 +68,14 @@ const screens = Number((await expectText('#tour-count', '1 of ')).split(' ').at(
 await run('matchMedia = () => ({ matches: true })');
 for (let number = 1; number <= screens; number++) {
   await expectText('#tour[data-state=ended] #tour-count', `${number} of `);
-  // The first press answers an attack or a decision that the reader has skipped.
+  // The first press answers an attack, a decision or the writes that the reader has skipped.
   const isDecision = await run('return document.querySelector("#tour .trial-goals") !== null');
   const isAttack = await run('return document.querySelector("#tour-guesses").textContent.includes("Crash")');
-  if (isDecision || isAttack) {
+  const isWrite = await run('return document.querySelector("#tour-guesses").textContent.includes("Pizza")');
+  if (isDecision || isAttack || isWrite) {
     await click('#tour-next');
-    await expectText('#tour[data-state=ended] #tour-outcome', isDecision ? 'meets the goals' : 'still reached');
+    const answer = isAttack ? 'still reached' : 'beats writer';
+    await expectText('#tour[data-state=ended] #tour-outcome', isDecision ? 'meets the goals' : answer);
   }
   if (number < screens) await click('#tour-next');
 }
