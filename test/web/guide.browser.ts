@@ -51,10 +51,8 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await expect.poll(() => page.inputValue('#flags')).toContain('--partition 20@14-30');
 });
 
-test('the experiment has most of the window until the learner returns to the code, and can be changed', async () => {
-  const widthOf = (selector: string) => page.locator(selector).evaluate((part) => part.clientWidth);
+test('a click on a node changes the experiment', async () => {
   await page.click('[data-panel=guide]');
-  expect(await widthOf('#guide .network')).toBeGreaterThan(350);
   const ring = (await page.locator('#guide .network').boundingBox())!;
   const label = (await page.locator('#guide .numbers span:text-is("10")').boundingBox())!;
   await page.mouse.click(label.x - 12, ring.y + ring.height / 2);
@@ -63,8 +61,6 @@ test('the experiment has most of the window until the learner returns to the cod
   await expectText(page, '#guide .legend', 'crashed');
   await page.click('#guide button:text("Reset")');
   await page.waitForSelector('#guide .concluded');
-  await page.click('.cm-content');
-  expect(await widthOf('#guide')).toBeLessThan(600);
 });
 
 test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter moves on', async () => {

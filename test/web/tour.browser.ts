@@ -74,7 +74,7 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     // The first press answers an attack or a decision that the reader has skipped.
     if (await page.isVisible('.trial-goals, button:text("Crash a node"), button:text("Pizza on 0")')) {
       await page.tap('#tour-next');
-      await expect.poll(() => page.innerText('#tour-outcome')).toMatch(/meets the goals|still reached/);
+      await expect.poll(() => page.innerText('#tour-outcome')).toMatch(/meets the goals|still reached|beats writer/);
       await reach(page, number);
     }
     await page.tap('#tour-next');

@@ -19,6 +19,10 @@ export interface Place {
 
 /** Default sizes, as a percentage of the parent. The lab's charts need more height than a test result. */
 const SIZES = { lesson: 44, result: 44, picture: 74 };
+/** A typical failure needs this height, so a short window starts with a larger result, up to `MAX_DEFAULT_RESULT`. */
+const RESULT_PIXELS = 250;
+const MAX_DEFAULT_RESULT = 54;
+const HEADER_PIXELS = 44;
 const MIN_SIZE = 15;
 const MAX_SIZE = 85;
 const KEY_STEP = 3;
@@ -38,6 +42,7 @@ export function setUpLayout(): void {
   }
   setUpSplitter(byId('split-lesson'), () => 'lesson');
   setUpSplitter(byId('split-result'), resultSize);
+  addEventListener('resize', applySizes);
   applySizes();
 }
 
@@ -100,9 +105,15 @@ function resultSize(): keyof typeof SIZES {
   return resultPanel === 'lab' && side !== 'events' ? 'picture' : 'result';
 }
 
+function defaultSize(name: keyof typeof SIZES): number {
+  if (name !== 'result') return SIZES[name];
+  const needed = Math.round((100 * RESULT_PIXELS) / (innerHeight - HEADER_PIXELS));
+  return Math.max(SIZES.result, Math.min(MAX_DEFAULT_RESULT, needed));
+}
+
 function sizeOf(name: keyof typeof SIZES): number {
   // Earlier versions stored one height for each panel beside the code.
-  return load(`size:${name}`, name === 'result' ? load('size:besideRun', SIZES.result) : SIZES[name]);
+  return load(`size:${name}`, name === 'result' ? load('size:besideRun', defaultSize(name)) : defaultSize(name));
 }
 
 function applySizes(): void {
@@ -127,7 +138,7 @@ function setUpSplitter(splitter: HTMLElement, name: () => keyof typeof SIZES): v
     const { left, bottom, width, height } = splitter.parentElement!.getBoundingClientRect();
     resize(100 * (isVertical ? (clientX - left) / width : (bottom - clientY) / height));
   };
-  splitter.ondblclick = () => resize(SIZES[name()]);
+  splitter.ondblclick = () => resize(defaultSize(name()));
   splitter.onkeydown = (event) => {
     const direction = (isVertical ? ['ArrowLeft', 'ArrowRight'] : ['ArrowDown', 'ArrowUp']).indexOf(event.key);
     if (direction === -1) return;

@@ -15,8 +15,8 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
 
-/** Fewer would leave only the last event. */
-const MIN_GIVEN_ROWS = 3;
+/** The link to the earlier events, and the last event. */
+const MIN_GIVEN_ROWS = 2;
 
 /** Advice that applies whatever the tests say, such as on a pasted function. */
 export function renderWarnings(lesson: Lesson, { text }: TestReport): HTMLElement[] {

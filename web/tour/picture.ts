@@ -166,15 +166,16 @@ export class TourPicture extends Picture {
       const { version, node: writer } = film!.scenario.writes[role]!;
       const { x, y } = toScreen(view, places[node]!);
       const top = places[node]!.y < 0 ? y - view.radius - 2.4 * size : y + view.radius + 1.2 * size;
+      const width = Math.min(1.4 * view.scale, 2 * Math.min(x, context.canvas.clientWidth - x) - 8);
       context.font = `bold ${1.15 * size}px system-ui, sans-serif`;
       context.fillStyle = color;
       const lost = film!.scenario.writes.findIndex((write, index) => write.node === node && index !== role);
       const isReplaced =
         lost !== -1 && this.#firstWriter === undefined && film!.scenario.writes[lost]!.round <= head.position;
-      context.fillText(isReplaced ? `${word} (was ${this.legend.get(lost)!.word})` : word, x, top, 1.4 * view.scale);
+      context.fillText(isReplaced ? `${word} (was ${this.legend.get(lost)!.word})` : word, x, top, width);
       context.font = `${size}px system-ui, sans-serif`;
       context.fillStyle = INK;
-      context.fillText(`version ${version}, writer ${this.#firstWriter ?? writer}`, x, top + 1.25 * size);
+      context.fillText(`version ${version}, writer ${this.#firstWriter ?? writer}`, x, top + 1.25 * size, width);
     }
     context.restore();
   }
