@@ -158,7 +158,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
 
   test('a listing is large, and its highlight follows the stops in both directions', async () => {
-    const page = await open('Addition 2: a live suspect refutes');
+    const page = await open('Addition 2: a suspect returns, and refutes');
     const highlighted = () => page.locator('section.present .highlighted').last().textContent();
     for (const [key, line] of [
       ['PageDown', "if (stateOf(id) !== 'alive') {"],
@@ -186,7 +186,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
 
   test('a long listing shrinks to fit its box', async () => {
-    const page = await open('Addition 2: a live suspect refutes');
+    const page = await open('Addition 2: a suspect returns, and refutes');
     const overflow = await page.$eval('.present .excerpt', (box: HTMLElement) => {
       const code = box.querySelector('code')!;
       code.innerHTML = code.innerHTML.repeat(4);
@@ -233,7 +233,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
 
   test.each([
     ['a walkthrough', 'Gossip is eventually consistent', '.row.current-fragment p'],
-    ['a simulation with a listing', 'Addition 2: a live suspect refutes', ':is(.said, .highlighted)'],
+    ['a simulation with a listing', 'Addition 2: a suspect returns, and refutes', ':is(.said, .highlighted)'],
   ])('opening, reloading and reopening the speaker view does not rewind %s', async (_, heading, selector) => {
     const page = await open(heading);
     const presses = (where: Page | Frame) => where.locator('section.present .fragment.visible').count();
