@@ -5,6 +5,7 @@ import { articles, lessons } from 'generated:page';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../protocol.ts';
+import { savePage } from './saved-page.ts';
 import { catchUp, reset, undo } from './actions.ts';
 import { closeFailureEvents } from './debugger/failure-events.ts';
 import { byId, closeDialog, onPress, showDialog } from './dom.ts';
@@ -191,6 +192,8 @@ function setUpToolbar(): void {
   byId('reset').onclick = () => reset(lesson!);
   byId('undo').onclick = undo;
   byId('download').onclick = download;
+  byId('save-page').onclick = savePage;
+  byId('go-home').onclick = () => location.assign('#home');
   onPress('document', showDocument);
   onRunShortcut(() => lesson && void runTests(lesson));
 }

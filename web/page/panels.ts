@@ -37,6 +37,7 @@ export function showStatus(text: string, style: 'good' | 'bad' | 'dim'): void {
 
 export function showNotice(...content: (string | Node)[]): void {
   byId('tests').prepend(el('p', { class: 'notice' }, ...content));
+  foldToFit(byId('tests'));
 }
 
 /** The likeliest cause of a failure goes above it. Other problems take one line until they are expanded. */

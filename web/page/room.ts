@@ -26,7 +26,6 @@ let failures = 0;
 let shown = '';
 const helpButton = button('I need help', () => setHelp(!device.badge.help));
 const panel = new NewsPanel((guess) => device.update({ guess }), { canHide: true });
-panel.element.className = 'card';
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
   if (location.pathname !== '/workshop') return;
@@ -91,9 +90,18 @@ function render(label: string, content: () => Node[], isMember = false): void {
     card.hidden = !isOpen;
     toggle.ariaExpanded = String(isOpen);
   }
-  card.append(button('Hide', () => setOpen(false), 'link'));
+  function close(): void {
+    setOpen(false);
+    toggle.focus();
+  }
+  card.append(button('Hide', close, 'link'));
+  byId('room').onkeydown = ({ key }) => {
+    if (key === 'Escape' && !card.hidden) close();
+  };
+  const hadFocus = byId('room').contains(document.activeElement);
   setOpen(!isMember);
   byId('room').replaceChildren(...(isMember ? [panel.element, helpButton] : []), toggle, card);
+  if (hadFocus) toggle.focus();
 }
 
 function takeHomeNotice(): HTMLElement {

@@ -15,9 +15,6 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton, openReplayEvents } from './lesson/commands.ts';
 import { showSource } from './lesson/markdown.ts';
 
-/** The link to the earlier events, and the last event. */
-const MIN_GIVEN_ROWS = 2;
-
 /** Advice that applies whatever the tests say, such as on a pasted function. */
 export function renderWarnings(lesson: Lesson, { text }: TestReport): HTMLElement[] {
   return text.warnings.map((line) => Object.assign(renderLine(lesson, line), { className: 'notice' }));
@@ -83,16 +80,27 @@ export function foldToFit(panel: HTMLElement): void {
   if (list === null) return;
   const overflows = (): boolean =>
     list.closest('dl')!.getBoundingClientRect().bottom + panel.scrollTop > panel.getBoundingClientRect().bottom;
-  const first = list.children[list.firstChild?.textContent === FURTHER_CASE ? 1 : 0];
-  if (first === undefined || list.children.length <= MIN_GIVEN_ROWS || !overflows()) return;
-  const earlier = [first];
-  const unfold = button('', () => more.replaceWith(...earlier), 'link');
-  const more = el('li', {}, unfold);
-  first.replaceWith(more);
-  do {
-    earlier.push(list.removeChild(more.nextElementSibling!));
-    unfold.textContent = `Show ${earlier.length} earlier events`;
-  } while (list.children.length > MIN_GIVEN_ROWS && overflows());
+  const events = [...list.querySelectorAll<HTMLElement>('li:not(.fold)')].filter(
+    (row) => row.textContent !== FURTHER_CASE,
+  );
+  // The link takes a row, so it saves nothing in place of one event.
+  if (events.length < 3 || !overflows()) return;
+  const unfold = button(
+    '',
+    () => {
+      for (const row of events) row.hidden = false;
+      fold.remove();
+    },
+    'link',
+  );
+  const fold = el('li', { class: 'fold' }, unfold);
+  list.querySelector('.fold')?.remove();
+  events[0]!.before(fold);
+  for (const row of events.slice(0, -1)) {
+    row.hidden = true;
+    unfold.textContent = `Show ${events.filter(({ hidden }) => hidden).length} earlier events`;
+    if (!overflows()) break;
+  }
 }
 
 function renderExplanation({ given, did, expected, because, replay }: Explanation, replays: Files): HTMLElement {

@@ -94,7 +94,6 @@ export class TourFigure {
     this.#cost.replaceChildren(...(hasCost ? [cost.label, el('i', { style: `--share: ${cost.share}` })] : []));
     this.element.classList.toggle('charted', 'chart' in screen.attributes);
     this.#round.hidden = 'untimed' in screen.attributes || screen.figures.length > 1;
-    this.#surface.canvas.ariaLabel = `A network of ${run.places.length} nodes`;
     this.element.classList.toggle('tappable', 'tap' in screen.attributes);
     this.element.classList.toggle('numbered', run.places.length <= NUMBERED);
     if (!isHeld) return this.#moveTo(prefersStillness() ? clip.end : clip.start);
@@ -203,6 +202,8 @@ export class TourFigure {
     const { screen, run, baseline, picture } = this.#shown;
     const { position } = run.head;
     this.#surface.paint((context, width, height) => picture.paint(context, width, height));
+    const description = [`A network of ${run.places.length} nodes`, ...picture.describeCards()];
+    this.#surface.canvas.ariaLabel = description.join('. ');
     const curves = 'chart' in screen.attributes ? this.#chart.paint(screen, run, baseline, picture.legend) : [];
     const traces = [...new Set(picture.traces().values())].map(({ word, color }) =>
       el('li', {}, el('span', { style: `color: ${color}` }, '•'), `inner dot: overwrote “${word}”`),

@@ -169,15 +169,30 @@ export class TourPicture extends Picture {
       const width = Math.min(1.4 * view.scale, 2 * Math.min(x, context.canvas.clientWidth - x) - 8);
       context.font = `bold ${1.15 * size}px system-ui, sans-serif`;
       context.fillStyle = color;
-      const lost = film!.scenario.writes.findIndex((write, index) => write.node === node && index !== role);
-      const isReplaced =
-        lost !== -1 && this.#firstWriter === undefined && film!.scenario.writes[lost]!.round <= head.position;
-      context.fillText(isReplaced ? `${word} (was ${this.legend.get(lost)!.word})` : word, x, top, width);
+      const lost = this.#firstWriter === undefined ? this.#replacedValue(node, role) : undefined;
+      context.fillText(lost === undefined ? word : `${word} (was ${this.legend.get(lost)!.word})`, x, top, width);
       context.font = `${size}px system-ui, sans-serif`;
       context.fillStyle = INK;
       context.fillText(`version ${version}, writer ${this.#firstWriter ?? writer}`, x, top + 1.25 * size, width);
     }
     context.restore();
+  }
+
+  /** The value that a node held before `current`. Its own write may have been replaced within one round. */
+  #replacedValue(node: number, current: number): number | undefined {
+    const { film, head } = this.#run;
+    const held = film!.frames.slice(0, Math.floor(head.position) + 1).map(({ cells }) => valueIn(cells[node]!));
+    const written = film!.scenario.writes.findIndex((write) => write.node === node && write.round <= head.position);
+    return [...held, written].find((value) => value !== -1 && value !== current);
+  }
+
+  /** What the cards say, for a screen reader. */
+  describeCards(): string[] {
+    return this.looksAt(this.#run.head.position).flatMap(({ role, word }, node) => {
+      if (!this.hasCards || typeof role !== 'number') return [];
+      const { version, node: writer } = this.#run.film!.scenario.writes[role]!;
+      return `Node ${node}: ${word}, version ${version}, writer ${this.#firstWriter ?? writer}`;
+    });
   }
 
   /** Names the partition, and keeps its line in view after it has healed. */

@@ -92,6 +92,7 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   if (figures[0]!.awaitsAttack) return figures[0]!.attack();
+  if (shown?.firstWriter !== undefined) return write(shown.firstWriter === 0 ? 1 : 0);
   if (shown !== undefined && awaitsWrites(shown)) return startWrites(shown.screen.options[0]!.value);
   const decision = shown?.screen.decision;
   if (
@@ -143,7 +144,8 @@ function labelWriters(): void {
 
 function replay(): void {
   const { screen, choice, value } = shown!;
-  if (screen.attributes.tap === 'crash') void play({ screen, choice, value, status: 'loading' });
+  if (screen.attributes.tap === 'crash' || awaitsWrites(shown!))
+    void play({ screen, choice, value, status: 'loading' });
   else figures[0]!.replay();
 }
 

@@ -28,7 +28,7 @@ export function describeFault({ sentence, place, failure }: RunFault): string {
     const lesson = step && lessonOf(step);
     const fix = lesson && adviceOnTodo(failure.text, readGaps(workOn(lesson).source, lesson.starter));
     if (fix !== undefined) return `This run stopped in step ${failure.step}. ${fix}`;
-    const advice = step?.optional ? 'Write it first.' : 'Finish it, or use Catch up.';
+    const advice = step?.optional ? 'Write it first.' : 'Finish it, or choose Catch up from the menu.';
     return `This run needs step ${failure.step}, which still has an open gap. ${advice}`;
   }
   return asSentence(place === undefined ? sentence : `${sentence} (${place})`);
