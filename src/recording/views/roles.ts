@@ -64,11 +64,11 @@ const MARKERS = {
 /** The second value is often the corrupt or conflicting one, so it must not be green. */
 const VALUE_MARKERS: readonly Marker[] = [
   { hue: 'orange', shape: 'disc', ascii: 'a' },
-  { hue: 'blue', shape: 'diamond', ascii: 'b' },
+  { hue: 'pink', shape: 'diamond', ascii: 'b' },
   { hue: 'violet', shape: 'triangle', ascii: 'c' },
   { hue: 'ink', shape: 'square', ascii: 'd' },
-  { hue: 'pink', shape: 'disc', ascii: 'e' },
-  { hue: 'violet', shape: 'diamond', ascii: 'f' },
+  { hue: 'violet', shape: 'disc', ascii: 'e' },
+  { hue: 'ink', shape: 'diamond', ascii: 'f' },
   { hue: 'orange', shape: 'triangle', ascii: 'g' },
   { hue: 'gray', shape: 'diamond', ascii: '+' },
 ];

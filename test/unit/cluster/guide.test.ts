@@ -56,8 +56,8 @@ test('the guide leads from a crash to the write that survives', () => {
   expect(after(PARTITION)).toContain('Press 2, then w, to write "b"');
   expect(after(write(2, 'b'), ...hold(B, 2, 3))).toContain('Press w to write "c"');
   expect(after(write(0, 'c'), ...hold(C, 0))).toContain('"b" v2 by 2 and "c" v2 by 0. Which survives?');
-  expect(screen(81, 10)).toMatch(/❖"c" v2 +◉"a" v1 +∎"b" v2 +∎"b" v2 *\n/);
-  expect(screen(100, 30).match(/[∎❖◉]"\w" v\d by \d|"\w" v\d by \d[∎❖◉]/g)).toHaveLength(4);
+  expect(screen(81, 10)).toMatch(/◭"c" v2 +◉"a" v1 +❖"b" v2 +❖"b" v2 *\n/);
+  expect(screen(100, 30).match(/[◭❖◉]"\w" v\d by \d|"\w" v\d by \d[◭❖◉]/g)).toHaveLength(4);
   expect(after({ do: 'heal' })).toContain('until they converge');
   expect(after(undefined, ...hold(B, 0, 1))).toBe(
     'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost. Press Enter.',
