@@ -5,6 +5,8 @@ declare module 'generated:page' {
   export const documents: import('./protocol.ts').Files;
   /** Worker scripts, gzipped and base64-encoded. */
   export const workers: Readonly<Record<'runner', string>>;
+  /** The workshop's version. */
+  export const release: string;
 }
 
 declare module 'generated:tour' {

@@ -12,6 +12,7 @@ import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { Refusal } from '../../src/platform/refusal.ts';
 import { UsageError } from '../../src/terminal/usage.ts';
+import { nextVersion, writeVersion } from './raise-version.ts';
 import { writeReleaseList } from './release-list.ts';
 
 const COPIES = 'src/cli/left-out';
@@ -31,9 +32,11 @@ function recordRelease(): void {
     throw new UsageError(`this copy has ${COURSE_FILE}, so it belongs to a course. A course needs no release`);
   }
   if (!existsSync(join(ROOT, '.git'))) throw new UsageError('a release is recorded in a Git clone');
+  const version = nextVersion(ROOT, process.argv[2]);
   validateCourse(ROOT);
   recordInterface();
 
+  writeVersion(ROOT, version);
   for (const step of ALL_STEPS) archiveSolution(ROOT, step);
   for (const name of repositoryFiles(ROOT).files.filter((each) => OMITTED_BY_NPM.test(each))) {
     replaceFile(join(ROOT, COPIES, `${name}.txt`), readFileSync(join(ROOT, name)));
@@ -45,7 +48,9 @@ function recordRelease(): void {
   const names = repositoryFiles(ROOT).files;
   writeReleaseList(ROOT, names);
   for (const name of added) console.log(`added ${name}`);
-  console.log(`Recorded ${names.length} files as the workshop's own, ${added.length} of them new. Review and commit.`);
+  console.log(
+    `Recorded version ${version} with ${names.length} files, ${added.length} of them new. Review and commit.`,
+  );
 }
 
 try {

@@ -8,6 +8,7 @@ import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { testedExports } from '../../src/course/content/test-files.ts';
 import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
 import type { Files } from '../protocol.ts';
 import {
@@ -46,7 +47,7 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
   );
   const script = await bundle('page/main.ts', {
     'generated:page':
-      dataModule({ workers: { runner } }) +
+      dataModule({ workers: { runner }, release: releaseOf(ROOT) }) +
       packedDataModule({
         lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
         articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),

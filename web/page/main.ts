@@ -1,11 +1,10 @@
 /** Starts the page, and opens whatever its address names. */
 // This import comes first, because it copies the document before other modules change it.
-import { restoreSavedWork } from './saved-page.ts';
+import { restoreSavedWork, savePage } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
 import { el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../protocol.ts';
-import { savePage } from './saved-page.ts';
 import { catchUp, reset, undo } from './actions.ts';
 import { closeFailureEvents } from './debugger/failure-events.ts';
 import { byId, closeDialog, onPress, showDialog } from './dom.ts';

@@ -1,7 +1,11 @@
 /** The header's menus. A button shows the elements that its `aria-controls` names, through the style sheet. */
+import { release } from 'generated:page';
+import { byId } from './dom.ts';
+
 const buttons = [...document.querySelectorAll<HTMLElement>('header button[aria-controls]')];
 
 export function setUpMenus(): void {
+  byId('release').textContent = `Version ${release}`;
   // Before the item's own handler, so that a dialog which it opens returns the focus to the menu's button.
   addEventListener('click', ({ target }) => toggle(target as Element), { capture: true });
   addEventListener('keydown', ({ key }) => {

@@ -10,6 +10,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NPM } from '../../platform/process/npm-command.js';
 import { removeFile } from '../../platform/fs/remove.js';
+import { releaseOf } from '../../platform/release.js';
 import { refusePath, refuseTempFolder } from './folders.js';
 import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isInstallIncomplete } from './native-binaries.js';
@@ -31,6 +32,11 @@ const MEGABYTE = 2 ** 20;
  * @property {string} found
  * @property {string} [remedy] what to do about it
  */
+
+/** @returns {Finding} */
+function workshop({ root }) {
+  return good('workshop', `version ${releaseOf(root)}`);
+}
 
 /** @returns {Finding} */
 function node({ node: version }) {
@@ -200,7 +206,7 @@ export async function examine(facts, flags, write) {
   const findings = [];
   // With broken settings, the tools would fail too, and blame the install.
   const installed = facts.spoiled === undefined ? [packages, tools] : [() => bad('settings', 'broken', facts.spoiled)];
-  for (const check of [node, npm, path, ...installed, terminal, symbols, writing, memory, port, sockets, clock]) findings.push(await check(facts));
+  for (const check of [workshop, node, npm, path, ...installed, terminal, symbols, writing, memory, port, sockets, clock]) findings.push(await check(facts));
   write(flags.includes('--json') ? `${JSON.stringify(findings, null, 2)}\n` : render(findings));
   return findings.some(({ state }) => state === 'bad') ? 1 : 0;
 }

@@ -85,6 +85,14 @@ test('it works from every folder, and needs no dashes', () => {
   expect(inStep.stdout).toContain('round 2:');
 });
 
+test('--version prints the version, and installs nothing', async () => {
+  const root = freshClone();
+  const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+  const { code, stdout, stderr } = await rumor(['--version'], npmThat(root, INSTALLS), root);
+  expect([code, stdout, stderr]).toEqual([0, `${version}\n`, '']);
+  expect(existsSync(join(root, 'node_modules'))).toBe(false);
+});
+
 test('what is missing is installed from the lock file, said in one line, once', async () => {
   const root = freshClone();
   const { stderr } = await rumor(['list'], npmThat(root, INSTALLS), root);

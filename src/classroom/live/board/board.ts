@@ -47,6 +47,8 @@ export interface StepTotal {
 }
 
 export interface BoardView {
+  /** The version of the instructor's workshop. The server adds it. */
+  readonly release?: string;
   readonly rows: readonly BoardRow[];
   /** Largest first. */
   readonly groups: readonly FailureGroup[];

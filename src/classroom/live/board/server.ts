@@ -1,4 +1,6 @@
 import { makeSecret } from '../../../cluster/invitation.ts';
+import { ROOT } from '../../../platform/fs/root.ts';
+import { releaseOf } from '../../../platform/release.js';
 import { buildBoardPages } from '../pages.ts';
 import { startWebServer, type Route } from '../web-server.ts';
 import type { ProgressBoard } from './board.ts';
@@ -12,10 +14,11 @@ export async function serveBoard(
   key: string = makeSecret(),
   preferredPort = 0,
 ): Promise<{ url: string; port: number; close(): Promise<void> }> {
+  const release = releaseOf(ROOT);
   const events: Route = {
     open(query, send) {
       if (!query.has(key)) return undefined;
-      const refresh = (): void => send(JSON.stringify(board.view()));
+      const refresh = (): void => send(JSON.stringify({ ...board.view(), release }));
       refresh();
       const timer = setInterval(refresh, REFRESH_INTERVAL);
       return () => clearInterval(timer);

@@ -15,7 +15,8 @@ const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
 const summary = document.getElementById('summary')!;
 let shownRequests = '';
 
-function render({ rows, groups, requests }: BoardView): void {
+function render({ rows, groups, requests, release }: BoardView): void {
+  setText(document.getElementById('release')!, `Version ${release}`);
   const needs = [...new Set(rows.map(({ need }) => need))];
   const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
   setText(summary, counts.join(' · ') || 'No learners have joined yet.');
