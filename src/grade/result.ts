@@ -103,6 +103,8 @@ export interface SubmissionResult {
   readonly system?: Lms;
   /** When it was handed in, or changed last. */
   readonly time?: string;
+  /** The version of the workshop that it came from, if the submission says so. */
+  readonly release?: string;
   /** Why it could not be graded at all. */
   readonly problem?: string;
   /** The text of all notes, joined. */

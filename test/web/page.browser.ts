@@ -220,7 +220,7 @@ test('helper files and step 09 survive Import and Download, and Undo removes the
   await choose(page, '#undo');
   await page.click('button:text-is("Restore")');
   unpackSteps(await downloadAs(page, 'cy'), join(folder, 'cy'));
-  expect(existsSync(join(folder, 'cy', 'steps', fileOf(CHALLENGE)))).toBe(false);
+  expect(readText(join(folder, 'cy'), `steps/${fileOf(CHALLENGE)}`)).toContain('TODO step 09');
 });
 
 test('stored code is not overwritten while its backup does not fit', async () => {

@@ -1,32 +1,36 @@
-/** Gives the same unusual files to the terminal, the browser edition and the grader. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+/** Gives the same unusual files to the terminal, to `hand-in` and `grade`, and to the page's editor and Download. */
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, inject, test } from 'vitest';
 import { gapNames } from '../../src/course/content/gap-functions.ts';
 import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
+import { zipEntries } from '../../src/grade/archives/zip.ts';
 import { createSandboxCheck } from '../../src/grade/hand-in/sandbox-check.ts';
 import { failureOf } from '../../src/grade/report/report.ts';
-import { isDoneHere } from '../../src/grade/result.ts';
-import { judge, setUp } from '../../src/grade/scoring/judge.ts';
+import { isDoneHere, type SubmissionResult } from '../../src/grade/result.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { releaseOf } from '../../src/platform/release.js';
 import { firstFailure, isCrash, isDone, type StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../src/runner/tests/runner.ts';
-import type { TestReport } from '../../web/protocol.ts';
-import { launch, startRunner } from './support.ts';
+import { Workshop } from '../journeys/workshop.ts';
+import { copyAsDownload } from '../unit/support/code-folder.ts';
+import { choose, launch, replaceCode } from './support.ts';
 
 const STEPS = ALL_STEPS.slice(0, 4);
 mkdirSync(join(ROOT, '.workshop'), { recursive: true });
 const folder = mkdtempSync(join(ROOT, '.workshop', 'verdict-'));
 const code = relative(ROOT, join(folder, 'steps'));
 const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
-const bench = await setUp(STEPS, { get: () => undefined, set: () => undefined });
+const copy = mkdtempSync(join(tmpdir(), 'rumor-verdict-'));
+copyAsDownload(copy);
+const workshop = new Workshop(copy);
 const browser = await launch();
-const call = await startRunner(browser);
 afterAll(async () => {
   await Promise.all([browser.close(), runner.close()]);
-  rmSync(folder, { recursive: true });
+  for (const each of [folder, copy]) rmSync(each, { recursive: true });
 });
 
 /** The starter, with this code in the named gaps. */
@@ -43,14 +47,51 @@ function verdictOf(outcome: StepOutcome) {
   return { isDone: isDone(outcome), cause: cause?.replace(`.workshop/${basename(folder)}/`, ''), line };
 }
 
+/** Types the file into the page, reads the result, and downloads the work as `zip`. */
+async function typeAndDownload(step: Step, source: string, zip: string) {
+  const page = await browser.newPage({ reducedMotion: 'reduce' });
+  const earlier = STEPS.slice(0, step.number - 1).map((each) => [
+    `rumor-has-it:steps/${fileOf(each)}`,
+    JSON.stringify({ version: 1, value: { source: solutionOf(ROOT, each) } }),
+  ]);
+  await page.addInitScript((items) => void Object.assign(localStorage, items), Object.fromEntries(earlier));
+  await page.goto(`${inject('page')}#${step.number}`);
+  await page.waitForSelector('#tests button:has-text("Go to line")');
+  await replaceCode(page, source);
+  await page.waitForSelector('#tests :is(.failure, .success)');
+  const isPassing = await page.isVisible('#tests .success');
+  const text = isPassing ? '' : await page.textContent('#tests .failure');
+  await choose(page, '#download');
+  await page.fill('dialog input', 'bea');
+  const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
+  await download.saveAs(zip);
+  await page.close();
+  return { isDone: isPassing, text: text! };
+}
+
+/** Hands the file in from both editions, and grades the two zips. */
+async function submit(step: Step, source: string) {
+  for (const each of STEPS) workshop.save(each, each === step ? source : solutionOf(ROOT, each));
+  const zips = ['ann.zip', 'bea.zip'].map((name) => join(workshop.root, name));
+  const steps = `--steps=${step.number}`;
+  const [page] = await Promise.all([typeAndDownload(step, source, zips[1]!), workshop.run('hand-in', 'ann', steps)]);
+  for (const zip of zips) {
+    const packed = zipEntries(readFileSync(zip)).find(({ name }) => name === `steps/${fileOf(step)}`);
+    expect(packed?.bytes(1e6).toString(), zip).toBe(source);
+  }
+  const report = await workshop.run('grade', ...zips, steps, '--json');
+  const [ann, bea] = (JSON.parse(report.stdout) as { submissions: SubmissionResult[] }).submissions;
+  expect([ann!.release, bea!.release]).toEqual([releaseOf(ROOT), releaseOf(ROOT)]);
+  expect([ann!.steps[0]!.state, bea!.steps[0]!.own]).toEqual(['graded', ann!.steps[0]!.own]);
+  return { page, own: ann!.steps[0]!.own };
+}
+
 async function verdictsOn(number: number, source: string) {
   const step = STEPS[number - 1]!;
-  const files = new Map(STEPS.map((each) => [fileOf(each), each === step ? source : solutionOf(ROOT, each)]));
+  const { page, own } = await submit(step, source);
+  const { text, place } = failureOf(own) ?? {};
   cpSync(join(ROOT, 'solutions'), join(ROOT, code), { recursive: true });
   writeFileSync(join(ROOT, code, fileOf(step)), source);
-  const pageFiles = Object.fromEntries([...files].map(([name, text]) => [`steps/${name}`, text]));
-  const { own } = (await judge({ ...bench, steps: [step] }, { name: 'ann', path: 'ann', files })).steps[0]!;
-  const { text, place } = failureOf(own) ?? {};
   const outcome = await runner.run(step);
   const failed = firstFailure(outcome);
   const terminal = verdictOf(outcome);
@@ -60,9 +101,14 @@ async function verdictsOn(number: number, source: string) {
   const cause = hasCrashed && text === `${first!.title}\n${first!.message}` ? terminal.cause : text;
   return {
     terminal,
-    browser: verdictOf((await call<TestReport>('test', pageFiles, number)).outcome),
+    browser: page,
     grader: { isDone: isDoneHere(own), cause, line: place && Number(place.split(':')[1]) },
   };
+}
+
+/** The page lays a message out differently, so only its letters and digits are compared. */
+function lettersOf(text: string): string {
+  return text.toLowerCase().replace(/[^a-z0-9]/g, '');
 }
 
 const markedLine = (source: string) =>
@@ -149,8 +195,12 @@ test.each([
   ['a fenced function', 3, written(3, { isNewer: `\`\`\`ts\n${WHOLE}\n\`\`\`` }), 'Delete lines'],
   ['a fenced body', 3, written(3, { isNewer: `\`\`\` // here\n${isNewer}\n\`\`\`` }), 'Markdown fence'],
 ])('%s gets one verdict, cause and line', async (_, step, source, cause) => {
-  const { terminal, ...others } = await verdictsOn(step, source);
-  expect.soft(others).toEqual({ browser: terminal, grader: terminal });
+  const { terminal, browser: inBrowser, grader } = await verdictsOn(step, source);
+  expect.soft(grader).toEqual(terminal);
+  expect.soft(inBrowser.isDone).toBe(terminal.isDone);
+  for (const line of terminal.cause?.split('\n') ?? [])
+    expect.soft(lettersOf(inBrowser.text)).toContain(lettersOf(line));
+  if (terminal.line !== undefined) expect.soft(inBrowser.text).toContain(`.ts:${terminal.line}`);
   expect(terminal).toEqual({
     isDone: !cause,
     cause: cause && expect.stringContaining(cause),
@@ -169,7 +219,10 @@ test.each([
   });
   expect(await verdictsOn(3, source)).toEqual({
     terminal: verdict('not in the sandbox'),
-    browser: verdict('The browser edition cannot run'),
+    browser: {
+      isDone: false,
+      text: expect.stringMatching(`The browser edition cannot run[^]*\\.ts:${markedLine(source)}`),
+    },
     grader: verdict(source.includes('node:os') ? 'node:os' : 'process'),
   });
 });
@@ -184,7 +237,7 @@ test.each([
     cause: expect.stringMatching(/^Syntax error: .*declared$/),
     line: markedLine(source),
   });
-  expect([inBrowser.cause, grader.cause]).toEqual([
+  expect([inBrowser.text, grader.cause]).toEqual([
     expect.stringContaining('declared'),
     expect.stringContaining('declared'),
   ]);

@@ -1,8 +1,8 @@
 /** Writes the zip format of `hand-in`. */
 import { strToU8, zipSync } from 'fflate';
-import { lessons } from 'generated:page';
+import { lessons, release } from 'generated:page';
 import { RECORD_FILE, serializeRecord, type StepRecord } from '../../src/course/content/submission-record.ts';
-import { allWork, isSubmitted, lessonAt } from './store.ts';
+import { allWork, lessonAt } from './store.ts';
 import { fileOf } from '../../src/course/content/steps.ts';
 
 export function exportZip(): Blob {
@@ -10,12 +10,11 @@ export function exportZip(): Blob {
   const record = new Map<string, StepRecord>();
   for (const [path, { source, ...history }] of Object.entries(allWork())) {
     const lesson = lessonAt(path);
-    if (lesson && !isSubmitted(lesson)) continue;
     files[path] = strToU8(source);
     if (lesson || history.caughtUp) record.set(path.slice('steps/'.length), history);
   }
   const released = lessons.filter(({ solution }) => solution !== undefined).map(fileOf);
   const solutions = lessons.some(({ isInCourse }) => isInCourse) ? released : undefined;
-  files[`steps/${RECORD_FILE}`] = strToU8(serializeRecord(record, { solutions }));
+  files[`steps/${RECORD_FILE}`] = strToU8(serializeRecord(record, { solutions, release }));
   return new Blob([new Uint8Array(zipSync(files))], { type: 'application/zip' });
 }

@@ -133,8 +133,8 @@ export function lessonAt(path: string): Lesson | undefined {
   return lessons.find((lesson) => lesson.path === path);
 }
 
-/** An optional step is part of the download only once it is started. */
-export function isSubmitted(lesson: Lesson): boolean {
+/** An optional step counts in the preview of the points only once it is started. */
+export function isPreviewed(lesson: Lesson): boolean {
   return lesson.optional !== true || workOn(lesson).source !== lesson.starter;
 }
 

@@ -7,7 +7,7 @@ import type { Files, IntakeApi, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
 import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDialog } from './dom.ts';
-import { currentFiles, isSubmitted, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
+import { currentFiles, isPreviewed, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';
@@ -33,7 +33,7 @@ export function download(): void {
     ({ file }) => `Your saved ${file} could not be read, so the zip contains what the editor shows instead.`,
   );
   const warnings = el('div', { role: 'status' });
-  const results = lessons.filter(isSubmitted).map((lesson) => ({ lesson, cell: el('span', { class: 'dim' }, '…') }));
+  const results = lessons.filter(isPreviewed).map((lesson) => ({ lesson, cell: el('span', { class: 'dim' }, '…') }));
   const rows = results.map(({ lesson, cell }) => [`${labelOf(lesson.number)} ${lesson.title}`, cell]);
   const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
   const command = el('pre', {}, 'node rumor update --from NAME.zip');

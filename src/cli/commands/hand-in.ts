@@ -48,11 +48,10 @@ export const handIn: Command = {
 };
 
 /** If the solutions were deleted by hand, the tests run as in the loop. */
-async function tellHowFar({ submission, sources }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
+async function tellHowFar({ submission }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
   if (canPreviewScore(due?.at(-1))) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    const previewed = due === undefined ? submission : { ...submission, files: sources };
-    for (const line of await previewScore(previewed, store, showTests, due)) process.stdout.write(`${line}\n`);
+    for (const line of await previewScore(submission, store, showTests, due)) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {
@@ -62,14 +61,15 @@ async function tellHowFar({ submission, sources }: HandIn, showTests: boolean, d
 
 const MOST_NAMES = 8;
 
-function told({ bytes, files, left, unread, submission }: HandIn): string[] {
+function told({ bytes, files, left, missing, submission }: HandIn): string[] {
   return [
     '',
     `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
-    ...(submission.record?.size || submission.solutions ? [`  steps/${RECORD_FILE} (any steps you caught up on, with your own attempts, and which solutions were released)`] : []),
+    `  steps/${RECORD_FILE} (the version, released solutions, and your attempts before any catch-up)`,
     ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
-    ...unread.map((each) => `Not included: steps/${printableName(each)}`),
+    ...[...(submission.unread ?? [])].map(([name, why]) => `Included, but the grader cannot score it: steps/${printableName(name)} ${why}`),
+    ...missing.map((name) => `Not included: steps/${name} is missing`),
     ...left.slice(0, MOST_NAMES).map((name) => `Not included: steps/${printableName(name)} (not part of any step)`),
     ...(left.length > MOST_NAMES ? [`Not included: ${left.length - MOST_NAMES} more such files`] : []),
     'Not included: anything outside steps/. The grader uses its own copy of the tests.',

@@ -19,6 +19,8 @@ interface RecordOptions {
   readonly tracked?: true;
   /** The step files whose solutions the student edition contained. A complete copy records none. */
   readonly solutions?: readonly string[] | undefined;
+  /** The version of the workshop that packed the submission. Version 0.1.0 neither writes nor reads it. */
+  readonly release?: string;
 }
 
 export function serializeRecord(record: SubmissionRecord, options: RecordOptions = {}): string {
@@ -44,6 +46,17 @@ export function solutionsIn(text: string): string[] | undefined {
   if (parseRecord(text) === undefined) return undefined;
   const { solutions } = JSON.parse(text) as { solutions?: unknown };
   return Array.isArray(solutions) ? solutions.filter((file) => typeof file === 'string') : undefined;
+}
+
+/** The workshop's version, from the text of a record or of the workshop's package.json. */
+export function releaseIn(text: string): string | undefined {
+  try {
+    const { name, version, release } = JSON.parse(text) as Record<string, unknown>;
+    const found = name === 'rumor-has-it' ? version : release;
+    return typeof found === 'string' && /^\d[\w.+-]{0,30}$/.test(found) ? found : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /**

@@ -24,8 +24,8 @@ export async function previewScore(
   showTests = false,
   due?: readonly Step[],
 ): Promise<string[]> {
-  const isSubmitted = (step: Step): boolean => submission.files.has(fileOf(step)) && canPreviewScore(step);
-  const previewed = due ?? ALL_STEPS.filter((step) => step.optional !== true || isSubmitted(step));
+  const isTried = (step: Step): boolean => isBegun(submission, step) && canPreviewScore(step);
+  const previewed = due ?? ALL_STEPS.filter((step) => step.optional !== true || isTried(step));
   const { steps, note } = await gradeSteps(submission, previewed, store);
   // A step that is not due may still be the reason why one that is due fails.
   const earlier = [...new Set(previewed.flatMap(dependenciesOf))].filter(
@@ -70,6 +70,11 @@ export async function previewScore(
   return lines;
 }
 
+function isBegun({ files, unread }: Submission, step: Step): boolean {
+  const source = files.get(fileOf(step));
+  return source === undefined ? unread?.has(fileOf(step)) === true : !knownStarters(ROOT, step).includes(source);
+}
+
 /** What is wrong with the step's tests, if that keeps them from judging the code. */
 function whyUnscored(step: Step, result: StepResult | undefined): string | undefined {
   if (result === undefined) return testProblems(ROOT, step).map(({ where, problem }) => `${where}: ${problem}`)[0];
@@ -87,9 +92,11 @@ function whyUnscored(step: Step, result: StepResult | undefined): string | undef
 async function gradeSteps(submission: Submission, wanted: readonly Step[], store: Store): Promise<SubmissionResult> {
   const steps = wanted.filter((step) => testProblems(ROOT, step).length === 0);
   const bench = await setUp(steps, store);
-  const isBegun = (step: Step): boolean =>
-    !knownStarters(ROOT, step).includes(submission.files.get(fileOf(step)) ?? '');
-  await addBaselines(bench, steps.filter(isBegun));
+  const isStarter = (step: Step): boolean => submission.files.has(fileOf(step)) && !isBegun(submission, step);
+  await addBaselines(
+    bench,
+    steps.filter((step) => !isStarter(step)),
+  );
   // Only what is in the archive counts.
   return judge(bench, { ...submission, others: [], note: undefined });
 }

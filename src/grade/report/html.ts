@@ -1,6 +1,6 @@
 import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
-import { mostPoints, notesOf, worthTelling, type Report } from './report.ts';
+import { describeReleases, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
@@ -37,7 +37,7 @@ export function renderHtml(report: Report): string {
     ...rows,
     '</tbody></table>',
     '<p class="off">c: caught up (reference solution). -: missing. =: unchanged starter. ' +
-      '!: refused. ?: cannot be scored.</p>',
+      `!: refused. ?: cannot be scored. ${escapeHtml(describeReleases(report))}</p>`,
     ...renderCommonFailures(report),
     ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
     ...renderScoring(report),

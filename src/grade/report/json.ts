@@ -1,5 +1,5 @@
 import { POINTS } from '../result.ts';
-import { firstFailure, mostPoints, type Report } from './report.ts';
+import { firstFailure, graderRelease, mostPoints, type Report } from './report.ts';
 
 /** Raised when a reader of the old shape would misread the new one. docs/grading-reference.md has the shape. */
 const VERSION = 1;
@@ -9,6 +9,7 @@ export function renderJson(report: Report): string {
   const shape = {
     schema: 'rumor-has-it/grade',
     version: VERSION,
+    release: graderRelease(report),
     node: process.version,
     pointsPerStep: POINTS,
     mostPoints: mostPoints(report),

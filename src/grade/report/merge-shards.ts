@@ -11,6 +11,8 @@ import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 /** The fields of the `--json` output that merging needs. */
 interface ShardReport {
   readonly schema?: string;
+  /** Version 0.1.0 did not write it. */
+  readonly release?: string;
   readonly steps: readonly { readonly number: number }[];
   readonly submissions: readonly SubmissionResult[];
   readonly passedOver?: readonly string[];
@@ -45,6 +47,7 @@ export function mergeShards(files: readonly string[]): Report {
     results,
     twins: findTwins(steps, results, fingerprintsOfSolutions(steps)),
     passedOver: first!.passedOver,
+    release: [...new Set(reports.map(({ release = '0.1.0' }) => release))].join(' and '),
   };
 }
 

@@ -2,6 +2,10 @@ import type { Step } from '../../course/content/steps.ts';
 import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
 import { reachedTodo } from '../scoring/rubric-score.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { releaseOf } from '../../platform/release.js';
+
+const MAX_NAMES = 5;
 
 /** A part of a class: one person in so many, beginning with the `index`th. */
 export interface Shard {
@@ -18,6 +22,26 @@ export interface Report {
   readonly passedOver?: readonly string[];
   /** Which part of the class this is, if it is not all of it. */
   readonly shard?: Shard;
+  /** The version of the workshop that graded, if it is not this one, as in merged shards. */
+  readonly release?: string;
+}
+
+export function graderRelease({ release }: Report): string {
+  return release ?? releaseOf(ROOT);
+}
+
+/** Names the grader's version, and the submissions that came from another. */
+export function describeReleases(report: Report): string {
+  const grader = graderRelease(report);
+  const others = new Map<string, string[]>();
+  for (const { name, release = grader } of report.results) {
+    if (release !== grader) others.set(release, [...(others.get(release) ?? []), name]);
+  }
+  const submitted = [...others].map(([release, names]) => {
+    const who = names.length > MAX_NAMES ? `${names.length} submissions` : names.join(', ');
+    return `Submitted from version ${release}: ${who}.`;
+  });
+  return [`Graded with version ${grader}.`, ...submitted].join(' ');
 }
 
 /** The most points a submission can get. */

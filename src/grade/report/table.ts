@@ -3,7 +3,7 @@ import { columnsOf, padTo } from '../../terminal/width.ts';
 import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
 import type { Twins } from '../scoring/same-files.ts';
 import { BASELINE_RULE, describePoints, explainScore, explainTests, isPartial, listTests } from './explain-score.ts';
-import { furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
+import { describeReleases, furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 
 const MOST_LINES = 6;
@@ -23,6 +23,7 @@ export function renderTable(report: Report, showTests = false): Line[] {
     ...rows.map((cells) => line(row(cells), cells.at(-1) === '' ? 'plain' : 'infective')),
     [],
     line(legend(report)),
+    line(describeReleases(report)),
     ...(passedOver.length === 0 ? [] : [line(`Skipped (not submissions): ${passedOver.map(listed).join(', ')}`)]),
     ...notes(report),
     ...failures(report),

@@ -95,7 +95,7 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   const titles = loaded.tests.filter(({ further, unscored }) => !further && !unscored).map(({ title }) => title);
   const count = gapsIn(starter).length;
   let correct: readonly GapState[] | undefined;
-  if (count === 1) correct = [];
+  if (count === 1) correct = candidates.length === 0 || (await isOnlyGapCalled(attempt, run)) ? [] : undefined;
   else if (solution !== undefined) correct = await findCorrectGaps({ ...attempt, solution, titles }, candidates, run);
   const throwing = candidates.filter((gap) => throwsIn(gap, attempt));
   const untested = correct === undefined ? without(candidates, throwing) : [];
@@ -110,6 +110,12 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
     gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
     ...((isMisplaced || (correct === undefined && candidates.length > 0)) && { atLeast: true }),
   };
+}
+
+/** Whether the tests get as far as a step's only gap. They do not if the file has lost its export, for example. */
+async function isOnlyGapCalled({ source, starter, gaps }: Unfinished, run: RunTests): Promise<boolean> {
+  const { tests, trouble } = await run(replaceGaps(source, gaps, starter));
+  return [...tests, trouble ?? {}].some(reachedTodo);
 }
 
 /** A lost brace or a half-typed helper is outside the markers, so this scores the marked code in a fresh starter. */

@@ -235,6 +235,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     id: submission.id,
     system: submission.system,
     time: submission.time,
+    release: submission.release,
     problem: submission.problem,
     ...noteFields(notes),
     steps,

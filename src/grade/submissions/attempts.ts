@@ -1,4 +1,5 @@
 /** Combines a learner's repeated or partial uploads. For each file, the latest version counts. */
+import { isUnwritten } from '../../course/content/gap-state.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { withoutExtension } from '../archives/limits.ts';
@@ -58,7 +59,12 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
   if (read.length === 0)
     throw unreadable.at(-1)?.error ?? new NoStepsError(failed.at(-1)?.error.message ?? NO_STEPS, others);
 
-  const sources = new Map(read.flatMap((each) => [...each.files.keys()].map((file) => [file, each])));
+  const sources = new Map<string, ReadAttempt>();
+  for (const each of read) {
+    for (const [file, text] of each.files) {
+      if (!sources.has(file) || !isUntriedOptional(file, text)) sources.set(file, each);
+    }
+  }
   const files = new Map([...sources].map(([file, source]) => [file, source.files.get(file)!]));
   const mayBeLost = unreadable.flatMap(({ name }) =>
     ALL_STEPS.map((step) => [fileOf(step), `may be in ${printableName(name)}`] as const),
@@ -75,7 +81,8 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
     read.flatMap((each) => [...(each.record ?? [])].filter(([file]) => sources.get(file) === each)),
   );
   const solutions = [...files.keys()].filter((file) => sources.get(file)!.solutions?.includes(file));
-  return { files, record, solutions, unread: new Map(unread), others, notes: [...new Set(notes)] };
+  const { release } = read.findLast((each) => each.release !== undefined) ?? {};
+  return { files, record, solutions, release, unread: new Map(unread), others, notes: [...new Set(notes)] };
 }
 
 function tryReading(attempt: Attempt): ReadAttempt | FailedAttempt {
@@ -96,6 +103,11 @@ function whyNotRead({ name, error }: FailedAttempt): string {
 }
 
 /** Exact duplicates of the graded attempt are not mentioned. */
+/** Every zip has the optional steps, but the learner may have done one elsewhere, and uploaded it earlier. */
+function isUntriedOptional(file: string, text: string): boolean {
+  return ALL_STEPS.some((step) => step.optional && fileOf(step) === file) && isUnwritten(text, text);
+}
+
 function describeUsedAttempts(
   read: readonly ReadAttempt[],
   used: ReadonlySet<ReadAttempt>,

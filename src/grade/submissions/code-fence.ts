@@ -1,4 +1,5 @@
 /** Reads code that was copied from a chat together with its Markdown fence, as CommonMark defines it. */
+import { gapsIn } from '../../course/content/gaps.ts';
 import { ALL_STEPS, exportsOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 
 /** A fence may be in a block quote or a list item. In a chat, it may also follow a colon. */
@@ -25,21 +26,23 @@ interface Block {
 
 /**
  * The fenced block that is `file`, such as `03-merge/merge.ts`, with its line numbers kept. Undefined if that is
- * ambiguous. Source code is returned as it is, even if a comment or a string contains a fence.
+ * ambiguous. Source code is returned as it is, even if a comment or a string contains a fence, or the learner has
+ * pasted one into a gap or a function.
  */
 export function withoutFence(text: string, file?: string): string | undefined {
   const lines = text.split(/(?<=\n|\r(?!\n))/);
   const first = lines.findIndex((line) => OPENING.test(line));
   if (first === -1) return text;
   const lead = OPENING.exec(lines[first]!)![0].replace(/[`~]/g, '');
-  if (endsInCommentOrString(lines.slice(0, first).join('') + lead)) return text;
+  const before = lines.slice(0, first).join('') + lead;
+  if (endsInCommentOrString(before) || gapsIn(before).at(-1)?.closed === false) return text;
 
   const { blocks, outside } = splitMessage(lines);
   if (blocks.length === 0) return START_OF_CODE.test(text) ? text : '';
   const step = ALL_STEPS.find((each) => fileOf(each) === file);
   const candidates = likelyFiles([...blocks, outside], step);
   // Without a fence around it, there is no telling where the code ends and the message begins.
-  if (candidates.includes(outside)) return undefined;
+  if (candidates.includes(outside)) return endsInBraces(before) ? text : undefined;
   if (new Set(candidates.map(({ code }) => code.trim())).size > 1) return undefined;
   const { start, code } = candidates[0] ?? blocks.sort((a, b) => b.code.length - a.code.length)[0]!;
   return '\n'.repeat(start) + code;
@@ -50,6 +53,12 @@ function endsInCommentOrString(text: string): boolean {
   if (start === -1) return false;
   // An open comment or string swallows one more character.
   return !`${text.slice(start)}\0`.replace(COMMENT_OR_STRING, '').endsWith('\0');
+}
+
+function endsInBraces(text: string): boolean {
+  const start = text.search(START_OF_CODE);
+  const code = start === -1 ? '' : text.slice(start).replace(COMMENT_OR_STRING, '');
+  return code.split('{').length > code.split('}').length;
 }
 
 /** The blocks that are not empty, and all the text around them. */

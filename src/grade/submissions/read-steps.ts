@@ -5,7 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
-import { parseRecord, RECORD_FILE, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { parseRecord, RECORD_FILE, releaseIn, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
 
 /** What one person wrote. */
@@ -20,6 +20,10 @@ export interface Steps {
   readonly record?: SubmissionRecord;
   /** The step files whose solutions the learner's student edition contained. */
   readonly solutions?: readonly string[];
+  /** The version of the workshop that the files came from. */
+  readonly release?: string;
+  /** The bytes of `files`, and of the unread ones, as they were sent. Absent if several uploads were combined. */
+  readonly originals?: ReadonlyMap<string, Buffer>;
 }
 
 /** A file in a hand-in that was not taken for a step, and could be their work. */
@@ -48,6 +52,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   if (special !== undefined) throw new IntakeError(`${special.entry.name} is a pipe or a device; a step file must be a file`);
   const unread = new Map<string, string>();
   const files = new Map<string, string>();
+  const originals = new Map<string, Buffer>();
   const named = new Set(found.map(({ name }) => name));
   const instead = [...near].filter(([name]) => !named.has(name));
   const importedBy = besideThem(found[0]?.root ?? '', named, other);
@@ -64,11 +69,10 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
     if (why !== undefined) unread.set(name, why);
     else if (code === undefined) unread.set(name, AMBIGUOUS);
     else if (isAnother(files.get(name), text)) unread.set(name, TWICE);
-    else {
-      files.set(name, text);
-      all.push(...importedBy(name, text));
-      checkCount(all.length);
-    }
+    else files.set(name, text);
+    if (typeof bytes !== 'string') originals.set(name, bytes);
+    all.push(...importedBy(name, text));
+    checkCount(all.length);
     left -= bytes.length;
     if (left < 0) throw new IntakeError(`its step files total more than ${megabytes(MOST_OF_A_PERSON)}; submit only the files the steps need`);
   }
@@ -80,7 +84,10 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   const recordText = (recordEntry && readRecord(recordEntry)) ?? '';
   const record = parseRecord(recordText);
   if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
-  return { files, unread, notes, record, solutions: solutionsIn(recordText) };
+  // A Git submission has no packed record, but comes with its package.json.
+  const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
+  const release = releaseIn((manifest && readRecord(manifest)) ?? '') ?? releaseIn(recordText);
+  return { files, unread, notes, record, solutions: solutionsIn(recordText), release, originals };
 }
 
 function readRecord(entry: Entry): string | undefined {

@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { CHALLENGE, fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { currentStarter } from '../../../../src/course/source/edition.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { archiveFor, packSteps } from '../../../../src/grade/hand-in/pack.ts';
 import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
 import { zipEntries } from '../../../../src/grade/archives/zip.ts';
@@ -47,7 +49,7 @@ describe('the archive that is handed in', () => {
     expect(one.bytes.equals(two.bytes)).toBe(true);
     expect(one.files).toEqual([FIRST, '02-push/größe.ts', SECOND]);
     expect(one.left).toEqual(['02-push/notes.md', 'todo.txt']);
-    expect(one.unread[0]).toBe('03-merge/merge.ts is missing');
+    expect(one.missing[0]).toBe('03-merge/merge.ts');
   });
 
   test('has what a step imports from beside the steps, and nothing else that lies there', () => {
@@ -65,9 +67,9 @@ describe('the archive that is handed in', () => {
   });
 
   test('has a file that is nearly called so, under the right name', () => {
-    const { files: names, unread } = packSteps(repository({ 'steps/02-push (1)/push.ts': 'x', 'steps/03-merge/merge.ts': 'x' }));
+    const { files: names, missing } = packSteps(repository({ 'steps/02-push (1)/push.ts': 'x', 'steps/03-merge/merge.ts': 'x' }));
     expect(names).toEqual([SECOND, '03-merge/merge.ts']);
-    expect(unread[0]).toBe(`${FIRST} is missing`);
+    expect(missing[0]).toBe(FIRST);
   });
 
   test('is refused in one sentence where the grader would refuse it', () => {
@@ -93,10 +95,45 @@ test('a name becomes the name of a file, or one sentence says why not', () => {
   }
 });
 
-test('a file in a code page is packed byte for byte', () => {
-  const bytes = Buffer.from('// \xef\xf0\xe8\xe2\xe5\xf2\r\n', 'latin1');
-  const [entry] = zipEntries(packSteps(repository({ [`steps/${FIRST}`]: bytes })).bytes);
-  expect(entry!.bytes(1000)).toEqual(bytes);
+const OWN = ownOf(STEPS[0]!);
+
+test.each([
+  ['a code page', Buffer.from('// \xef\xf0\xe8\xe2\xe5\xf2\r\n', 'latin1'), 'graded'],
+  ['UTF-16 with Windows line endings', Buffer.from(`\ufeff${OWN.replaceAll('\n', '\r\n')}`, 'utf16le'), 'graded'],
+  ['a message around a fence', Buffer.from(`Hi!\n~~~ts\n${OWN}~~~\n`), 'graded'],
+  ['a fence in a function', Buffer.from('export function selectPeers() {\n~~~ts\nreturn [];\n~~~\n}\n'), 'graded'],
+  ['a fenced block after the code', Buffer.from(`${OWN}~~~ts\nexport const size = 1;\n~~~\n`), 'unread'],
+  ['a web page', Buffer.from('<html>'), 'unread'],
+  ['binary data', Buffer.from([1, 2, 0, 3]), 'unread'],
+  ['nothing', Buffer.alloc(0), 'unread'],
+])('a file with %s is packed byte for byte, and is never missing', async (_, bytes, state) => {
+  const archive = join(folder, 'unusual.zip');
+  writeFileSync(archive, packSteps(repository({ [`steps/${FIRST}`]: bytes })).bytes);
+  expect(zipEntries(readFileSync(archive))[0]!.bytes(1e6)).toEqual(bytes);
+  const { steps, total } = await judge(await benchFor(1), [...takeIn(archive)][0]!);
+  expect([steps[0]!.state, total === null]).toEqual([state, state === 'unread']);
+});
+
+test('an untouched optional step is packed, but does not replace an earlier upload of that step', () => {
+  const name = fileOf(CHALLENGE);
+  const uploads = join(folder, 'uploads');
+  mkdirSync(uploads);
+  for (const [index, source] of ['// my protocol', currentStarter(ROOT, CHALLENGE)].entries()) {
+    const packed = packSteps(repository({ [`steps/${FIRST}`]: `// attempt ${index}`, [`steps/${name}`]: source }));
+    expect(packed.files).toContain(name);
+    writeFileSync(join(uploads, `ann (${index + 1}).zip`), packed.bytes);
+  }
+  const { files } = [...takeIn(uploads)][0]!;
+  expect(Object.fromEntries(files)).toEqual({ [FIRST]: '// attempt 1', [name]: '// my protocol' });
+});
+
+test('a zip and a checkout both name their version, and an invalid one is ignored', () => {
+  const releases = ['1.2.3', '=1+1'].flatMap((version) => {
+    const root = repository({ [`steps/${FIRST}`]: OWN, 'package.json': JSON.stringify({ name: 'rumor-has-it', version }) });
+    writeFileSync(`${root}.zip`, packSteps(root).bytes);
+    return [root, `${root}.zip`].map((path) => [...takeIn(path)][0]!.release);
+  });
+  expect(releases).toEqual(['1.2.3', '1.2.3', undefined, undefined]);
 });
 
 test('steps that are kept elsewhere, behind a link, are packed', () => {

@@ -16,6 +16,13 @@ describe('a name of somebody who wants more than a row', () => {
     expect(renderTable({ steps: [], results: [], twins }).map(textOf)).toContain('  01-peer-selection: "ann, bob", cid, "say \\"dee"');
   });
 
+  test('is listed with its version, if that differs from the grader\'s', () => {
+    const results = [{ ...named('ann'), release: '1.0.0' }, { ...named('bob'), release: '1.1.0' }, named('cid')];
+    expect(renderTable({ steps: [], results, twins: [], release: '1.1.0' }).map(textOf)).toContain(
+      'Graded with version 1.1.0. Submitted from version 1.0.0: ann.',
+    );
+  });
+
   test('is no formula in a spreadsheet, whatever its first sign is', () => {
     for (const name of ['=1', '+1', '-1', '@a', '＝1', '＋1', '－1', '＠a', '﹦1', ' =1', '\u200b=1', '\t1']) {
       expect(renderCsv({ steps: [], results: [named(name)], twins: [] }).split('\r\n')[1]).toMatch(/^"'/);

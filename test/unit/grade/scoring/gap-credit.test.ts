@@ -238,3 +238,13 @@ test('two gaps that divide their work differently from the solution are both cor
     .replace('else if (this.losesInterest', 'else if (++rumor.unnecessary && this.losesInterest');
   expect((await grade(4, source)).total).toBe(7.5);
 });
+
+test('the only gap of a step fails if the tests call it, and is not judged if they cannot', async () => {
+  const wrong = withTry(1, 'selectPeers', 'return [];');
+  const unexported = solutionOf(ALL_STEPS[0]!).replace('export const selectPeers', 'const selectPeers');
+  const runs = await Promise.all([wrong, unexported].map(async (each) => (await grade(1, each)).steps[0]!.reference));
+  expect(runs.map(({ gaps, atLeast }) => [gaps![0]!.state, atLeast])).toEqual([
+    ['failing', undefined],
+    ['written', true],
+  ]);
+});
