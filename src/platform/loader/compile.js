@@ -1,5 +1,5 @@
 // @ts-check
-/** Compiles one file. The workshop's own files are cached. Step code changes with every save, and is not. */
+/** Compiles one file. The workshop's own files are cached. Step code is kept only in memory. */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,6 +15,9 @@ const OPTIONS = /** @type {const} */ ({
   sourcesContent: false,
   logLevel: 'silent',
 });
+
+/** The latest compilation of each file that is not cached on disk. @type {Map<string, { source: string, compiled: string }>} */
+const recent = new Map();
 
 /** @param {string} url */
 export async function compile(url) {
@@ -42,8 +45,11 @@ function prepare(url) {
     const relative = JSON.stringify({ ...JSON.parse(map), sources: [encodeURIComponent(basename(file))] });
     const encoded = Buffer.from(relative).toString('base64');
     const compiled = `${code}//# sourceMappingURL=data:application/json;base64,${encoded}\n`;
-    if (entry !== undefined) writeEntry(entry, compiled);
+    if (entry === undefined) recent.set(file, { source, compiled });
+    else writeEntry(entry, compiled);
     return compiled;
   };
-  return { source, options, finish, cached: entry === undefined ? undefined : readEntry(entry) };
+  const latest = recent.get(file);
+  const remembered = latest?.source === source ? latest.compiled : undefined;
+  return { source, options, finish, cached: entry === undefined ? remembered : readEntry(entry) };
 }

@@ -48,7 +48,7 @@ export function resolve(specifier, context, nextResolve) {
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, nextLoad) {
   if (!needsCompiling(url)) return nextLoad(url, context);
-  return { format: 'module', source: await compile(url), shortCircuit: true };
+  return moduleOf(url, await compile(url));
 }
 
 /**
@@ -59,5 +59,15 @@ export async function load(url, context, nextLoad) {
  */
 export function loadSync(url, context, nextLoad) {
   if (!needsCompiling(url) || ![...context.conditions].includes('import')) return nextLoad(url);
-  return { format: 'module', source: compileSync(url), shortCircuit: true };
+  return moduleOf(url, compileSync(url));
+}
+
+/**
+ * Importing `file.ts?precompile` compiles the file ahead of time, and runs none of it.
+ * @param {string} url
+ * @param {string} source
+ * @returns {{ format: 'module', source: string, shortCircuit: true }}
+ */
+function moduleOf(url, source) {
+  return { format: 'module', source: url.endsWith('?precompile') ? '' : source, shortCircuit: true };
 }

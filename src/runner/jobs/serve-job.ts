@@ -9,8 +9,8 @@ const EXIT_GRACE_MS = 500;
 export interface ServeOptions {
   /** Without the watchdog, the job may take any amount of CPU time. */
   readonly watchdog?: boolean;
-  /** Runs in a spare process, before it accepts its request. */
-  readonly warmUp?: () => Promise<void>;
+  /** Runs in a spare process, before it serves its request. It should end soon after `isNeeded` turns true. */
+  readonly warmUp?: (isNeeded: () => boolean) => Promise<void>;
 }
 
 /** Answers one request from `runJob`, then exits. */
@@ -31,8 +31,12 @@ export function serveJob<J extends Job>(
       endSoon();
     });
   };
-  const ready = process.argv.at(-1) === SPARE ? warmUp?.() : undefined;
-  process.once('message', (request: J['request']) => void Promise.resolve(ready).then(() => respond(request)));
+  let isNeeded = false;
+  const ready = process.argv.at(-1) === SPARE ? warmUp?.(() => isNeeded) : undefined;
+  process.once('message', (request: J['request']) => {
+    isNeeded = true;
+    void Promise.resolve(ready).then(() => respond(request));
+  });
 }
 
 export function reportProgress<J extends Job>(progress: J['progress']): void {

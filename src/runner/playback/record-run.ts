@@ -28,7 +28,7 @@ export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'mo
   /** Loads published nodes that replace a withheld solution. */
   readonly loadDemo?: () => CreateNode;
   /** Called before the first round and after each one. Returning a fault stops the run. */
-  readonly onRound: (session: Session, round: number) => RunFault | void | Promise<void>;
+  readonly onRound: (session: Session, round: number) => RunFault | void | Promise<RunFault | void>;
 }
 
 export interface RunRecording extends Recording {

@@ -1,11 +1,16 @@
-import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { ALL_STEPS, fileOf, REQUIRED_STEPS, standardScenario } from '../../course/content/steps.ts';
 import type { CreateNode, Update } from '../../gossip/types.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import { packRecording } from '../../recording/packed-motion.ts';
+import type { RunFault } from '../jobs/job.ts';
 import { recordRun } from './record-run.ts';
 
 type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
-/** Sends everything to one random node. It stands in for step code, which a spare process must not read. */
+/** Sends everything to one random node. It stands in for step code, which a spare process must not run. */
 const createNode: CreateNode<Push> = ({ id, members, random }) => {
   const known = new Map<string, Update>();
   const write = (update: Update): void => void known.set(update.key, update);
@@ -23,11 +28,25 @@ const createNode: CreateNode<Push> = ({ id, members, random }) => {
   };
 };
 
-/** Records a few runs, so that V8 has compiled the simulator and the recorder before the learner waits for them. */
-export async function warmUp(): Promise<void> {
+/**
+ * Does ahead of time what the learner would otherwise wait for, until `isNeeded` says that the request has arrived.
+ * Compiling the steps takes longer than recording the first rounds, and a save changes only one of them. The sample
+ * runs make V8 compile the simulator and the recorder.
+ */
+export async function warmUp(isNeeded: () => boolean): Promise<void> {
+  const files = REQUIRED_STEPS.map((step) => pathToFileURL(join(ROOT, 'steps', fileOf(step))).href);
+  // A file that does not compile is reported when a run loads it.
+  await Promise.allSettled(files.map((file) => import(`${file}?precompile`)));
+  const onRound = async (_: unknown, round: number): Promise<RunFault | undefined> => {
+    // The request can arrive only while the event loop runs.
+    await nextTurn();
+    return isNeeded() ? { sentence: 'the warm-up was cut short', round } : undefined;
+  };
   for (const step of ALL_STEPS.slice(1, 5)) {
     const request = { step: step.number, code: '', scenario: standardScenario(step), trace: false };
     const loadDemo = (): CreateNode => createNode as CreateNode;
-    packRecording(await recordRun(request, { loadDemo, motion: 'outline', onRound: () => undefined }));
+    const recording = await recordRun(request, { loadDemo, motion: 'outline', onRound });
+    if (isNeeded()) return;
+    packRecording(recording);
   }
 }
