@@ -1,3 +1,4 @@
+// @ts-check
 // Plain JavaScript with imports from Node alone, since `--version` and `doctor` run before anything is installed.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

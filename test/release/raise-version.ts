@@ -8,7 +8,7 @@ const VERSION = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)$/;
 /** The lock file has the workshop's name and version twice. */
 const OWN_VERSION = /("name": "rumor-has-it",\s*"version": ")[^"]+/g;
 
-/** The next minor version, unless one is `wanted`. That may be the current one, to record an unpublished release again. */
+/** The next minor version, unless one is `wanted`. The current one records an unpublished release again. */
 export function nextVersion(root: string, wanted?: string): string {
   const current = releaseOf(root);
   const [major, minor] = current.split('.').map(Number);

@@ -76,7 +76,7 @@ async function commandProblem(text: string, scripts: Scripts, commands: Commands
   if (line.script !== undefined && !SHORT.includes(line.script) && script!.startsWith('node rumor ')) {
     return `names \`${text}\`; use \`${[script, ...line.args].join(' ')}\`, which works in every shell`;
   }
-  if (line.name === 'help') return undefined;
+  if (line.name === 'help' || line.name === '--version') return undefined;
   const load = Object.hasOwn(commands, line.name) ? commands[line.name] : undefined;
   if (load === undefined) return script === undefined ? `names \`${text}\`, but there is no command ${JSON.stringify(line.name)}` : undefined;
   try {

@@ -25,7 +25,7 @@ export interface Cue extends Pick<Row, 'isProblem' | 'round' | 'caption' | 'gaps
 const EVENT = /([\w-]+)(?: ([a-z]+))? (?:(\d+|all) to|at) (\d+|all)|fanout (\d+)/;
 const CUE = new RegExp(`^(problem, )?(skip to )?round (\\d+)(?:, (?:${EVENT.source}))?(?: \\(([\\w, ]+)\\))?: (.+)$`);
 
-/** The walkthroughs in a section of the deck. The first is the lesson's, so a `checked` one goes ahead of the others. */
+/** The walkthroughs in a section of the deck. The first is the lesson's, so a `checked` one goes first. */
 export function walkthroughsIn(markdown: string): Script[] {
   const scripts = [...markdown.matchAll(/<gossip-walkthrough( [^>]*)>([^<]*)</g)].map(([, tag, script]) => {
     const getAttribute = (name: string): string | null => {

@@ -6,6 +6,7 @@ import { APPLICATIONS_STEP, STEPS, type Step } from '../../course/content/steps.
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
+import { releaseOf } from '../../platform/release.js';
 import { recordAnimation } from './readme-results.ts';
 import { stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
@@ -109,6 +110,7 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
     write(
       'README.md',
       template('README.md')
+        .replace('{{release}}', releaseOf(root))
         .replace('{{whose}}', attribution(own, steps))
         .replace('{{applications}}', hasApplications ? '' : WITHOUT_APPLICATIONS),
     );

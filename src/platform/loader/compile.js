@@ -16,7 +16,10 @@ const OPTIONS = /** @type {const} */ ({
   logLevel: 'silent',
 });
 
-/** The latest compilation of each file that is not cached on disk. @type {Map<string, { source: string, compiled: string }>} */
+/**
+ * The latest compilation of each file that is not cached on disk.
+ * @type {Map<string, { source: string, compiled: string }>}
+ */
 const recent = new Map();
 
 /** @param {string} url */
