@@ -41,7 +41,7 @@ export interface Share {
 export interface GapResult {
   /** The enclosing function. */
   readonly name: string;
-  /** A `written` gap could not be judged, because the solution is withheld or code outside the gaps fails. */
+  /** A `written` gap could not be judged, as when the solution is withheld, or code outside the gaps fails. */
   readonly state: 'correct' | 'failing' | 'blocked' | 'written' | 'unwritten';
   /** The line of the leftover TODO in a `blocked` gap. */
   readonly line?: number;

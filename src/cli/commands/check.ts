@@ -11,7 +11,8 @@ import { readCourse } from '../../classroom/publish/course.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { readManifest } from '../../course/source/edition.ts';
+import { findPastedCode } from '../../course/content/pasted-code.ts';
+import { currentStarter, readManifest } from '../../course/source/edition.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
@@ -85,8 +86,12 @@ function readPastedFile(path: string): PastedFile | undefined {
     throw new UsageError(`${path}: expected the whole file of one step, with its header comment or under its file name, such as merge.ts`);
   }
   if (step === undefined) return undefined;
-  const code = withoutFence(decode(readFileSync(path)), fileOf(step));
-  if (code === undefined) throw new UsageError(`${path} ${AMBIGUOUS}`);
+  const text = decode(readFileSync(path));
+  const code = withoutFence(text, fileOf(step));
+  if (code === undefined) {
+    const pasted = findPastedCode(text, currentStarter(ROOT, step));
+    throw new UsageError(`${path} ${AMBIGUOUS}${pasted === undefined ? '' : `. If this is the file as saved: ${pasted.message}`}`);
+  }
   if (isExcerpt(step, code)) {
     const advice = `Ask for the whole file, or paste this part into a copy of steps/${fileOf(step)}`;
     throw new UsageError(`${path} has only part of step ${step.number}, such as a function or its body, and cannot run without the provided code. ${advice}`);

@@ -28,6 +28,10 @@ const MARKER = /^\s*\/\/ --- your code (?:starts|ends) here/;
 const MAX_USES_TRIED = 50;
 const MAX_LINES_NAMED = 12;
 
+export function hasFence(source: string): boolean {
+  return [FENCE, TRAILING_FENCE].some((fence) => linesMatching(blankComments(source), fence).length > 0);
+}
+
 export function findPastedCode(source: string, given: string): PastedCode | undefined {
   const code = blankText(source);
   const secondFile = findSecondFile(source, given);

@@ -4,8 +4,8 @@
  */
 import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { fillGaps, findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
-import { findPastedCode } from '../../course/content/pasted-code.ts';
-import { fileOf, kindOf, type Step } from '../../course/content/steps.ts';
+import { findPastedCode, hasFence } from '../../course/content/pasted-code.ts';
+import { ALL_STEPS, fileOf, kindOf, type Step } from '../../course/content/steps.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
 import { findCause, withTodoAdvice } from '../../runner/tests/verdict.ts';
 import { isDoneHere, mark, POINTS, shareOfPoints, type GapResult, type Marked, type RunResult } from '../result.ts';
@@ -59,9 +59,35 @@ export async function scoreAttempt(attempt: Attempt, run: RunTests): Promise<Mar
   };
   const { hasLevels, hasApplications } = kindOf(step);
   const hasGaps = gaps.length > 0 && (areAllFound || gapsIn(source).length > 0);
-  if (hasLevels || hasApplications || !hasGaps || result.points === POINTS || rubric.scored.length === 0) return result;
+  if (result.points === POINTS || rubric.scored.length === 0) return result;
   const unfinished = { ...attempt, starter, solution, gaps, asWritten };
-  return { ...result, ...(await creditGaps(unfinished, isBegun ? scored.points : 0, run)) };
+  let credit: Partial<Marked> = {};
+  if (hasLevels || hasApplications) credit = await creditWholeFile(unfinished, result, run);
+  else if (hasGaps) credit = await creditGaps(unfinished, isBegun ? scored.points : 0, run);
+  return withFencesUnjudged({ ...result, ...credit }, unfinished);
+}
+
+/** Code between Markdown fences never runs, and may be correct. */
+function withFencesUnjudged(result: Marked, { source, gaps }: Unfinished): Marked {
+  if (!hasFence(source)) return result;
+  const fenced = gaps.filter(({ start, end }) => hasFence(source.slice(start, end))).map(({ name }) => name);
+  const states = result.gaps?.map((gap): GapResult =>
+    gap.state === 'failing' && fenced.includes(gap.name) ? { ...gap, state: 'written' } : gap,
+  );
+  return { ...result, ...(states && { gaps: states }), atLeast: true };
+}
+
+/** Steps 09 and 10 have no shares per gap. Still, an application that does not compile must not cost the others. */
+async function creditWholeFile(attempt: Unfinished, result: Marked, run: RunTests): Promise<Partial<Marked>> {
+  const { step, source, starter, gaps, rubric, asWritten } = attempt;
+  const bound: Partial<Marked> = result.cause === undefined ? {} : { atLeast: true };
+  const passesAny = ({ tests }: RunResult): boolean => tests.some(({ passed }) => passed);
+  if (!kindOf(step).hasApplications || passesAny(asWritten)) return bound;
+  const keeping = (kept: readonly GapState[]): string => replaceGaps(source, without(gaps, kept), starter);
+  const tried = gaps.filter(({ hasWork }) => hasWork);
+  const working = await filterInTurn(tried, async (gap) => passesAny(await run(keeping([gap]))));
+  if (working.length === 0) return tried.length > 1 ? { atLeast: true } : bound;
+  return { ...bound, points: Math.min(MAX_PARTIAL_POINTS, mark(await run(keeping(working)), rubric).points) };
 }
 
 /** The same cause as in the terminal. The grader writes a location as text, and without `steps/`. */
@@ -84,13 +110,16 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   if (asWritten.trouble !== undefined && solution !== undefined && (await run(solution, [])).trouble) return {};
   const loaded = asWritten.trouble === undefined ? asWritten : mark(await loadWith([]), rubric);
   if (loaded.trouble !== undefined) {
-    const credit = loaded.trouble.isSyntax ? await creditInStarter(attempt, run) : {};
-    return credit.points === MAX_PARTIAL_POINTS ? credit : { ...credit, atLeast: true };
+    return asLowerBound(loaded.trouble.isSyntax ? await creditInStarter(attempt, run) : {});
   }
   const candidates = await filterInTurn(
     tried,
     async (gap) => gap.hasWork && (loaded === asWritten || (await loadWith([gap])).trouble === undefined),
   );
+
+  // After a lost closing brace, a gap seems to reach to the end of the file.
+  const marked =
+    asWritten.trouble?.isSyntax && candidates.length < tried.length ? await creditInStarter(attempt, run) : {};
 
   const titles = loaded.tests.filter(({ further, unscored }) => !further && !unscored).map(({ title }) => title);
   const count = gapsIn(starter).length;
@@ -98,18 +127,32 @@ async function creditGaps(attempt: Unfinished, rubricPoints: number, run: RunTes
   if (count === 1) correct = candidates.length === 0 || (await isOnlyGapCalled(attempt, run)) ? [] : undefined;
   else if (solution !== undefined) correct = await findCorrectGaps({ ...attempt, solution, titles }, candidates, run);
   const throwing = candidates.filter((gap) => throwsIn(gap, attempt));
-  const untested = correct === undefined ? without(candidates, throwing) : [];
+  const isHelperBroken = isInHelper(asWritten.trouble?.place);
+  const untested = [
+    ...(correct === undefined ? without(candidates, throwing) : []),
+    ...(isHelperBroken ? without(tried, candidates) : []),
+  ];
 
   // A preview without the solution leaves out the gaps that throw, so the grader must try that too.
   const kept = without(correct ?? untested, throwing);
   const withoutTries = await bestWithoutTries(attempt, kept, without(candidates, kept), run);
   const isMisplaced = (findPastedCode(source, starter)?.kind ?? 'in-gap') !== 'in-gap';
   const shares = shareOfPoints(correct?.length ?? 0, count);
+  const points = Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares));
+  if ((marked.points ?? 0) > points) return asLowerBound(marked);
   return {
-    points: Math.min(MAX_PARTIAL_POINTS, Math.max(rubricPoints, withoutTries, shares)),
+    points,
     gaps: gaps.map((gap) => resultOf(gap, correct ?? [], untested)),
-    ...((isMisplaced || (correct === undefined && candidates.length > 0)) && { atLeast: true }),
+    ...((isMisplaced || isHelperBroken || (correct === undefined && candidates.length > 0)) && { atLeast: true }),
   };
+}
+
+function asLowerBound(credit: Partial<Marked>): Partial<Marked> {
+  return credit.points === MAX_PARTIAL_POINTS ? credit : { ...credit, atLeast: true };
+}
+
+function isInHelper(place: string | undefined): boolean {
+  return place !== undefined && !ALL_STEPS.some((step) => place.startsWith(`${fileOf(step)}:`));
 }
 
 /** Whether the tests get as far as a step's only gap. They do not if the file has lost its export, for example. */

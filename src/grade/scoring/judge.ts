@@ -259,7 +259,7 @@ function borrowingNote(step: Step): Note {
 }
 
 function lowerBoundNotes(results: readonly StepResult[]): Note[] {
-  const reason = 'a change outside the gaps kept the grader from judging each gap';
+  const reason = 'the grader could not judge all of the code';
   return results
     .filter((result) => countedRun(result).atLeast && !result.inDoubt)
     .map((result) => ({

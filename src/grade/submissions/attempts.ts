@@ -102,12 +102,12 @@ function whyNotRead({ name, error }: FailedAttempt): string {
   return `${name} was not read: ${error.message}`;
 }
 
-/** Exact duplicates of the graded attempt are not mentioned. */
 /** Every zip has the optional steps, but the learner may have done one elsewhere, and uploaded it earlier. */
 function isUntriedOptional(file: string, text: string): boolean {
   return ALL_STEPS.some((step) => step.optional && fileOf(step) === file) && isUnwritten(text, text);
 }
 
+/** Exact duplicates of the graded attempt are not mentioned. */
 function describeUsedAttempts(
   read: readonly ReadAttempt[],
   used: ReadonlySet<ReadAttempt>,

@@ -42,7 +42,7 @@ export function withoutFence(text: string, file?: string): string | undefined {
   const step = ALL_STEPS.find((each) => fileOf(each) === file);
   const candidates = likelyFiles([...blocks, outside], step);
   // Without a fence around it, there is no telling where the code ends and the message begins.
-  if (candidates.includes(outside)) return endsInBraces(before) ? text : undefined;
+  if (candidates.includes(outside)) return step !== undefined && endsInBraces(before) ? text : undefined;
   if (new Set(candidates.map(({ code }) => code.trim())).size > 1) return undefined;
   const { start, code } = candidates[0] ?? blocks.sort((a, b) => b.code.length - a.code.length)[0]!;
   return '\n'.repeat(start) + code;

@@ -31,13 +31,13 @@ export function ownersOf(items: readonly Item[], missed: readonly MisnamedFile[]
   return [...owners, ...crowds.map((crowd) => told(crowd, most))];
 }
 
-/** Finds files that a step could import, and the submission's record, by their paths. Few have any, so nothing is sorted before it is asked for. */
+/** Finds files that a step could import, the submission's record and its package.json, by their paths. Few have any, so nothing is sorted before it is asked for. */
 function scriptsIn(items: readonly Item[]): (path: string) => Entry | undefined {
   let known: ReadonlyMap<string, Entry> | undefined;
   return (path) => {
     known ??= new Map(
       items
-        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || parts.at(-1) === RECORD_FILE) && isSeen(parts))
+        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || [RECORD_FILE, 'package.json'].includes(parts.at(-1)!)) && isSeen(parts))
         .map(({ parts, entry }) => [parts.join('/'), entry]),
     );
     return known.get(path);

@@ -14,7 +14,7 @@ import { scoreAttempt } from '../../../../src/grade/scoring/gap-credit.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { solutionOf, storeInMemory } from '../bench.ts';
 
-const bench = await setUp(ALL_STEPS.slice(0, 7), storeInMemory());
+const bench = await setUp(ALL_STEPS, storeInMemory());
 const MERGE = ALL_STEPS[2]!;
 
 /** The solution, with the TODO in the gaps that are named. */
@@ -246,5 +246,34 @@ test('the only gap of a step fails if the tests call it, and is not judged if th
   expect(runs.map(({ gaps, atLeast }) => [gaps![0]!.state, atLeast])).toEqual([
     ['failing', undefined],
     ['written', true],
+  ]);
+});
+
+test.each([
+  ['a fence in the only gap', 1, withTry(1, 'selectPeers', '~~~ts\nreturn [];\n~~~'), 0, true, ['written']],
+  ['a fence in one of two gaps', 3, withTry(3, 'merge', '~~~ts\nreturn [];\n~~~'), 6, true, ['correct', 'written']],
+  [
+    'a lost closing brace',
+    1,
+    solutionOf(ALL_STEPS[0]!).replace(/(ends here ---\n)\};/, '$1'),
+    9.9,
+    undefined,
+    ['correct'],
+  ],
+  [
+    'a lost export in step 09',
+    9,
+    solutionOf(ALL_STEPS[8]!).replace('export function createNode', 'function createNode'),
+    0,
+    true,
+    undefined,
+  ],
+  ['prose in one application', 10, withTry(10, 'createCart', 'Here is the cart'), 6.6, undefined, undefined],
+])('%s is not a silent zero', async (_, number, source, points, atLeast, states) => {
+  const { reference } = (await grade(number, source)).steps[0]!;
+  expect([reference.points, reference.atLeast, reference.gaps?.map(({ state }) => state)]).toEqual([
+    points,
+    atLeast,
+    states,
   ]);
 });
