@@ -112,7 +112,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await whereToVote.waitFor();
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
   expect(await learner.locator('#editor').boundingBox()).toEqual(editor);
-  expect(poll.x + poll.width).toBeLessThan(editor!.x);
+  expect(poll.y).toBeGreaterThan(editor!.y + editor!.height);
   await expect.poll(() => readRoomFile(terminal(), 'news')?.question).toBeDefined();
   writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
   await projector.locator('#voted', { hasText: '1' }).waitFor();
