@@ -2,14 +2,14 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileOf, REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { takeIn } from '../../../src/grade/submissions/take-in.ts';
 import { rumorHere, withoutBusy } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
 
 test('hand-in tests what was begun, packs the steps into the folder where it is typed, and says so', () => {
   const root = workshopCopy();
-  const first = fileOf(REQUIRED_STEPS[0]!);
+  const first = fileOf(ALL_STEPS[0]!);
   const solution = readFileSync(join(root, 'solutions', first), 'utf8');
   writeFileSync(join(root, 'steps', first), solution.replaceAll('chosen', 'picked'));
   const cwd = join(root, 'else where');
@@ -22,7 +22,7 @@ test('hand-in tests what was begun, packs the steps into the folder where it is 
   expect(stdout).toContain(`Submit this file: ${join(cwd, 'Ann Müller.zip')}\n`);
   const [handedIn] = [...takeIn(join(cwd, 'Ann Müller.zip'))];
   expect(handedIn).toMatchObject({ name: 'Ann Müller' });
-  expect([...handedIn!.files.keys()]).toEqual(REQUIRED_STEPS.map(fileOf));
+  expect([...handedIn!.files.keys()]).toEqual(ALL_STEPS.map(fileOf));
 });
 
 test.each([
