@@ -90,7 +90,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     await page.goto(`${inject('deck')}?view=print&path=all`);
     await page.waitForSelector('body[data-printable]');
     await settled(page);
-    expect(await page.locator('gossip-walkthrough .head').count()).toBe(11);
+    expect(await page.locator('gossip-walkthrough .head').count()).toBe(12);
     for (const selector of ['.row p', '.row:last-child .scene', '.pair .said']) {
       expect(await page.locator(`${selector}:visible`).count()).toBe(await page.locator(selector).count());
     }
