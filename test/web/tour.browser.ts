@@ -139,6 +139,9 @@ test('Next finishes a running picture first, and an open menu keeps the arrow ke
     buttons.forEach((each) => (each as HTMLElement).click()),
   );
   await expectText(page, '#tour-result', 'You crashed 1 node. The news reached 99 of the other 99.');
+  expect(await page.isEnabled('#tour-guesses button')).toBe(false);
+  await page.tap('#tour-replay');
+  await expect.poll(() => page.isEnabled('#tour-guesses button')).toBe(true);
   await page.press('#tour-menu summary', 'Enter');
   await page.keyboard.press('ArrowDown');
   expect(await page.innerText(':focus')).toBe('A rumor');

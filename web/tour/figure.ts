@@ -85,6 +85,10 @@ export class TourFigure {
     return this.#shown?.screen.attributes.tap === 'crash' && this.#shown.attacker === undefined;
   }
 
+  get isAttackOver(): boolean {
+    return this.#shown?.attacker === 'reader' && this.result !== undefined;
+  }
+
   show(subject: Subject): void {
     const { screen, figure, run, cost, isHeld, onChange } = subject;
     const clip = clipOf(screen, run);

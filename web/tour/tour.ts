@@ -36,6 +36,7 @@ interface Showing {
 const figures = [new TourFigure(), new TourFigure()];
 const menu = byId<HTMLDetailsElement>('tour-menu');
 const slider = byId<HTMLInputElement>('tour-slider');
+const crashButton = button('Crash a node that has heard', () => figures[0]!.crash());
 const choices = new Map<Screen, string | undefined>();
 let shown: Showing | undefined;
 
@@ -214,7 +215,7 @@ function showText(screen: Screen, previous: Screen | undefined): void {
   byId('tour-guesses').replaceChildren(
     ...Array.from({ length: writers }, (_, node) => button('', () => write(node))),
     ...guesses.map((guess, index) => button(guess.text, () => move(1, String(index)))),
-    ...(attributes.tap === 'crash' ? [button('Crash a node that has heard', () => figures[0]!.crash())] : []),
+    ...(attributes.tap === 'crash' ? [crashButton] : []),
   );
   byId('tour-decision').hidden = options.length === 0 || writers > 0;
   byId('tour-trials').replaceChildren(...(decision ? [trialsOf(decision).goals] : []));
@@ -282,7 +283,9 @@ async function showFigures(showing: Showing, seed?: number): Promise<void> {
 
 function showOutcome(): void {
   const { screen, status } = shown!;
-  const { result, isPlaying } = figures[0]!;
+  const { result, isPlaying, isAttackOver } = figures[0]!;
+  // Unlike `disabled`, this keeps the keyboard's focus.
+  crashButton.ariaDisabled = String(isAttackOver);
   const isCounting = screen.decision !== undefined && result === undefined;
   const verdict = verdictOn(shown!, result !== undefined);
   const activity = isPlaying || isCounting ? 'playing' : 'ended';
