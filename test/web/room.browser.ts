@@ -113,6 +113,10 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
   expect(await learner.locator('#editor').boundingBox()).toEqual(editor);
   expect(poll.y).toBeGreaterThan(editor!.y + editor!.height);
+  await learner.getByRole('button', { name: 'Hide' }).press('Enter');
+  expect(await learner.innerText(':focus')).toBe('Show the poll');
+  await learner.keyboard.press('Enter');
+  await learner.getByRole('group', { name: 'Poll' }).waitFor();
   await expect.poll(() => readRoomFile(terminal(), 'news')?.question).toBeDefined();
   writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
   await projector.locator('#voted', { hasText: '1' }).waitFor();

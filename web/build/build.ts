@@ -34,7 +34,7 @@ export interface BuildOptions {
 }
 
 const FIRST_STYLES = ['base', 'layout', 'prose', 'simulation', 'welcome', 'tour'];
-const WORKSHOP_STYLES = ['editor', 'inspector', 'diagrams', 'guide', 'incident'];
+const WORKSHOP_STYLES = ['editor', 'inspector', 'diagrams', 'guide', 'incident', 'room'];
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {

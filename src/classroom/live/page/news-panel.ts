@@ -33,8 +33,18 @@ export class NewsPanel {
     const title = headline === undefined ? [] : [el('b', { class: 'headline' }, headline)];
     const parts = [...title, ...lines].flatMap((part) => [part, ' ']);
     const content = question === undefined ? el('div', { class: 'news' }, ...parts) : this.#poll(question);
-    if (this.#canHide && content.hasChildNodes()) content.append(button('Hide', () => content.remove(), 'link'));
+    if (this.#canHide && content.hasChildNodes()) {
+      const label = question === undefined ? 'Show the message' : 'Show the poll';
+      const show = button(label, () => this.#replaceWith(content), 'folded');
+      content.append(button('Hide', () => this.#replaceWith(show), 'link'));
+    }
     this.element.replaceChildren(content);
+  }
+
+  #replaceWith(content: HTMLElement): void {
+    const hadFocus = this.element.contains(document.activeElement);
+    this.element.replaceChildren(content);
+    if (hadFocus) this.element.querySelector('button')!.focus();
   }
 
   #poll(question: Question): HTMLElement {
