@@ -1,7 +1,8 @@
 import { posix } from 'node:path';
-import { stop, transform, type TransformOptions, type TransformResult } from 'esbuild';
+import type { TransformFailure } from 'esbuild';
 import { megabytes, MOST_FILE, MOST_OF_A_PERSON } from '../archives/limits.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
+import { CompilerCrash, transformAlone } from './private-compiler.ts';
 
 /** A stranger's module, ready for a realm. */
 export interface Compiled {
@@ -69,8 +70,9 @@ export async function compileModule(name: string, source: string, globals: Recor
     if (code.length > MOST_COMPILED) return throwing('RangeError', `steps/${name} compiles to more than ${megabytes(MOST_COMPILED)}`);
     return { code, map };
   } catch (error) {
-    const { errors } = error as Complaint;
-    if (errors === undefined) return { ...throwing('SyntaxError', 'this is not valid TypeScript: the compiler crashed or timed out'), tooMuch: true };
+    if (error instanceof CompilerCrash) return { ...throwing('SyntaxError', `this is not valid TypeScript: ${error.message}`), tooMuch: true };
+    const { errors } = error as Partial<TransformFailure>;
+    if (errors === undefined) throw error;
     const { text, location } = errors[0] ?? { text: 'the compiler rejected it', location: null };
     const where = location === null ? '' : ` (steps/${name}:${location.line})`;
     const what = /^<{7} /m.test(source) ? `this ${CONFLICT}` : text.startsWith('Top-level await') ? TOP_LEVEL_AWAIT : `this is not valid TypeScript: ${text}`;
@@ -97,40 +99,5 @@ function placeOf(name: string): Record<string, string> {
   };
 }
 
-/** What esbuild says about code that it cannot read. When it has come to its own end, it lists no errors. */
-interface Complaint {
-  readonly errors?: readonly { text: string; location: { line: number } | null }[];
-}
-
 /** What a file may come to when it is compiled. The longest solution comes to some 10 kB. */
 const MOST_COMPILED = 4 * MOST_FILE;
-
-/** What the compiler may take for a file, in milliseconds. The longest solution takes a few. */
-const PATIENCE = 10_000;
-
-let before: Promise<unknown> = Promise.resolve();
-
-/**
- * Compiles one file after the other. A file that is nested deeply can end the compiler, or keep it busy for
- * hours, and it is one compiler for all: so it must be known which file that was, and there must be a new
- * compiler for the next one.
- */
-function transformAlone(source: string, options: TransformOptions): Promise<TransformResult> {
-  const turn = before.then(() => inTime(transform(source, options)));
-  before = turn.catch((error: Complaint) => (error.errors === undefined ? stop() : undefined));
-  return turn;
-}
-
-async function inTime<T>(work: Promise<T>): Promise<T> {
-  let timer: NodeJS.Timeout | undefined;
-  let left = PATIENCE;
-  // We count the seconds one by one, so that a pause of the grader counts as only one.
-  const late = new Promise<never>((_, reject) => {
-    timer = setInterval(() => (left -= 1000) <= 0 && reject(new Error('too late')), 1000);
-  });
-  try {
-    return await Promise.race([work, late]);
-  } finally {
-    clearInterval(timer);
-  }
-}

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, test } from 'vitest';
+import { transform } from 'esbuild';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { compileModule } from '../../../../src/grade/sandbox/compile.ts';
 import { normalised } from '../../../../src/grade/scoring/same-files.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -22,6 +23,24 @@ test('files that end the compiler end it for nobody else, and cost as much as tw
   const [theirs, others] = JSON.parse(stdout) as [unknown[], unknown[]];
   expect(theirs).toEqual([true, 'crashed or timed out', true, 'crashed or timed out', ...Array.from({ length: 7 }, () => 'earlier files exceeded')]);
   expect(others).toEqual([true, true]);
+});
+
+test('a slow start is not blamed on the file, and a file that times out leaves other builds alone', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  // Compiling takes several turns of the event loop, and none passes while this advances the clock.
+  const compileFor = async (seconds: number): Promise<string> => {
+    const compiled = compileModule('02-push/push.ts', 'export const answer: number = 42;');
+    while (vi.getTimerCount() === 0) await Promise.resolve();
+    vi.advanceTimersByTime(1000 * seconds);
+    return (await compiled).code;
+  };
+  await compileFor(0);
+  const unrelated = transform('const unrelated: number = 1;', { loader: 'ts' });
+  expect(await compileFor(10)).toContain('crashed or timed out');
+  expect((await unrelated).code).toContain('unrelated = 1');
+  await expect(compileFor(120)).rejects.toThrow('the compiler did not respond within 120 s');
+  expect(await compileFor(119)).toContain('answer = 42');
 });
 
 test('a small file that becomes a large one is worth nothing, and costs nothing', async () => {
