@@ -37,6 +37,8 @@ Examples:
   node rumor ui --api.port 51300   use another port
 `;
 
+const UNFINISHED = 'The command ended before it had finished, so its output is incomplete. Run it again.';
+
 /** These always need Vitest, which loads faster before the module hooks are registered. */
 const RUN_TESTS = ['hand-in', 'check', 'verify'];
 
@@ -51,6 +53,15 @@ const EVERYDAY = [...BUNDLED, 'undo', 'help'];
 
 /** @param {readonly string[]} argv */
 export async function launch(argv) {
+  // Node exits with code 0 once its event loop is empty, even if a promise is still pending.
+  const reportUnfinished = () => tell(UNFINISHED);
+  process.once('beforeExit', reportUnfinished);
+  await runCommand(argv);
+  process.off('beforeExit', reportUnfinished);
+}
+
+/** @param {readonly string[]} argv */
+async function runCommand(argv) {
   const [command = 'start', ...rest] = argv;
   if (command === 'doctor') return (await import('./bootstrap/doctor.js')).main(rest);
   if (argv.slice(0, 2).includes('ui') && argv.some((word) => ['help', '--help', '-h'].includes(word))) {

@@ -7,16 +7,20 @@ import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { transform } from 'esbuild';
 import { expect, onTestFinished, test } from 'vitest';
+import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
 import { NPM } from '../../../src/platform/process/npm-command.js';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { rumor, ROOT, withoutBusy } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
 
+/** TypeScript cannot be loaded before the packages are installed, so the launcher needs only these files. */
+const LAUNCHER = filesBelow(join(ROOT, 'src')).filter((name) => name.endsWith('.js')).map((name) => `src/${name}`);
+
 /** A clone in which nothing is installed. */
 function freshClone(): string {
   const root = temporaryFolder();
-  for (const part of ['rumor.js', 'src', 'package.json', 'package-lock.json', 'tsconfig.json', '.npmrc']) {
-    cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  for (const part of ['rumor.js', ...LAUNCHER, 'src/cli/cli.ts', 'package.json', 'package-lock.json', 'tsconfig.json', '.npmrc']) {
+    cpSync(join(ROOT, part), join(root, part));
   }
   return root;
 }
@@ -486,4 +490,11 @@ test.each(['merge.ts', '02-push/merge.ts'])('a step that was moved to %s is name
   renameSync(join(root, 'steps', '03-merge', 'merge.ts'), join(root, 'steps', moved));
   expect((await rumor(['step', '3'], {}, root)).stderr).toContain(`found ${moved}`);
   expect((await rumor(['reset', '3'], {}, root)).stderr).toContain(`but ${moved} exists: move it back`);
+});
+
+test('a command that is left waiting with nothing to do is an error', async () => {
+  const root = workshopCopy();
+  const command = "export const reset = { name: 'reset', usage: '', flags: {}, run: () => new Promise(() => {}) };";
+  writeFileSync(join(root, 'src/cli/commands/reset.ts'), command);
+  expect(await rumor(['reset'], {}, root)).toMatchObject({ code: 1, stderr: expect.stringContaining('before it had finished') });
 });
