@@ -4,6 +4,8 @@ import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.t
 import type { Table } from './tables.ts';
 
 export interface SizingQuestion {
+  /** The release record keeps each question's number under this name. */
+  readonly name: string;
   readonly text: string;
   /** The answers that count as right, both included. */
   readonly range: readonly [number, number];
@@ -60,6 +62,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
   const ceiling = (BANDWIDTH - idle) / (busy - idle);
   return [
     {
+      name: 'write ceiling',
       text:
         `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one ` +
         `write per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
@@ -70,6 +73,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       measure: () => ladder(NODES),
     },
     {
+      name: 'write ceiling after doubling',
       text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
       range: [0.4 * ceiling, 1.1 * ceiling],
       working:
@@ -94,6 +98,7 @@ function memberlistQuestions(): SizingQuestion[] {
   const ceiling = budget / (copies * UPDATE_BYTES);
   return [
     {
+      name: 'memberlist spread',
       text:
         `Now size ${members} members with memberlist's defaults. Each gossips to ${peers} peers every ` +
         `${interval} s. About how many seconds does an update take to reach all of them?`,
@@ -104,6 +109,7 @@ function memberlistQuestions(): SizingQuestion[] {
         `that is ${rounded(spread)} s.`,
     },
     {
+      name: 'memberlist timeout',
       text:
         `memberlist waits ${suspicionMult} probe intervals of 1 s for a refutation in a cluster of 10, and scales ` +
         `that by log10 of the size. How many seconds does it wait with ${members} members?`,
@@ -113,6 +119,7 @@ function memberlistQuestions(): SizingQuestion[] {
         'no other member confirms lasts six times as long.',
     },
     {
+      name: 'memberlist ceiling',
       text:
         `A member sends at most ${peers} packets of ${packet} bytes every ${interval} s, and sends each update ` +
         `${copies} times at this size. How many ${UPDATE_BYTES}-byte writes per second can the whole cluster take?`,

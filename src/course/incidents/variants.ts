@@ -40,6 +40,7 @@ export function withSwap(incident: Incident, swap: Swap | undefined): Incident {
     diagnosis: { ...incident.diagnosis, culprit: swap[1] },
     remedies: incident.remedies.map((each) => ({
       ...each,
+      title: rename(each.title),
       outcome: each.outcome.map(rename),
       conditions: claimsOf(each),
     })),

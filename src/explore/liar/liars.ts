@@ -172,8 +172,19 @@ export function liarsOf({ number }: Step): readonly Liar[] {
   return LIARS[number] ?? [];
 }
 
-/** A step's multiple-choice answers, sorted alphabetically so that their order gives nothing away. */
+/** The letter of each liar, in the order above. Worksheets quote them, so rewording a description must not move one. */
+const LETTERS: Readonly<Record<number, string>> = {
+  1: 'cbda',
+  2: 'acbd',
+  3: 'dbca',
+  4: 'cadb',
+  5: 'cadb',
+  6: 'abdc',
+  7: 'abdc',
+};
+
+/** A step's multiple-choice answers. */
 export function choicesOf(step: Step): { readonly letter: string; readonly liar: Liar }[] {
-  const sorted = liarsOf(step).toSorted((one, other) => (one.description < other.description ? -1 : 1));
-  return sorted.map((liar, i) => ({ letter: 'abcd'[i]!, liar }));
+  const choices = liarsOf(step).map((liar, index) => ({ letter: LETTERS[step.number]![index]!, liar }));
+  return choices.sort((one, other) => one.letter.localeCompare(other.letter));
 }

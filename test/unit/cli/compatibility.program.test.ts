@@ -13,6 +13,7 @@ import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { treeWith } from '../authoring/verify/copied-tree.ts';
 import { ROOT, rumor, rumorHere, type Finished } from '../support/cli.ts';
 import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
+import { acceptedValues } from './accepted-values.ts';
 import { commandsAndFlags, exportedNames, keysIn, membersIn, scripts, slideAttributes } from './public-interface.ts';
 
 const RECORD = 'test/release/public-interface.txt';
@@ -40,6 +41,7 @@ function submissions(): string {
 /** The keys of a result that takes minutes to produce, or that few inputs have, are read from its types. */
 const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
   command: commandsAndFlags,
+  value: acceptedValues,
   script: scripts,
   export: exportedNames,
   member: () => [

@@ -36,6 +36,14 @@ test('says so and runs the reference when the code avoids the symptom', async ()
   expect(stdout).toMatch(/^Your code avoids this symptom[^]*Reference solution[^]*on "active"[^]*This fails/);
 });
 
+test.each([
+  ['1', 5],
+  ['3', 11],
+])('remedy b of incident 3 erases a healthy node in variant %s', async (variant, node) => {
+  const { stdout } = await rumorHere(['incident', '3', '--remedy', 'b', '--variant', variant, '--plain']);
+  expect(stdout).toMatch(new RegExp(`on "active"[^]*Erase node ${node} before[^]*This fails. Node ${node} returns`));
+});
+
 test('reports code that throws', async () => {
   const { code, stderr } = await rumorHere([
     'incident',

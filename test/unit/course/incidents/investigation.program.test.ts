@@ -62,7 +62,7 @@ test('a remedy acts on the named node, and only a tried one has figures', async 
   const erase = investigation.attempt.incident.remedies[2]!;
   expect((await investigation.tryRemedy(erase, 5))!.figures[0]).toBe('active');
   expect((await investigation.tryRemedy(erase, 11))!.figures[0]).toBe('none');
-  expect(investigation.comparison().rows.map(([, figure]) => figure)).toEqual(['active', '?', '?', 'none']);
+  expect(investigation.comparison().rows.map(([, figure]) => figure)).toEqual(['active', '?', '?', 'none', '?']);
 });
 
 test('without the reference, a later variant gives way to the published one', async () => {
