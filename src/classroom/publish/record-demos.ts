@@ -17,9 +17,11 @@ import {
 import { readerOf } from '../../course/content/test-files.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
 import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { demoFile, recordNodes } from '../../course/source/recorded-nodes.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -31,6 +33,9 @@ import { observationFile, planRun } from '../../course/incidents/queries.ts';
 import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
 import { decisionsOf, experimentsOf, isDecision } from '../../course/content/experiments.ts';
+
+/** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
+type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
 
 /** Its imports include the simulator and the recorder. */
 const THIS_FILE = 'src/classroom/publish/record-demos.ts';
@@ -54,12 +59,12 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
     ...run,
     file: demoFile(run.step, run.scenario),
   }));
-  const read = readerOf(ROOT);
+  const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
   const decisions = decisionsOf(ROOT);
   const shown = runsIn(parseTour(readText(ROOT, TOUR_FILE), decisions));
   for (const step of REQUIRED_STEPS.filter(({ number }) => number > released && number in decisions)) {
-    shown.push(...(await recordTrials(step, decisions[step.number]!, read, demos)));
+    shown.push(...(await recordTrials(step, decisions[step.number]!, recordDemo, demos)));
   }
   const tourRuns = shown.map((settings) => ({
     step: ALL_STEPS[settings.step - 1]!,
@@ -69,11 +74,11 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
     // The recording of an overload takes megabytes, so only its evidence and figures are published.
     if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
-    demos.set(file, await recordDemo(step, scenario, read, (createNode) => recordNodes(scenario, createNode)));
+    demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
   }
   for (const run of incidentQueries().map(planRun)) {
     if (run.step.number <= released) continue;
-    demos.set(observationFile(run), await recordDemo(run.step, run, read, (createNode) => observeRun(run, createNode)));
+    demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
   }
   return demos;
 }
@@ -90,12 +95,12 @@ function incidentQueries(): Query[] {
 async function recordTrials(
   step: Step,
   decision: Decision,
-  read: FileReader,
+  recordDemo: Recorder,
   demos: Map<string, Buffer>,
 ): Promise<Settings[]> {
   const trials = new Trials(decision);
   for (const { value } of decision.options) {
-    const packed = await recordDemo(step, [decision, value], read, (createNode) =>
+    const packed = await recordDemo(step, [decision, value], (createNode) =>
       Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
     );
     demos.set(trialsFile(decision, value), packed);
@@ -105,21 +110,31 @@ async function recordTrials(
 }
 
 /** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */
-async function recordDemo(
-  step: Step,
-  input: object,
-  read: FileReader,
-  record: (createNode: CreateNode) => unknown,
-): Promise<Buffer> {
-  const solution = importGraph([`solutions/${fileOf(step)}`], read, () => true);
-  const sources = [...solution.files, ...importGraph([THIS_FILE], read, () => true).files];
-  const entry = entryFor([JSON.stringify(input), ...sources.map(([name, text]) => `${name}\0${text}`)], 'txt');
-  const cached = solution.isComplete ? readEntry(entry) : undefined;
-  if (cached !== undefined) return Buffer.from(cached, 'base64');
-  const createNode = await loadCode(join(ROOT, 'solutions'), step);
-  const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9 });
-  writeEntry(entry, demo.toString('base64'));
-  return demo;
+function cachedRecorder(): Recorder {
+  const read = readerOf(ROOT);
+  const engine = checksum(Buffer.from(JSON.stringify([...importGraph([THIS_FILE], read, () => true).files])));
+  const fingerprints = new Map<Step, string | undefined>();
+  return async (step, input, record) => {
+    if (!fingerprints.has(step)) fingerprints.set(step, fingerprintOf(step, read));
+    const solution = fingerprints.get(step);
+    const entry = entryFor([engine, solution ?? '', JSON.stringify(input)], 'txt');
+    const cached = solution === undefined ? undefined : readEntry(entry);
+    if (cached !== undefined) return Buffer.from(cached, 'base64');
+    const createNode = await loadCode(join(ROOT, 'solutions'), step);
+    const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9 });
+    writeEntry(entry, demo.toString('base64'));
+    return demo;
+  };
+}
+
+/** Ignores comments, whose correction changes no run. Undefined if the solution's imports cannot be followed. */
+function fingerprintOf(step: Step, read: FileReader): string | undefined {
+  const { files, isComplete } = importGraph([`solutions/${fileOf(step)}`], read, () => true);
+  const code = [...files].map(([name, text = '']) => [
+    name,
+    tryTransform(text, { minifyWhitespace: true }).code ?? text,
+  ]);
+  return isComplete ? checksum(Buffer.from(JSON.stringify(code))) : undefined;
 }
 
 function commandsIn(page: string): string[] {

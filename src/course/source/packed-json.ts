@@ -4,7 +4,7 @@
  */
 
 /** A string is an index into the table. An array starts with the index of its property names, or of `null`. */
-type PackedValue = number | boolean | null | string | PackedValue[];
+export type PackedValue = number | boolean | null | string | PackedValue[];
 
 export interface PackedJson {
   /** The JSON of each distinct string, update and list of property names. */
@@ -12,26 +12,48 @@ export interface PackedJson {
   readonly root: PackedValue;
 }
 
-export function packJson(data: unknown): PackedJson {
-  const indexes = new Map<string, number>();
+/** Packs values as they occur, so that they need not be copied first. */
+export class JsonPacker {
+  readonly #indexes = new Map<string, number>();
+  /** Most values are one of a few strings or have one of a few shapes, and stringifying them each time is slow. */
+  readonly #strings = new Map<string, string>();
+  readonly #shapes = new Map<string, number>();
+  readonly #array = this.#intern(null);
 
-  function intern(value: unknown): number {
-    const text = JSON.stringify(value);
-    if (!indexes.has(text)) indexes.set(text, indexes.size);
-    return indexes.get(text)!;
-  }
-
-  function pack(value: unknown): PackedValue {
-    if (typeof value === 'string') return String(intern(value));
+  pack(value: unknown): PackedValue {
+    if (typeof value === 'string') return this.#packString(value);
     if (typeof value !== 'object' || value === null) return value as PackedValue;
-    if (Array.isArray(value)) return [intern(null), ...value.map(pack)];
-    if ('key' in value) return String(intern(value));
-    const entries = Object.entries(value).filter(([, field]) => field !== undefined);
-    return [intern(entries.map(([name]) => name)), ...entries.map(([, field]) => pack(field))];
+    if (Array.isArray(value)) return this.arrayOf(value.map((each) => this.pack(each)));
+    if ('key' in value) return String(this.#intern(value));
+    const fields = value as Record<string, unknown>;
+    const names = Object.keys(fields).filter((name) => fields[name] !== undefined);
+    return [this.#shapeOf(names), ...names.map((name) => this.pack(fields[name]))];
   }
 
-  const root = pack(data);
-  return { table: [...indexes.keys()], root };
+  arrayOf(packed: readonly PackedValue[]): PackedValue {
+    return [this.#array, ...packed];
+  }
+
+  finish(root: PackedValue): PackedJson {
+    return { table: [...this.#indexes.keys()], root };
+  }
+
+  #packString(text: string): string {
+    if (!this.#strings.has(text)) this.#strings.set(text, String(this.#intern(text)));
+    return this.#strings.get(text)!;
+  }
+
+  #shapeOf(names: readonly string[]): number {
+    const shape = names.join('\0');
+    if (!this.#shapes.has(shape)) this.#shapes.set(shape, this.#intern(names));
+    return this.#shapes.get(shape)!;
+  }
+
+  #intern(value: unknown): number {
+    const text = JSON.stringify(value);
+    if (!this.#indexes.has(text)) this.#indexes.set(text, this.#indexes.size);
+    return this.#indexes.get(text)!;
+  }
 }
 
 /** As with `JSON.parse`, no two parts of the result share an object. */

@@ -10,7 +10,7 @@ import { Simulation } from '../../sim/simulate.ts';
 import { writtenKeys } from '../../sim/steady-writes.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './edition.ts';
-import { packJson, unpackJson, type PackedJson } from './packed-json.ts';
+import { JsonPacker, unpackJson, type PackedJson, type PackedValue } from './packed-json.ts';
 
 /** What one call returned, and the visible state that it changed. */
 interface Call {
@@ -42,25 +42,26 @@ export function demoFile(step: Step, scenario: Scenario): string {
 }
 
 export function recordNodes(scenario: Scenario, createNode: CreateNode): PackedJson {
-  const recording: Call[][] = [];
+  const packer = new JsonPacker();
+  const recording: PackedValue[][] = [];
   const keys = writtenKeys(scenario);
   const simulation = new Simulation(scenario, (setup) => {
-    const calls: Call[] = [];
+    const calls: PackedValue[] = [];
     recording.push(calls);
-    return recordingNode(createNode(setup), keys, calls);
+    return recordingNode(createNode(setup), keys, (call) => calls.push(packer.pack(call)));
   });
   while (!simulation.quiet && simulation.round < scenario.rounds) simulation.playRound();
-  return packJson(recording);
+  return packer.finish(packer.arrayOf(recording.map((calls) => packer.arrayOf(calls))));
 }
 
 function recordingNode(
   node: GossipNode,
   scriptedKeys: readonly string[],
-  calls: Call[],
+  onCall: (call: Call) => void,
 ): GossipNode & Pick<StoringNode, 'forget'> {
   const seen = new Map<string, { update: Update | undefined; isHot: boolean }>();
   const keys = new Set(scriptedKeys);
-  let lastBeliefs = '';
+  let lastBeliefs: Call['beliefs'];
 
   function note(effects: Effect[] = []): void {
     for (const { key } of (node as Partial<StoringNode>).readAll?.() ?? []) keys.add(key);
@@ -73,15 +74,15 @@ function recordingNode(
       seen.set(key, { update, isHot });
       stored.push([key, update ?? null, isHot]);
     }
-    const beliefs = node.beliefs && [...node.beliefs];
-    const text = JSON.stringify(beliefs) ?? '';
-    calls.push({
-      effects: effects.length === 0 ? undefined : (JSON.parse(JSON.stringify(effects)) as Effect[]),
+    const current = node.beliefs;
+    const beliefs = current === undefined || areSame(current, lastBeliefs) ? undefined : [...current];
+    onCall({
+      effects: effects.length === 0 ? undefined : effects,
       stored: stored.length === 0 ? undefined : stored,
-      beliefs: text === lastBeliefs ? undefined : beliefs,
+      beliefs,
       idle: node.idle,
     });
-    lastBeliefs = text;
+    lastBeliefs = beliefs ?? lastBeliefs;
   }
 
   note();
@@ -109,6 +110,10 @@ function recordingNode(
       return node.idle;
     },
   };
+}
+
+function areSame(beliefs: ReadonlyMap<NodeId, Belief>, earlier: Call['beliefs']): boolean {
+  return earlier?.length === beliefs.size && earlier.every(([peer, belief]) => beliefs.get(peer) === belief);
 }
 
 /** The result serves one simulation of the recorded scenario. */

@@ -46,7 +46,7 @@ function metaOf(source) {
  * @param {RegExp | undefined} omit
  */
 async function bundleOf(program, omit) {
-  const settings = [readFileSync(THIS_FILE, 'utf8'), program, String(omit)];
+  const settings = [TARGET, readFileSync(THIS_FILE, 'utf8'), program, String(omit)];
   const manifest = entryFor(settings, 'txt');
   /** @param {ReadonlyMap<string, string | undefined>} sources */
   const entryOf = (sources) =>

@@ -29,7 +29,7 @@ export function esbuild() {
  * @param {string} extension
  */
 export function entryFor(sources, extension) {
-  const hash = createHash('sha256').update(TARGET);
+  const hash = createHash('sha256');
   for (const source of sources) hash.update(`\0${source}`);
   return join(FOLDER, `${hash.digest('hex').slice(0, 32)}.${extension}`);
 }

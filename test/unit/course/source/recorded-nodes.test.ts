@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/07-anti-entropy/anti-entropy.ts';
-import { packJson, unpackJson } from '../../../../src/course/source/packed-json.ts';
+import { JsonPacker, unpackJson } from '../../../../src/course/source/packed-json.ts';
 import { recordNodes, replayNodes, type NodeRecording } from '../../../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
@@ -30,5 +30,6 @@ test('a packed recording compresses better', () => {
 
 test('packing keeps values that look like its own encoding', () => {
   const data = [[], {}, '0', 0, null, 'null', [0, '1'], { key: '', nested: [false] }, { table: ['a'] }];
-  expect(unpackJson(packJson(data))).toStrictEqual(data);
+  const packer = new JsonPacker();
+  expect(unpackJson(packer.finish(packer.pack(data)))).toStrictEqual(data);
 });
