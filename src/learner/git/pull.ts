@@ -1,5 +1,6 @@
 /** The git half of `update`. */
 import { GitError, isAncestor, readRemotes, resolveRevision, runGit } from '../../platform/process/git.js';
+import { withGitCache } from '../../platform/process/git-cache.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { backUpWork } from './back-up-work.js';
 import { BACKED_UP, quotePath, withCommands } from './conflicts.js';
@@ -23,6 +24,10 @@ export interface Pulled {
 
 /** Finishes any pull that the student began. With `fetch`, it also merges their own commits, and then the course's. */
 export function updateRepository(root: string, { fetch }: { readonly fetch: boolean }, report: Report): Pulled {
+  return withGitCache(() => update(root, fetch, report));
+}
+
+function update(root: string, fetch: boolean, report: Report): Pulled {
   const head = resolveRevision(root, 'HEAD');
   try {
     if (!fetch) finishPull(root, report);

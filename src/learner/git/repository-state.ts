@@ -2,6 +2,7 @@
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { git, GitError, isAncestor, pendingAutostash, unfinishedOperation } from '../../platform/process/git.js';
+import { withGitCache } from '../../platform/process/git-cache.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { PULL, unmergedFiles, unrelatedOperation } from './conflicts.js';
 import { courseBranch, fetchedCommits, gitFolder, isInLargerRepository } from './course-branch.js';
@@ -21,7 +22,9 @@ export interface RepositoryProblem {
 export function inspectRepository(root: string): RepositoryProblem[] {
   if (gitFolder(root) === undefined) return [];
   try {
-    return [findHiddenWork(root), findMissingCommit(root)].filter((problem) => problem !== undefined);
+    return withGitCache(() => [findHiddenWork(root), findMissingCommit(root)]).filter(
+      (problem) => problem !== undefined,
+    );
   } catch (error) {
     // A damaged repository must not keep a student from testing or submitting.
     if (error instanceof GitError) return [];

@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { removeFolder } from '../fs/remove.js';
+import { throughCache } from './git-cache.js';
 
 /** Variables of a git that started us, as from a hook, would lead to another repository. */
 const LOCATION = /^GIT_(DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|PREFIX)$/;
@@ -25,7 +26,12 @@ export class GitError extends Error {}
  * @param {{ input?: string | Buffer, index?: string }} [options] `index` is a file to use instead of the real index
  * @returns {Buffer}
  */
-export function runGit(root, args, { input, index } = {}) {
+export function runGit(root, args, options = {}) {
+  return throughCache(root, args, () => spawnGit(root, args, options));
+}
+
+/** @type {typeof runGit} */
+function spawnGit(root, args, { input, index } = {}) {
   const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !LOCATION.test(name)));
   const env = { ...inherited, GIT_INDEX_FILE: index, LC_ALL: 'C' };
   const options = { cwd: root, env, input, maxBuffer: 1 << 30, timeout: TIMEOUT_MINUTES * 60_000 };

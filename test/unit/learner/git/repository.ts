@@ -117,7 +117,10 @@ export class Repository {
 
 /** An earlier edition does not record the course's address. */
 export function startCourse({ isRecorded = true } = {}): [course: Repository, student: Repository] {
-  vi.stubEnv('GIT_CONFIG_GLOBAL', join(temporaryFolder(), 'none'));
+  const settings = join(temporaryFolder(), 'gitconfig');
+  // Git would start another process after every commit and fetch.
+  replaceFile(settings, '[maintenance]\nauto = false\n[receive]\nautogc = false\n');
+  vi.stubEnv('GIT_CONFIG_GLOBAL', settings);
   vi.stubEnv('GIT_CONFIG_NOSYSTEM', '1');
   for (const name of ['AUTHOR_NAME', 'AUTHOR_EMAIL', 'COMMITTER_NAME', 'COMMITTER_EMAIL'])
     vi.stubEnv(`GIT_${name}`, undefined);
