@@ -3,6 +3,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { classifyExit, formatExit, type ProcessFailure } from '../host/failure/failure.ts';
 import { seconds } from '../host/watchdog/cpu-limit.ts';
 import { hearChild, reporting } from '../host/watchdog/hear-child.ts';
+import { StallTimer } from '../host/watchdog/stall-timer.ts';
 import { enforceExit } from '../host/watchdog/stalled-exit.ts';
 import { lowerPriority } from '../platform/process/priority.ts';
 import { SPARE } from './jobs/job.ts';
@@ -19,6 +20,8 @@ export interface Program {
   readonly heapMegabytes?: number;
   /** Whether standard output is collected (the default) or passed through. */
   readonly stdout?: 'pipe' | 'inherit';
+  /** The program has no watchdog thread, so it may work for a long time without any report. */
+  readonly isUnwatched?: boolean;
 }
 
 export interface ChildListener {
@@ -42,9 +45,13 @@ export class Child {
   readonly #process: ChildProcess;
   #listener: ChildListener | undefined;
   #stopWatchdog: (() => void) | undefined;
+  #stallTimer: StallTimer | undefined;
+  #mayPause: boolean;
 
-  constructor(child: ChildProcess) {
+  /** @param mayPause whether a long time without progress can be normal for this child */
+  constructor(child: ChildProcess, mayPause = false) {
     this.#process = child;
+    this.#mayPause = mayPause;
     running.add(this);
     this.drained = new Promise((resolve) => child.on('close', resolve));
     for (const stream of [child.stdout, child.stderr]) {
@@ -52,7 +59,10 @@ export class Child {
         this.printed += text.slice(0, MAX_PRINTED - this.printed.length);
       });
     }
-    child.on('message', (message) => this.#listener?.onMessage(message));
+    child.on('message', (message) => {
+      this.#stallTimer?.reset();
+      this.#listener?.onMessage(message);
+    });
     const enforcedCode = enforceExit(child, reporting.descriptor);
     child.on('exit', (ownCode, signal) => {
       const code = enforcedCode() ?? ownCode;
@@ -70,22 +80,28 @@ export class Child {
   watch(listener: ChildListener): void {
     this.stopWatchdog();
     this.#listener = listener;
+    const end = (failure: ProcessFailure): void => {
+      listener.onStuck?.(failure);
+      this.kill();
+    };
+    if (!this.#mayPause) this.#stallTimer = new StallTimer(() => end({ kind: 'stalled' }));
     this.#stopWatchdog = hearChild(this.#process, {
       onBusy: listener.onBusy,
-      onJudgement: ({ verdict, patience, printed }) => {
-        listener.onStuck?.(
-          verdict === 'waits' ? { kind: 'idle' } : { kind: 'timeout', limit: seconds(patience), printed },
-        );
-        this.kill();
-      },
+      onUsage: (used) => this.#stallTimer?.hear(used),
+      onJudgement: ({ verdict, patience, printed }) =>
+        end(verdict === 'waits' ? { kind: 'idle' } : { kind: 'timeout', limit: seconds(patience), printed }),
     });
   }
 
+  /** On a busy machine, the child may then get almost no CPU time. */
   lowerPriority(): void {
+    this.#mayPause = true;
+    this.#stallTimer?.stop();
     lowerPriority(this.#process);
   }
 
   stopWatchdog(): void {
+    this.#stallTimer?.stop();
     this.#stopWatchdog?.();
   }
 
@@ -117,19 +133,22 @@ export class Supervisor {
 
   /** Background work gets a new process with a low priority, and leaves the spare for the next save. */
   take(isBackground = false): Child {
-    if (isBackground) return new Child(lowerPriority(this.#fork()));
     this.#dropDeadSpares();
-    return this.#spares.pop() ?? new Child(this.#fork());
+    if (!isBackground) return this.#spares.pop() ?? this.#start();
+    const child = this.#start();
+    child.lowerPriority();
+    return child;
   }
 
   /** Starts a spare, unless there is one. */
   prepare(): void {
     this.#dropDeadSpares();
-    if (!this.#isClosed && this.#spares.length === 0) this.#spares.push(new Child(this.#fork(SPARE)));
+    if (!this.#isClosed && this.#spares.length === 0) this.#spares.push(this.#start(SPARE));
   }
 
   /** Keeps a used process as a spare. Never use this for a learner's code, whose state could carry over. */
   reuse(child: Child): void {
+    child.stopWatchdog();
     if (this.#isClosed) child.kill();
     else this.#spares.push(child);
   }
@@ -148,14 +167,16 @@ export class Supervisor {
     this.#spares = this.#spares.filter((spare) => spare.isAlive);
   }
 
-  #fork(...extraArgs: string[]): ChildProcess {
-    const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes } = this.#program;
-    return fork(entry, [...args, ...extraArgs], {
+  #start(...extraArgs: string[]): Child {
+    const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes, isUnwatched } = this.#program;
+    const child = fork(entry, [...args, ...extraArgs], {
       execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? DEFAULT_HEAP_MEGABYTES}`],
       // No child uses TLS, and Node 20 would spend a tenth of a second on the extra certificates of a company's proxy.
       env: { ...process.env, ...env, ...reporting.env, NODE_EXTRA_CA_CERTS: undefined },
       stdio: reporting.stdio('ignore', stdout, 'pipe'),
       serialization: 'advanced',
     });
+    // Output that is passed through waits for its reader, which may be a pager.
+    return new Child(child, isUnwatched === true || stdout === 'inherit');
   }
 }

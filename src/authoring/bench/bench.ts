@@ -112,6 +112,7 @@ async function measureApart(task: Task): Promise<Measured> {
     code: task.code,
     heapMegabytes: HEAP_MEGABYTES,
     nodeFlags: ['--expose-gc', ...HEAP_FLAGS],
+    isUnwatched: true,
   }).finally(() => clearTimeout(notice));
   const where = `step ${task.step}, ${task.nodes} nodes`;
   if (job.ok) {

@@ -1,5 +1,8 @@
 import { spawn } from 'node:child_process';
 
+/** The slowest program, which updates the snapshots, takes a minute or two. */
+const LIMIT_MINUTES = 10;
+
 export interface Printed {
   readonly stdout: string;
   readonly code: number | null;
@@ -10,7 +13,7 @@ export function runProgram(program: string, args: readonly string[], cwd: string
   const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1' };
   for (const name of ['FORCE_COLOR', 'ACCESSIBLE', 'VITEST']) delete env[name];
   return new Promise((resolve, reject) => {
-    const child = spawn(program, [...args], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'] });
+    const child = spawn(program, [...args], { cwd, env, stdio: ['ignore', 'pipe', 'ignore'], timeout: LIMIT_MINUTES * 60_000, killSignal: 'SIGKILL' });
     let stdout = '';
     child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
     child.on('error', reject).on('close', (code) => resolve({ stdout, code }));

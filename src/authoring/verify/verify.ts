@@ -2,9 +2,10 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readDocument, type Document } from '../../course/content/markdown.ts';
 import { filesIn } from '../../course/content/material.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
+import { reuseRecorder } from '../../runner/playback/spare-recorder.ts';
 import type { Commands } from '../../terminal/usage.ts';
-import { checkClaims } from './claims/check-claims.ts';
+import { checkClaims, keptSolutions } from './claims/check-claims.ts';
 import { checkCommandReference } from './command-reference.ts';
 import { checkArchive, archiveSolution } from './solution-archive.ts';
 import { checkDeclarations, checkExamples } from './examples.ts';
@@ -20,6 +21,7 @@ import { checkQuotes, quotesIn, updateQuotes } from './quotes/quotes.ts';
 import { checkRooms } from './layers.ts';
 import { Runners } from './pooled-test-runner.ts';
 import { runStep, type RunsOptions, type Seen } from './runs.ts';
+import { Tasks, type ProgressListener } from './tasks.ts';
 import { searchVariants, type VariantSearch } from './counterexamples/search-variants.ts';
 import { addMissingStarter, checkDerivation, compareStarter, stepsAreUntouched, updateStarter } from './starters.ts';
 import { findStray, findStrayFolders } from './stray.ts';
@@ -47,6 +49,7 @@ export interface VerifyOptions {
   /** How many processes run tests at most; as many as the machine has use for unless told. With 0, no test is run. */
   readonly runners?: number;
   readonly commands: Commands;
+  readonly onProgress?: ProgressListener;
 }
 
 /** What was looked at, and what is not true any more. */
@@ -90,6 +93,7 @@ interface Staff {
   readonly runners: Runners | undefined;
   readonly printer: Printer;
   readonly smallWorlds: Promise<VariantSearch>;
+  readonly tasks: Tasks;
 }
 
 /** Looks whether steps, solutions, tests, mistakes and lessons are true to each other. Reports step by step. */
@@ -103,16 +107,19 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
     runners: runners === 0 ? undefined : new Runners(root, runners),
     printer: new Printer(root),
     smallWorlds: searchVariants(root, isWhole ? steps : []),
+    tasks: new Tasks(options.onProgress),
   };
+  const recorders = options.quotes ? Object.values(keptSolutions(root)).map(reuseRecorder) : [];
   try {
     // All at once, so that nobody stands idle while the last run of a step is under way.
     const reports = steps.map((step) => verifyStep(step, staff, options));
-    if (options.whole) reports.push(withHintShare(verifyWhole(staff, options), isWhole ? [...reports] : []));
+    if (options.whole) reports.push(withHintShare(staff.tasks.track('the documents', verifyWhole(staff, options)), isWhole ? [...reports] : []));
     // Whoever fails first is heard when it is their turn.
     for (const report of reports) report.catch(() => undefined);
     for (const report of reports) yield await report;
   } finally {
     staff.printer.close();
+    for (const close of recorders) close();
     await staff.runners?.close();
   }
 }
@@ -134,9 +141,14 @@ async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Pro
   if (update && inSteps) updateStarter(root, step);
   const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps })];
   // This comes before the lesson's links are checked, because `update` may create the image.
-  const diagram = options.quotes ? await checkDiagram(root, step, update) : [];
-  const [lesson, tests] = await Promise.all([verifyLesson(step, staff, options), verifyTests(step, staff, options)]);
-  const claims = options.quotes ? await checkClaims(root, step) : { findings: [], checked: [] };
+  const drawn = options.quotes ? checkDiagram(root, step, update) : Promise.resolve([]);
+  const track = <T>(part: string, work: Promise<T>): Promise<T> => staff.tasks.track(`the ${part} of step ${labelOf(step.number)}`, work);
+  const parts = Promise.all([
+    track('lesson', drawn.then(() => verifyLesson(step, staff, options))),
+    track('tests', drawn.then(() => verifyTests(step, staff, options))),
+  ]);
+  const claimed = parts.then(() => (options.quotes ? checkClaims(root, step) : { findings: [], checked: [] }));
+  const [diagram, [lesson, tests], claims] = await Promise.all([drawn, parts, track('claims', claimed)]);
   return {
     ...tests,
     step,

@@ -8,6 +8,7 @@ import { solutionOf } from '../../course/content/material.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { progressBar, type Progress } from '../../terminal/progress.ts';
 import { UsageError, type Arguments, type Command, type Commands } from '../../terminal/usage.ts';
 import { numberingProblems } from '../../course/content/step-problems.ts';
 
@@ -38,9 +39,15 @@ export const verify: Command = {
     for (const step of ALL_STEPS) solutionOf(ROOT, step);
     await workingCompiler();
     const reports: Report[] = [];
-    for await (const report of reportsFor(args, commands)) {
-      reports.push(report);
-      if (!args.on('json')) process.stdout.write(tellReport(report, args.on('details')));
+    const progress = progressBar(process.stderr);
+    try {
+      for await (const report of reportsFor(args, commands, progress)) {
+        reports.push(report);
+        progress.end();
+        if (!args.on('json')) process.stdout.write(tellReport(report, args.on('details')));
+      }
+    } finally {
+      progress.end();
     }
     const findings = reports.flatMap((report) => report.findings);
     const seconds = Math.round((performance.now() - started) / 100) / 10;
@@ -50,7 +57,7 @@ export const verify: Command = {
   },
 };
 
-function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report> {
+function reportsFor(args: Arguments, commands: Commands, progress: Progress): AsyncGenerator<Report> {
   const one = args.text('step');
   const steps = one === undefined ? ALL_STEPS : [pickStep(one, ALL_STEPS)];
   const isStatic = args.on('static');
@@ -77,6 +84,7 @@ function reportsFor(args: Arguments, commands: Commands): AsyncGenerator<Report>
     quotes: !isStatic,
     ...(isStatic && { runners: 0 }),
     commands,
+    onProgress: isStatic ? undefined : (done, total, next) => progress.show(done, total, `checking ${next}`),
   });
 }
 

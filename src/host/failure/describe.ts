@@ -2,6 +2,7 @@
 import { type ProcessFailure, type SandboxFailure, type Failure, isBareTodo } from './failure.ts';
 
 const SELF_EXPLAINING = ['', 'Explained', 'NodeFault', 'ScenarioError'];
+const STALLED = 'a process of the workshop stopped responding. Your code is not the cause, so try again';
 
 /** An error's message, prefixed with its name unless the message was written for learners. */
 export function describeError({ name, message }: { readonly name: string; readonly message: string }): string {
@@ -46,6 +47,8 @@ export function describeTestFailure(failure: ProcessFailure, file: string, test:
         `${unfinished} and was stopped.\nThe code is idle, not looping. ` +
         'It may be waiting for a promise that never resolves, a timer or keyboard input.'
       );
+    case 'stalled':
+      return `${capitalize(STALLED)}.`;
     case 'timeout':
       return (
         `${unfinished} within ${failure.limit} of CPU time and was stopped.\n` +
@@ -70,6 +73,8 @@ export function describeJobFailure(failure: ProcessFailure, { file, round, heapM
   switch (failure.kind) {
     case 'idle':
       return `${subject} was stopped: it was waiting for something that never happened`;
+    case 'stalled':
+      return STALLED;
     case 'timeout':
       return `${subject} ${describeLimit(failure)} and was stopped: ${timeoutCause(failure.printed)}`;
     case 'out-of-memory':

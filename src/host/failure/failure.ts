@@ -11,6 +11,8 @@ export type ProcessFailure =
   | { readonly kind: 'timeout'; readonly limit: string; readonly printed: number }
   /** The code was waiting for something that never happened. */
   | { readonly kind: 'idle' }
+  /** The process stopped making progress outside the step code. */
+  | { readonly kind: 'stalled' }
   /** `exit` is a signal name or "exit code N". */
   | { readonly kind: 'out-of-memory' | 'exited'; readonly exit: string };
 

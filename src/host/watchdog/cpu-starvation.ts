@@ -2,6 +2,7 @@
 export interface Used {
   readonly cpu: number;
   readonly idle: number;
+  readonly isDebugged?: boolean;
 }
 
 const EVERY = 1000;

@@ -10,6 +10,7 @@ export interface Listener {
   readonly onJudgement: (judgement: Judgement) => void;
   /** The machine gives the child, or us, so little of the processor that somebody might wonder. Comes once. */
   readonly onBusy?: () => void;
+  readonly onUsage?: (used: Used) => void;
 }
 
 /** Where a child is told to report to, for `fork`: the file after its three streams and its channel. */
@@ -32,7 +33,7 @@ function parsed(line: string): Used | Judgement | undefined {
 }
 
 /** Listens to the second thread of a child, until the function that it returns is called. */
-export function hearChild(child: ChildProcess, { onJudgement, onBusy }: Listener): () => void {
+export function hearChild(child: ChildProcess, { onJudgement, onBusy, onUsage }: Listener): () => void {
   const want = onBusy === undefined ? undefined : new Want(onBusy);
   let rest = '';
   let over = false;
@@ -40,7 +41,10 @@ export function hearChild(child: ChildProcess, { onJudgement, onBusy }: Listener
     const lines = (rest + data.toString()).split('\n');
     rest = lines.pop()!;
     for (const report of lines.map(parsed)) {
-      if (report !== undefined && 'cpu' in report) want?.hear(report);
+      if (report !== undefined && 'cpu' in report) {
+        want?.hear(report);
+        onUsage?.(report);
+      }
       // What the first thread said before that comes another way, and may still have to be read.
       if (report !== undefined && 'verdict' in report) setImmediate(() => setImmediate(() => over || onJudgement(report)));
     }

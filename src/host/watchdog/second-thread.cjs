@@ -42,7 +42,7 @@ function look() {
   }
   endGuarded(cpu - standing.cost);
   if (reportTo === undefined) return;
-  if (looks % LOOKS_A_REPORT === 0) report({ cpu, idle: read('turns') * turn });
+  if (looks % LOOKS_A_REPORT === 0) report({ cpu, idle: read('turns') * turn, isDebugged });
   judge(cpu);
 }
 

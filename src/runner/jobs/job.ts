@@ -12,11 +12,25 @@ export interface Job {
 export type JobMessage<J extends Job> =
   | { readonly type: 'started' }
   | { readonly type: 'progress'; readonly progress: J['progress'] }
-  /** `isSilent`: the job printed nothing, so there is no output to wait for. */
-  | { readonly type: 'result'; readonly result: J['result']; readonly isSilent: boolean };
+  | {
+      readonly type: 'result';
+      readonly result: J['result'];
+      /** The job printed nothing, so there is no output to wait for. */
+      readonly isSilent: boolean;
+      /** The process waits for another request instead of exiting. */
+      readonly isReady?: boolean;
+    };
 
 /** The last argument of a process that is started before there is a job for it. */
 export const SPARE = '--spare';
+
+/** A spare warms up to answer sooner. Tests that do not need this save its CPU time with RUMOR_WARM_UP=off. */
+export function wantsWarmUp(): boolean {
+  return process.env['RUMOR_WARM_UP'] !== 'off';
+}
+
+/** An argument of a process that may serve several requests. */
+export const REUSED = '--reused';
 
 export interface RoundProgress {
   readonly type: 'playing';

@@ -7,14 +7,17 @@ import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 import type { ProcessFailure } from '../../host/failure/failure.ts';
 import { describeJobFailure } from '../../host/failure/describe.ts';
 import { Supervisor, type Program } from '../supervisor.ts';
-import { type Job, type JobMessage, type RunFault } from './job.ts';
+import { REUSED, type Job, type JobMessage, type RunFault } from './job.ts';
 
 const HEAP_MEGABYTES = 4096;
 /** A job that takes longer may be cut short by the next request, which must find a spare that is ready. */
 const LONG_JOB_MS = 1500;
 const URGENT_MS = 300;
 
-export interface JobOptions<J extends Job> extends Pick<Program, 'stdout' | 'heapMegabytes' | 'nodeFlags'> {
+export interface JobOptions<J extends Job> extends Pick<
+  Program,
+  'stdout' | 'heapMegabytes' | 'nodeFlags' | 'isUnwatched'
+> {
   /** The step that the job runs and its code folder, for failure messages. */
   readonly step: Step;
   readonly code: string;
@@ -41,6 +44,9 @@ export type JobOutcome<J extends Job> = { readonly printed: string } & (
 /** The programs that get a new spare after each job. */
 const withSpares = new Map<string, Supervisor>();
 
+/** The processes that serve one job after another, by program and code folder. */
+const reused = new Map<string, { readonly supervisor: Supervisor; queue: Promise<unknown> }>();
+
 /** Supervises a TypeScript program, which is loaded from a cached bundle. */
 export function superviseProgram(program: string, settings: Omit<Program, 'entry'> = {}): Supervisor {
   const { args = [], heapMegabytes = HEAP_MEGABYTES, nodeFlags = ['--max-semi-space-size=64'] } = settings;
@@ -60,16 +66,44 @@ export function keepSpare(program: string, signal: AbortSignal): void {
   });
 }
 
+/**
+ * Runs the jobs of `program` on this code folder in one process, until the returned function is called. The process
+ * loads the code once, so never use this for a learner's code, which changes and may keep state.
+ */
+export function reuseProcess(program: string, code: string): () => void {
+  const supervisor = superviseProgram(program, { args: [REUSED] });
+  reused.set(`${program} ${code}`, { supervisor, queue: Promise.resolve() });
+  return () => {
+    supervisor.close();
+    reused.delete(`${program} ${code}`);
+  };
+}
+
 /** Runs one request in a process of `program`, which calls `serveJob`. */
 export function runJob<J extends Job>(
   program: string,
   request: J['request'],
   options: JobOptions<J>,
 ): Promise<JobOutcome<J>> {
-  const { stdout, heapMegabytes, nodeFlags, signal } = options;
+  const { stdout, heapMegabytes, nodeFlags, code } = options;
   const isStandard = stdout !== 'inherit' && heapMegabytes === undefined && nodeFlags === undefined;
   const standing = isStandard ? withSpares.get(program) : undefined;
-  const child = (standing ?? superviseProgram(program, options)).take(options.isBackground);
+  const shared = isStandard && standing === undefined ? reused.get(`${program} ${code}`) : undefined;
+  if (shared === undefined) return runIn(standing ?? superviseProgram(program, options), request, options, standing);
+  const outcome = shared.queue.then(() => runIn(shared.supervisor, request, { ...options, isBackground: false }));
+  shared.queue = outcome;
+  return outcome;
+}
+
+/** `standing` is the supervisor again, if it should keep a spare ready. */
+function runIn<J extends Job>(
+  supervisor: Supervisor,
+  request: J['request'],
+  options: JobOptions<J>,
+  standing?: Supervisor,
+): Promise<JobOutcome<J>> {
+  const { signal } = options;
+  const child = supervisor.take(options.isBackground);
   const kill = (): void => child.kill();
   const replacing = standing && setTimeout(() => standing.prepare(), LONG_JOB_MS);
   const yielding = standing && options.yieldsSoon ? setTimeout(() => child.lowerPriority(), URGENT_MS) : undefined;
@@ -102,8 +136,13 @@ export function runJob<J extends Job>(
           if (isWindingDown) child.lowerPriority();
           if (isWindingDown || options.wantsSpare?.(message.progress)) setImmediate(() => standing.prepare());
         }
+        if (message.type !== 'result') return;
+        if (message.isReady === true) {
+          signal?.removeEventListener('abort', kill);
+          supervisor.reuse(child);
+        }
         // A spare is kept because the learner is waiting, and exiting takes the child a while.
-        if (standing && message.type === 'result' && message.isSilent) {
+        if (message.isReady === true || (standing && message.isSilent)) {
           resolve({ ok: true, result: message.result, printed: child.printed });
         }
       },

@@ -1,7 +1,8 @@
+import { hasStoppedCode } from '../../host/watchdog/cpu-limit.ts';
 import { reporting } from '../../host/watchdog/hear-child.ts';
 import { announceExit } from '../../host/watchdog/stalled-exit.ts';
 import { watch, weRun, WORD } from '../../host/watchdog/watch.ts';
-import { SPARE, type Job, type JobMessage } from './job.ts';
+import { REUSED, SPARE, wantsWarmUp, type Job, type JobMessage } from './job.ts';
 
 /** Time for buffered output to be flushed. */
 const EXIT_GRACE_MS = 500;
@@ -13,7 +14,7 @@ export interface ServeOptions {
   readonly warmUp?: (isNeeded: () => boolean) => Promise<void>;
 }
 
-/** Answers one request from `runJob`, then exits. */
+/** Answers one request from `runJob`, then exits, unless the parent reuses this process. */
 export function serveJob<J extends Job>(
   handler: (request: J['request']) => Promise<J['result']>,
   { watchdog = true, warmUp }: ServeOptions = {},
@@ -25,14 +26,17 @@ export function serveJob<J extends Job>(
     const result = await handler(request);
     if (watchdog) weRun();
     const isSilent = watchdog && Atomics.load(watch(), WORD.printed) === 0;
+    const isReady = isSilent && process.argv.includes(REUSED) && !hasStoppedCode();
+    if (isReady) process.once('message', (next: J['request']) => void respond(next));
     // A result can be many megabytes. Disconnecting before it is sent would lose it.
-    process.send!({ type: 'result', result, isSilent } satisfies JobMessage<J>, () => {
+    process.send!({ type: 'result', result, isSilent, isReady } satisfies JobMessage<J>, () => {
+      if (isReady) return;
       process.disconnect();
       endSoon();
     });
   };
   let isNeeded = false;
-  const ready = process.argv.at(-1) === SPARE ? warmUp?.(() => isNeeded) : undefined;
+  const ready = process.argv.at(-1) === SPARE && wantsWarmUp() ? warmUp?.(() => isNeeded) : undefined;
   process.once('message', (request: J['request']) => {
     isNeeded = true;
     void Promise.resolve(ready).then(() => respond(request));

@@ -20,6 +20,7 @@ import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../co
 import { causes, doesNotParse, early, ended, isInGeneratedCode, type VitestError, classify } from './explain.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
+import { wantsWarmUp } from '../jobs/job.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
 import { printable } from '../../terminal/printable.ts';
 import {
@@ -153,7 +154,7 @@ export class TestRunner {
 
   #createWorker(pool: PoolOptions): GuardedWorker {
     const run = this.#current!;
-    const start = pathToFileURL(join(this.#root, WARM_START)).href + (this.#ahead === 'between runs' ? '?warm-up' : '');
+    const start = pathToFileURL(join(this.#root, WARM_START)).href + (this.#ahead === 'between runs' && wantsWarmUp() ? '?warm-up' : '');
     this.#supervisor ??= superviseVitest(pool, ['--import', start]);
     const takeChild = (): Child => {
       const child = this.#supervisor!.take(run.isBackground);

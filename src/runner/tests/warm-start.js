@@ -4,6 +4,7 @@
  * no save changes and exercises them, so that V8 has optimized them by the time the learner is waiting.
  */
 import { readdirSync } from 'node:fs';
+import module from 'node:module';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
@@ -27,6 +28,9 @@ await Promise.all([import('vitest/runtime'), import('vitest')]);
 await import('../../platform/loader/register.js');
 // Its worker comes after them, because it accepts a run as soon as it has loaded.
 await import(pathToFileURL(process.argv[1] ?? '').href);
+
+// This process is killed when its run ends, so Node would never write its compile cache, if one is enabled.
+process.on('message', () => Reflect.get(module, 'flushCompileCache')?.());
 
 let isNeeded = false;
 process.once('message', () => {

@@ -35,16 +35,17 @@ export async function checkClaims(
   const found = pagesWithClaims(root).flatMap((page) => claimsIn(root, page));
   const findings = found.filter((each) => 'problem' in each);
   const claims = found.filter((each) => 'step' in each).filter((claim) => claim.step.number === step.number);
-  for (const [name, folder] of Object.entries(code)) {
+  const byFolder = Object.entries(code).map(async ([name, folder]): Promise<Finding[]> => {
     const problems = await inCopyOfSteps(root, [], (copy) => checkFolder(copy, claims, seeds), folder);
     if (options.code === undefined)
       problems.push(...(await checkEndings(step, folder, seeds)), ...(await checkDecisions(root, step, folder)));
-    findings.push(...problems.map(({ where, problem }) => ({ where, problem: `${problem} (--code ${name})` })));
-  }
+    return problems.map(({ where, problem }) => ({ where, problem: `${problem} (--code ${name})` }));
+  });
+  findings.push(...(await Promise.all(byFolder)).flat());
   return { findings, checked: [`${claims.length} ${claims.length === 1 ? 'claim' : 'claims'}`] };
 }
 
-function keptSolutions(root: string): Record<string, string> {
+export function keptSolutions(root: string): Record<string, string> {
   const styled = SOLUTION_STYLES.map((style) => [style, styledFolder(root, style)] as const);
   return { solutions: join(root, 'solutions'), ...Object.fromEntries(styled) };
 }

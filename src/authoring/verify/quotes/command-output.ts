@@ -1,11 +1,19 @@
 import { fork, type ChildProcess } from 'node:child_process';
+import { on, once } from 'node:events';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Refusal } from '../../../platform/refusal.ts';
 import { ALL_STEPS } from '../../../course/content/steps.ts';
 import { mistakesOf } from '../../../course/content/variants.ts';
 import { inScratchFolder, writeSteps } from '../../../course/source/workspace.ts';
 
 /** Delimits the output of each command. No command prints it. */
 const END = '\u001e end of output \u001e';
+const LIMIT_MINUTES = 4;
+
+class QuoteError extends Refusal {
+  override readonly name = 'QuoteError';
+}
 
 /** Captures the uncolored output of CLI commands, which run sequentially in one child process. */
 export class Printer {
@@ -43,26 +51,30 @@ export class Printer {
   }
 
   close(): void {
-    this.#child?.kill();
+    this.#child?.kill('SIGKILL');
   }
 
-  #run(argv: readonly string[]): Promise<string> {
+  async #run(argv: readonly string[]): Promise<string> {
     const child = (this.#child ??= this.#start());
-    return new Promise((resolve, reject) => {
+    const command = `node rumor ${argv.join(' ')}`;
+    const listening = new AbortController();
+    const { signal } = listening;
+    const output = async (): Promise<string> => {
       let text = '';
-      const onExit = (code: number | null): void =>
-        reject(new Error(`node rumor ${argv.join(' ')} ended its process with exit code ${code}`));
-      const read = (data: string): void => {
+      for await (const [data] of on(child.stdout!, 'data', { signal })) {
         text += data;
-        if (!text.endsWith(END)) return;
-        child.stdout!.off('data', read);
-        child.off('exit', onExit);
-        resolve(text.slice(0, -END.length));
-      };
-      child.stdout!.on('data', read);
-      child.on('exit', onExit);
-      child.send(argv, (error) => error && reject(error));
+        if (text.includes(END)) break;
+      }
+      return text.slice(0, text.indexOf(END));
+    };
+    const failure = Promise.race([
+      once(child, 'exit', { signal }).then(([code]) => `ended its process with exit code ${code}`),
+      sleep(LIMIT_MINUTES * 60_000, `did not finish within ${LIMIT_MINUTES} minutes`, { signal }),
+    ]).then((why): never => {
+      throw new QuoteError(`${command}, which a page quotes, ${why}`);
     });
+    child.send(argv, () => undefined);
+    return Promise.race([output(), failure]).finally(() => listening.abort());
   }
 
   #start(): ChildProcess {

@@ -6,6 +6,10 @@ import '../../../platform/loader/register.js';
 
 const [root, end] = /** @type {[string, string]} */ (process.argv.slice(2));
 const { runPolitely } = await import(pathToFileURL(join(root, 'src', 'cli', 'cli.ts')).href);
+const { reuseRecorder } = await import(
+  pathToFileURL(join(root, 'src', 'runner', 'playback', 'spare-recorder.ts')).href
+);
+reuseRecorder(join(root, 'solutions'));
 
 process.on('message', async (argv) => {
   await runPolitely(argv);
