@@ -25,7 +25,7 @@ export const PROJECTOR_NAME = 'the wall';
 export function validateName(text: string): string | undefined {
   const name = sanitizeName(text);
   if (name === '') return 'a name must contain a letter or a digit';
-  if (text.length <= MAX_NAME_CODE_UNITS && countGraphemes(name) <= MAX_NAME_GRAPHEMES) return undefined;
+  if (text.length <= MAX_NAME_CODE_UNITS && fits(name)) return undefined;
   return `that name is too long; the limit is ${MAX_NAME_GRAPHEMES} characters`;
 }
 
@@ -44,8 +44,10 @@ export function sanitizeName(text: string): string {
   return /[^\u200d\p{M}\s]/u.test(plain) ? plain : '';
 }
 
-function countGraphemes(name: string): number {
-  return [...new Intl.Segmenter(undefined, { granularity: 'grapheme' }).segment(name)].length;
+/** The projector validates every name for every frame, and segmenting is slow. */
+function fits(name: string): boolean {
+  if (name.length <= MAX_NAME_GRAPHEMES) return true;
+  return [...new Intl.Segmenter(undefined, { granularity: 'grapheme' }).segment(name)].length <= MAX_NAME_GRAPHEMES;
 }
 
 type SolvedFields = Pick<Badge, 'steps' | 'laterSteps'>;
