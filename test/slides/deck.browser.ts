@@ -11,6 +11,9 @@ import { checkCaption, type Moment } from './caption-claims.ts';
 import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled, watch } from './open.ts';
 import { tooSmall } from './small-text.ts';
 
+/** The other files test motion, which takes half a core without a GPU. */
+const STILL = { viewport: SIZES[0], reducedMotion: 'reduce' } as const;
+
 describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
   let browser: Browser;
   const url = inject('deck');
@@ -22,7 +25,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
 
   /** All slides, opened once. */
   let opened: Promise<Page> | undefined;
-  const all = (): Promise<Page> => (opened ??= browser.newPage({ viewport: SIZES[0] }).then(async (page) => (await openDeck(page, `${url}?path=all`), page)));
+  const all = (): Promise<Page> => (opened ??= browser.newPage(STILL).then(async (page) => (await openDeck(page, `${url}?path=all`), page)));
 
   test('is one page with classic scripts only, and names nothing to fetch', async () => {
     const page = await readFile(fileURLToPath(url), 'utf8');
@@ -32,8 +35,8 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     expect(page).not.toMatch(/@import|url\(['"]?(https?:)?\/\//);
   });
 
-  test('shows every slide without an error, a request, an overflow, or a word that the last row cannot read', async () => {
-    const page = await browser.newPage({ viewport: SIZES[0] });
+  test('shows every slide without an error, a request, an overflow, a shifting layout, or a word that the last row cannot read', async () => {
+    const page = await browser.newPage(STILL);
     const seen = watch(page, url);
     await openDeck(page, `${url}?path=all`);
     const look = async (slide: string): Promise<void> => {
@@ -44,22 +47,14 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
       await goTo(page, slide);
       await look(`slide ${slide}`);
       if ((await page.locator('section.present gossip-sim').count()) === 0) continue;
+      if ((await page.locator('section.present gossip-sim[stops]').count()) > 0) {
+        expect.soft(await page.evaluate(layoutsWhilePlaying), `slide ${slide}`).toHaveLength(1);
+      }
       await page.evaluate(() => document.querySelectorAll<GossipSim>('section.present gossip-sim').forEach((sim) => sim.showPoster()));
       await settled(page);
       await look(`slide ${slide}, at the end of its picture`);
     }
     expect(seen).toEqual({ complaints: [], strangers: [] });
-    await page.close();
-  });
-
-  test('moves nothing around a picture as its legend changes from round to round', async () => {
-    const page = await browser.newPage({ viewport: SIZES[0] });
-    await openDeck(page, `${url}?path=all`);
-    for (let slide = 1; slide <= (await slideCount(page)); slide++) {
-      if ((await page.locator(`.slides > section:nth-child(${slide}) gossip-sim[stops]`).count()) === 0) continue;
-      await goTo(page, slide);
-      expect.soft(await page.evaluate(layoutsWhilePlaying), `slide ${slide}`).toHaveLength(1);
-    }
     await page.close();
   });
 

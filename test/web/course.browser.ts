@@ -9,10 +9,11 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, choose, contentsOf, launch } from './support.ts';
+import { buildInto, choose, contentsOf, launch, withoutLanguageService } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
-const url = await buildInto(folder, { releasedThrough: 2 });
+const built = await buildInto(folder, { releasedThrough: 2 });
+const url = withoutLanguageService(built);
 writeFileSync(new URL('blank.html', url), '<!doctype html>');
 const browser = await launch();
 afterAll(async () => {
@@ -44,7 +45,7 @@ function savedSource(page: Page, step: number): Promise<string> {
 }
 
 test('the page is at most 10 MB with recordings in place of solutions', () => {
-  expect(statSync(new URL(url)).size).toBeLessThanOrEqual(10e6);
+  expect(statSync(new URL(built)).size).toBeLessThanOrEqual(10e6);
 });
 
 test('the tour plays the recordings of withheld steps, for every setting', async () => {
@@ -119,9 +120,9 @@ test.each([
   await page.goto(`${url}#${step}`);
   await page.click('[data-panel=lesson]');
   await page.getByText(`${name} (not released yet)`).waitFor();
-  expect(contentsOf(url).includes(code)).toBe(false);
+  expect(contentsOf(built).includes(code)).toBe(false);
   expect(contentsOf(inject('page')).includes(code)).toBe(true);
-  await page.goto(`${inject('page')}#${step}`);
+  await page.goto(`${inject('lightPage')}#${step}`);
   await page.click('[data-panel=lesson]');
   await page.getByRole('button', { name }).click();
   expect(await page.textContent('dialog .source')).toContain(code);

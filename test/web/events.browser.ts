@@ -1,25 +1,19 @@
-import { mkdtempSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, inject, test } from 'vitest';
 import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
-import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, choose, launch, replaceCode } from './support.ts';
+import { choose, launch, replaceCode } from './support.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'rumor-events-'));
-const url = await buildInto(folder);
+const url = inject('page');
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
 const errors: string[] = [];
 page.on('pageerror', ({ message }) => errors.push(message));
 afterAll(async () => {
   await browser.close();
-  removeFolder(folder);
   expect(errors).toEqual([]);
 });
 
@@ -161,7 +155,7 @@ test('reference code is never stopped by the clock', async () => {
     };
     window.setTimeout = (then, delay, ...rest) => setTimeout(then, isTrusted && delay === 1000 ? 0 : delay, ...rest);
   }`);
-  await slow.goto(`${url}#5?play=5 --round 3`);
+  await slow.goto(`${inject('lightPage')}#5?play=5 --round 3`);
   await expectText(slow, '#simulation .round', 'Round 3 of');
   await slow.close();
 });

@@ -1,4 +1,4 @@
-import { afterAll, expect, inject, test } from 'vitest';
+import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -191,13 +191,14 @@ test('a pass leaves the lesson alone if the step passed before, or the learner h
 
 test('step 10 leads from the lost likes, through a failure and moves by hand, to the cart', async () => {
   const own = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+  onTestFinished(() => own.close());
   const press = (name: string, index = 0) => own.getByRole('button', { name, exact: true }).nth(index).click();
   const starter = starterOf(styledSolution(ROOT, ALL_STEPS[9]!, 'plain')!, 10);
   const counter = (key: string) => `return {
     like: () => store.set(${key}, String(Number(store.get(${key}) ?? 0) + 1)),
     count: () => store.keys('').reduce((sum, key) => sum + Number(store.get(key)), 0),
   };`;
-  await own.goto(`${inject('page')}#10`);
+  await own.goto(`${inject('lightPage')}#10`);
   for (let frame = 0; frame < 6; frame++) await press('Next');
   await press('a) 200');
   await press('Skip to the result');

@@ -10,22 +10,29 @@ import { launch, replaceCode } from './support.ts';
 const LAPTOP = { width: 1366, height: 650 };
 /** At 200% zoom, the same window has half as many CSS pixels each way. */
 const ZOOMED = { width: 683, height: 325 };
+const PHONE = { width: 390, height: 664 };
 const url = inject('page');
 const browser = await launch();
 const page = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
 afterAll(() => browser.close());
 
+async function resize(size: typeof LAPTOP): Promise<void> {
+  await page.setViewportSize(size);
+  await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
+}
+
 /** Runs in the page. Lists parts that overlap a sibling, or whose content does not fit and cannot be scrolled to. */
 function layoutFaults(): string[] {
   const faults: string[] = [];
-  const groups = 'body, header, #run, #run :is(.stage, .key, .legend, .transport, .dock, .events, .row)';
+  const groups = 'body, header, #run, #run :is(.stage, .key, .legend, .transport, .dock, .events, .row, .content)';
   for (const group of document.querySelectorAll(groups)) {
     const parts = [...group.children].filter((part) => part.checkVisibility());
     for (const [index, part] of parts.entries()) {
       const name = part.id || part.className || part.tagName;
       const box = part.getBoundingClientRect();
       const scrolls = getComputedStyle(part).overflowY === 'auto';
-      const spills = part.scrollWidth > part.clientWidth + 1 || (!scrolls && part.scrollHeight > part.clientHeight + 1);
+      const isTooWide = part.scrollWidth > part.clientWidth + 1 && !(scrolls && part.matches('#evidence *'));
+      const spills = isTooWide || (!scrolls && part.scrollHeight > part.clientHeight + 1);
       // The nodes' numbers are in the network's margin.
       if ((spills && name !== 'network') || box.right > innerWidth + 1) faults.push(`${name} is clipped`);
       for (const other of parts.slice(index + 1)) {
@@ -36,6 +43,12 @@ function layoutFaults(): string[] {
       }
     }
   }
+  return faults;
+}
+
+/** Runs in the page. Lists what hides the network or its chart. */
+function pictureFaults(): string[] {
+  const faults: string[] = [];
   const network = document.querySelector('#simulation .network')!.getBoundingClientRect();
   const panel = document.getElementById('simulation')!.getBoundingClientRect();
   const visible = Math.min(network.width, Math.min(network.bottom, panel.bottom) - network.top);
@@ -81,9 +94,27 @@ test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, qu
     }, node);
     if (node !== '') await page.waitForSelector('#inspector li[aria-current]');
     for (const size of [LAPTOP, ZOOMED]) {
-      await page.setViewportSize(size);
-      await page.evaluate(() => new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))));
-      expect.soft(await page.evaluate(layoutFaults), `node "${node}" at ${size.width}`).toEqual([]);
+      await resize(size);
+      const faults = [...(await page.evaluate(layoutFaults)), ...(await page.evaluate(pictureFaults))];
+      expect.soft(faults, `node "${node}" at ${size.width}`).toEqual([]);
+    }
+  }
+});
+
+test.each(articlesIn(ROOT))('the evidence of $id fits, and several of its lines are in view', async ({ id, title }) => {
+  await page.setViewportSize(ZOOMED);
+  await page.goto(`${url}#${id}`);
+  await expectText(page, '#page-title', title);
+  await page.click('button[data-pane=simulation]');
+  for (const view of ['Counters', 'Logs', 'Keys']) {
+    await page.click(`#evidence button:text-is("${view}")`);
+    for (const size of [LAPTOP, PHONE, ZOOMED]) {
+      await resize(size);
+      const place = `${view} at ${size.width}`;
+      expect.soft(await page.evaluate(layoutFaults), place).toEqual([]);
+      const { y, height } = (await page.locator('#evidence :is(pre, .figures)').boundingBox())!;
+      expect.soft(y + height, place).toBeLessThanOrEqual(size.height);
+      expect.soft(size.height - y, place).toBeGreaterThan(100);
     }
   }
 });
@@ -110,13 +141,13 @@ test.each([
 
 test.each([1, 2, 3, 4])('the task of step %i fits together with its example', async (number) => {
   const fresh = await browser.newPage({ viewport: LAPTOP, reducedMotion: 'reduce' });
-  await fresh.goto(url);
+  await fresh.goto(inject('lightPage'));
   const solved = ALL_STEPS.slice(0, number - 1).map((each) => [
     `rumor-has-it:steps/${fileOf(each)}`,
     JSON.stringify({ version: 1, value: { source: solutionOf(ROOT, each) } }),
   ]);
   await fresh.evaluate((items) => void Object.assign(localStorage, items), Object.fromEntries(solved));
-  await fresh.goto(`${url}#${number}?task`);
+  await fresh.goto(`${inject('lightPage')}#${number}?task`);
   await fresh.waitForSelector('#guide .example .scene svg');
   const { y, height } = (await fresh.locator('#guide .example figcaption').boundingBox())!;
   expect(y + height).toBeLessThanOrEqual(LAPTOP.height);

@@ -34,7 +34,7 @@ async function open(step = 1): Promise<Page> {
   onTestFinished(() => page.close());
   await page.clock.install();
   await page.addInitScript(SLOW_WORKERS);
-  await page.goto(`${inject('page')}#${step}`);
+  await page.goto(`${inject('lightPage')}#${step}`);
   await expectText(page, '#status', step === 1 ? 'Next: write' : 'Waiting');
   return page;
 }

@@ -22,7 +22,8 @@ const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
 const PHONE = { viewport: { width: 390, height: 664 }, isMobile: true, hasTouch: true };
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
-const url = inject('page');
+const url = inject('lightPage');
+const fullPage = inject('page');
 const browser = await launch();
 afterAll(async () => {
   await browser.close();
@@ -30,7 +31,7 @@ afterAll(async () => {
 });
 
 /** Fails the test on any uncaught error or network request. */
-async function open(setup = '', screen: object = LAPTOP): Promise<Page> {
+async function open(setup = '', screen: object = LAPTOP, address = url): Promise<Page> {
   // These tests never look at the lessons' animations, which are costly to draw without a GPU.
   const context = await browser.newContext({ ...screen, reducedMotion: 'reduce' });
   const page = await context.newPage();
@@ -42,9 +43,11 @@ async function open(setup = '', screen: object = LAPTOP): Promise<Page> {
     expect(problems).toEqual([]);
   });
   await page.addInitScript(setup);
-  await page.goto(`${url}#1`);
+  await page.goto(`${address}#1`);
   return page;
 }
+
+const openWithLanguageService = (): Promise<Page> => open('', LAPTOP, fullPage);
 
 async function goToStep(page: Page, number: number): Promise<void> {
   await choose(page, `nav [href="#${number}"]`);
@@ -61,11 +64,11 @@ async function downloadAs(page: Page, name: string): Promise<string> {
 }
 
 test('the page is at most 10 MB', () => {
-  expect(statSync(new URL(url)).size).toBeLessThanOrEqual(10e6);
+  expect(statSync(new URL(fullPage)).size).toBeLessThanOrEqual(10e6);
 });
 
 test('a learner solves five steps, catches up, and takes the work elsewhere', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   for (const step of STEPS.slice(0, 5)) {
     await expectText(page, '#status', 'Next: write');
     await page.click('[data-panel=lesson]');
@@ -131,7 +134,7 @@ test('the tests open read-only, and Import ignores test files', async () => {
 });
 
 test('broken code gets a message, and work survives a reload and a second tab', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   await replaceCode(page, 'export function selectPeers() { console.log("<b>hi</b>"); while (true); }');
   await page.reload();
   await expectText(page, '#tests', 'loop iterations');
@@ -148,7 +151,7 @@ test('broken code gets a message, and work survives a reload and a second tab', 
   await expectText(page, '.cm-content', 'count.toExponential');
 
   const second = await page.context().newPage();
-  await second.goto(url);
+  await second.goto(fullPage);
   await replaceCode(second, '// from the second tab');
   await expectText(page, '#editor', '// from the second tab');
 });
@@ -273,7 +276,7 @@ test('imported steps that pass are marked as done without being opened', async (
 });
 
 test('a type error is shown with the result, and never mistaken for the syntax error', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   await replaceCode(page, 'export const selectPeers = () => Math.abs([]);');
   await expectText(page, '#tests', 'Type error on line 1: Argument of type');
   await replaceCode(page, 'export const selectPeers = () => Math.abs([]);\nconst a = 1;\nconst a = 2;');
@@ -281,7 +284,7 @@ test('a type error is shown with the result, and never mistaken for the syntax e
 });
 
 test('a language mistake is named above the failure and in the editor, and the primer opens', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   await replaceCode(page, 'export const selectPeers = (self: number, all: number[]) => (self in all ? [self] : []);');
   await expectText(page, '#tests > :first-child', "line 1: in tests an array's indexes; use all.includes(self)");
   await expect
@@ -358,7 +361,7 @@ test('no page scrolls sideways, and every figure has its own caption', async () 
 });
 
 test('typing replaces the TODO, and Enter after a complete name starts a new line', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   await page.click('text=Go to line');
   await page.keyboard.type('const n = fanout');
   await expectText(page, '.cm-tooltip-autocomplete [aria-selected=true]', 'fanout');
@@ -370,7 +373,7 @@ test('typing replaces the TODO, and Enter after a complete name starts a new lin
 });
 
 test('the simulation, the lab and a figure name the line of a syntax error', async () => {
-  const page = await open();
+  const page = await openWithLanguageService();
   await goToStep(page, 2);
   await replaceCode(page, 'export const createNode = (setup) => {\n  const a = 1;\n  return [a, a;\n};');
   await page.click('[data-panel=simulation]');

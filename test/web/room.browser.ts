@@ -57,7 +57,8 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   const browser = await launch();
   onTestFinished(() => browser.close());
   const open = async (url: string) => {
-    const page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
+    const reducedMotion = url === projectorUrl ? 'no-preference' : 'reduce';
+    const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion });
     await page.goto(url);
     return page;
   };

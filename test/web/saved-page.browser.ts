@@ -18,9 +18,14 @@ afterAll(async () => {
 
 /** A new browser profile, in which step 01 was edited on this day of March. */
 async function editedOn(day: number, source: string): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, locale: 'en-US', timezoneId: 'UTC' });
+  const page = await browser.newPage({
+    viewport: { width: 1366, height: 650 },
+    locale: 'en-US',
+    timezoneId: 'UTC',
+    reducedMotion: 'reduce',
+  });
   await page.clock.setFixedTime(Date.UTC(2026, 2, day, 12));
-  await page.goto(`${inject('page')}#1`);
+  await page.goto(`${inject('lightPage')}#1`);
   await replaceCode(page, source);
   return page;
 }

@@ -27,7 +27,7 @@ test('the same edits and catch-ups give the same standings and files in both edi
   const terminal = Workshop.fresh();
   const page = await browser.newPage({ reducedMotion: 'reduce' });
   async function open(number: number) {
-    await page.goto(`${inject('page')}#${number}`);
+    await page.goto(`${inject('lightPage')}#${number}`);
     await expectText(page, '#filename', ALL_STEPS[number - 1]!.file);
   }
   async function edit(number: number, source: string) {
@@ -87,7 +87,7 @@ test.each([
       localStorage[`rumor-has-it:${key}`] = JSON.stringify({ version: 1, value });
     }
   }, items);
-  await page.goto(`${inject('page')}#4`);
+  await page.goto(`${inject('lightPage')}#4`);
   await expect.poll(() => standingsIn(page)).toEqual(expected);
   await page.close();
 });

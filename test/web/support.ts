@@ -1,10 +1,11 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { gunzipSync } from 'node:zlib';
+import { gunzipSync, gzipSync } from 'node:zlib';
 import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { buildHtml, buildRunner, type BuildOptions } from '../../web/build/build.ts';
+import { LATE_WORKERS } from '../../web/page/late-parts.ts';
 import type { PageRecording, Reply, RunnerApi } from '../../web/protocol.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
 import { withTimeLimits } from '../slides/time-limits.ts';
@@ -24,6 +25,20 @@ export async function buildInto(folder: string, options?: BuildOptions): Promise
   const file = join(folder, 'workshop.html');
   replaceFile(file, await buildHtml(options));
   return pathToFileURL(file).href;
+}
+
+const SILENT_LANGUAGE_SERVICE = `onmessage = ({ data: { kind, method } }) => {
+  const value = ['problems', 'completions'].includes(method) ? [] : undefined;
+  if (kind === 'call') postMessage({ kind: 'result', value });
+};`;
+
+/** Writes a copy of a page whose language service reports nothing, and returns its URL. */
+export function withoutLanguageService(page: string): string {
+  const copy = new URL('light.html', page);
+  const worker = new RegExp(`(?<=id="${LATE_WORKERS.language}">)[^<]+`);
+  const html = readFileSync(new URL(page), 'utf8');
+  writeFileSync(copy, html.replace(worker, gzipSync(SILENT_LANGUAGE_SERVICE).toString('base64')));
+  return copy.href;
 }
 
 /** Clicks an item of one of the header's menus, such as `#catch-up`, or a step's link. */

@@ -11,7 +11,12 @@ import { launch } from './support.ts';
 const UPRIGHT = { width: 390, height: 664 };
 const SIDEWAYS = { width: 844, height: 390 };
 const PRIMARY = '#guide .primary:not(.toggle)';
-const url = inject('page');
+const INTERACTIONS = [
+  { name: 'attack', control: 'button:text("Crash a node")', outcome: 'still reached' },
+  { name: 'writes', control: 'button:text("Pizza on 0")', outcome: 'beats writer' },
+  { name: 'decision', control: '.trial-goals', outcome: 'meets the goals' },
+];
+const url = inject('lightPage');
 const browser = await launch();
 afterAll(() => browser.close());
 
@@ -59,6 +64,7 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
   const stored = () => page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
   const before = await stored();
   let story = '';
+  const interactions: string[] = [];
   await page.tap('text=Watch without coding');
   for (let number = 1; ; number++) {
     await reach(page, number);
@@ -71,14 +77,17 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
     story += await page.innerText('#tour-words');
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
-    // The first press answers an attack or a decision that the reader has skipped.
-    if (await page.isVisible('.trial-goals, button:text("Crash a node"), button:text("Pizza on 0")')) {
+    // The first press does what the reader has skipped.
+    for (const { name, control, outcome } of INTERACTIONS) {
+      if (!(await page.isVisible(control))) continue;
       await page.tap('#tour-next');
-      await expect.poll(() => page.innerText('#tour-outcome')).toMatch(/meets the goals|still reached|beats writer/);
+      await expect.poll(() => page.innerText('#tour-outcome')).toContain(outcome);
       await reach(page, number);
+      interactions.push(name);
     }
     await page.tap('#tour-next');
   }
+  expect(interactions).toEqual(['attack', 'writes', 'decision', 'decision']);
   expect(story).toMatch(/doubles[^]*eventual consistency[^]*80 of 97[^]*97 of 97[^]*consensus/);
   expect(await stored()).toEqual({
     ...before,
@@ -166,7 +175,7 @@ test("a lesson's decision runs the learner's code, and says where that fails", a
 test('the tour runs on the first 250 kB of the page, and offers a reload if the rest never comes', async () => {
   const page = await openPhone('');
   await page.route('http://localhost/', (route) =>
-    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(url)).subarray(0, 250_000) }),
+    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 250_000) }),
   );
   await page.goto('http://localhost/');
   await expectText(page, '#demo-count', 'of 200 know');
@@ -178,7 +187,7 @@ test('the tour runs on the first 250 kB of the page, and offers a reload if the 
 
 test('the editor and the tests work without the language worker, and the task stays in view', async () => {
   const page = await openPhone('');
-  const html = readFileSync(new URL(url), 'utf8');
+  const html = readFileSync(new URL(inject('page')), 'utf8');
   const body = html.slice(0, html.indexOf('id="language-worker"') + 1000);
   await page.route('http://localhost/', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('http://localhost/#1?task');
@@ -192,7 +201,7 @@ test('the editor and the tests work without the language worker, and the task st
 
 test('the page calls no method that Safari 16.4 lacks', () => {
   expect(
-    readFileSync(new URL(url), 'utf8').match(
+    readFileSync(new URL(inject('page')), 'utf8').match(
       /\.(checkVisibility|withResolvers|groupBy|canParse)\(|AbortSignal\.any/,
     )?.[0],
   ).toBeUndefined();

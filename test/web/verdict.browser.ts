@@ -1,6 +1,5 @@
 /** Gives the same unusual files to the terminal, to `hand-in` and `grade`, and to the page's editor and Download. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, join, relative } from 'node:path';
 import { afterAll, expect, inject, test } from 'vitest';
 import { gapNames } from '../../src/course/content/gap-functions.ts';
@@ -8,15 +7,20 @@ import { fillGaps, starterOf } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { zipEntries } from '../../src/grade/archives/zip.ts';
+import { packSteps } from '../../src/grade/hand-in/pack.ts';
 import { createSandboxCheck } from '../../src/grade/hand-in/sandbox-check.ts';
 import { failureOf } from '../../src/grade/report/report.ts';
-import { isDoneHere, type SubmissionResult } from '../../src/grade/result.ts';
+import { isDoneHere } from '../../src/grade/result.ts';
+import { judge, openBench } from '../../src/grade/scoring/judge.ts';
+import { takeIn } from '../../src/grade/submissions/take-in.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { firstFailure, isCrash, isDone, type StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../src/runner/tests/runner.ts';
 import { Workshop } from '../journeys/workshop.ts';
-import { copyAsDownload } from '../unit/support/code-folder.ts';
+import type { Page } from '../slides/driver.ts';
+import { storeInMemory } from '../unit/grade/bench.ts';
+import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { choose, launch, replaceCode } from './support.ts';
 
 const STEPS = ALL_STEPS.slice(0, 4);
@@ -24,13 +28,12 @@ mkdirSync(join(ROOT, '.workshop'), { recursive: true });
 const folder = mkdtempSync(join(ROOT, '.workshop', 'verdict-'));
 const code = relative(ROOT, join(folder, 'steps'));
 const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
-const copy = mkdtempSync(join(tmpdir(), 'rumor-verdict-'));
-copyAsDownload(copy);
-const workshop = new Workshop(copy);
+const bench = await openBench(STEPS.slice(2), storeInMemory());
 const browser = await launch();
+const editors = new Map<Step, Page>();
 afterAll(async () => {
   await Promise.all([browser.close(), runner.close()]);
-  for (const each of [folder, copy]) rmSync(each, { recursive: true });
+  rmSync(folder, { recursive: true });
 });
 
 /** The starter, with this code in the named gaps. */
@@ -47,8 +50,7 @@ function verdictOf(outcome: StepOutcome) {
   return { isDone: isDone(outcome), cause: cause?.replace(`.workshop/${basename(folder)}/`, ''), line };
 }
 
-/** Types the file into the page, reads the result, and downloads the work as `zip`. */
-async function typeAndDownload(step: Step, source: string, zip: string) {
+async function openEditor(step: Step): Promise<Page> {
   const page = await browser.newPage({ reducedMotion: 'reduce' });
   const earlier = STEPS.slice(0, step.number - 1).map((each) => [
     `rumor-has-it:steps/${fileOf(each)}`,
@@ -57,41 +59,57 @@ async function typeAndDownload(step: Step, source: string, zip: string) {
   await page.addInitScript((items) => void Object.assign(localStorage, items), Object.fromEntries(earlier));
   await page.goto(`${inject('page')}#${step.number}`);
   await page.waitForSelector('#tests button:has-text("Go to line")');
+  return page;
+}
+
+/** Runs in the page. Reads the next result as it appears, before language advice can replace a part of it. */
+function watchResult() {
+  const status = document.getElementById('status')!;
+  const result = new Promise<{ isDone: boolean; text: string }>((resolve) => {
+    new MutationObserver(() => {
+      if (status.classList.contains('dim')) return;
+      const isDone = document.querySelector('#tests .success') !== null;
+      resolve({ isDone, text: isDone ? '' : document.querySelector('#tests .failure')!.textContent });
+    }).observe(status, { childList: true });
+  });
+  return { result };
+}
+
+/** Types the file into the page, reads the result, and downloads the work as `zip`. */
+async function typeAndDownload(step: Step, source: string, zip: string) {
+  if (!editors.has(step)) editors.set(step, await openEditor(step));
+  const page = editors.get(step)!;
+  const next = await page.evaluateHandle(watchResult);
   await replaceCode(page, source);
-  await page.waitForSelector('#tests :is(.failure, .success)');
-  const isPassing = await page.isVisible('#tests .success');
-  const text = isPassing ? '' : await page.textContent('#tests .failure');
+  const shown = await next.evaluate(({ result }) => result);
   await choose(page, '#download');
   await page.fill('dialog input', 'bea');
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
   await download.saveAs(zip);
-  await page.close();
-  return { isDone: isPassing, text: text! };
+  return shown;
 }
 
-/** Hands the file in from both editions, and grades the two zips. */
-async function submit(step: Step, source: string) {
-  for (const each of STEPS) workshop.save(each, each === step ? source : solutionOf(ROOT, each));
-  const zips = ['ann.zip', 'bea.zip'].map((name) => join(workshop.root, name));
-  const steps = `--steps=${step.number}`;
-  const [page] = await Promise.all([typeAndDownload(step, source, zips[1]!), workshop.run('hand-in', 'ann', steps)]);
-  for (const zip of zips) {
-    const packed = zipEntries(readFileSync(zip)).find(({ name }) => name === `steps/${fileOf(step)}`);
-    expect(packed?.bytes(1e6).toString(), zip).toBe(source);
-  }
-  const report = await workshop.run('grade', ...zips, steps, '--json');
-  const [ann, bea] = (JSON.parse(report.stdout) as { submissions: SubmissionResult[] }).submissions;
-  expect([ann!.release, bea!.release]).toEqual([releaseOf(ROOT), releaseOf(ROOT)]);
-  expect([ann!.steps[0]!.state, bea!.steps[0]!.own]).toEqual(['graded', ann!.steps[0]!.own]);
-  return { page, own: ann!.steps[0]!.own };
+/** Grades a zip that must hold `source` byte for byte. */
+async function gradeZip(zip: string, step: Step, source: string) {
+  const packed = zipEntries(readFileSync(zip)).find(({ name }) => name === `steps/${fileOf(step)}`);
+  expect(packed?.bytes(1e6).toString(), zip).toBe(source);
+  const [submission] = takeIn(zip);
+  const { release, steps } = await judge({ ...bench, steps: [step] }, submission!);
+  expect([release, steps[0]!.state]).toEqual([releaseOf(ROOT), 'graded']);
+  return steps[0]!.own;
 }
 
 async function verdictsOn(number: number, source: string) {
   const step = STEPS[number - 1]!;
-  const { page, own } = await submit(step, source);
-  const { text, place } = failureOf(own) ?? {};
   cpSync(join(ROOT, 'solutions'), join(ROOT, code), { recursive: true });
+  cpSync(join(ROOT, 'package.json'), join(folder, 'package.json'));
   writeFileSync(join(ROOT, code, fileOf(step)), source);
+  const [handedIn, downloaded] = [join(temporaryFolder(), 'ann.zip'), join(temporaryFolder(), 'bea.zip')];
+  writeFileSync(handedIn, packSteps(folder).bytes);
+  const page = await typeAndDownload(step, source, downloaded);
+  const own = await gradeZip(handedIn, step, source);
+  expect(await gradeZip(downloaded, step, source)).toEqual(own);
+  const { text, place } = failureOf(own) ?? {};
   const outcome = await runner.run(step);
   const failed = firstFailure(outcome);
   const terminal = verdictOf(outcome);
@@ -200,7 +218,7 @@ test.each([
   expect.soft(inBrowser.isDone).toBe(terminal.isDone);
   for (const line of terminal.cause?.split('\n') ?? [])
     expect.soft(lettersOf(inBrowser.text)).toContain(lettersOf(line));
-  if (terminal.line !== undefined) expect.soft(inBrowser.text).toContain(`.ts:${terminal.line}`);
+  if (terminal.line !== undefined) expect.soft(inBrowser.text).toMatch(new RegExp(`\\.ts:${terminal.line}(?!\\d)`));
   expect(terminal).toEqual({
     isDone: !cause,
     cause: cause && expect.stringContaining(cause),
@@ -221,7 +239,7 @@ test.each([
     terminal: verdict('not in the sandbox'),
     browser: {
       isDone: false,
-      text: expect.stringMatching(`The browser edition cannot run[^]*\\.ts:${markedLine(source)}`),
+      text: expect.stringMatching(`The browser edition cannot run[^]*\\.ts:${markedLine(source)}(?!\\d)`),
     },
     grader: verdict(source.includes('node:os') ? 'node:os' : 'process'),
   });
@@ -251,3 +269,16 @@ test.each(['export function helper() {}', "import type { NodeId } from '../../sr
     expect(Object.values(verdicts).map((verdict) => verdict.isDone)).toEqual([false, false, false]);
   },
 );
+
+test.each([
+  ['a fence', written(3, { isNewer: `\`\`\`ts\n${WHOLE}\n\`\`\``, merge })],
+  ['a syntax error', `${written(3, { merge })}const isNewer = 1;`],
+])('the commands hand-in and grade give that result for %s', async (_, source) => {
+  const step = STEPS[2]!;
+  const workshop = Workshop.fresh();
+  for (const each of STEPS) workshop.save(each, each === step ? source : solutionOf(ROOT, each));
+  await workshop.run('hand-in', 'ann', '--steps=3');
+  const { stdout } = await workshop.run('grade', 'ann.zip', '--steps=3', '--json');
+  const own = await gradeZip(join(workshop.root, 'ann.zip'), step, source);
+  expect(JSON.parse(stdout).submissions[0].steps[0].own).toEqual(JSON.parse(JSON.stringify(own)));
+});

@@ -1,9 +1,13 @@
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { observeRun } from '../../../../src/course/claims/claims.ts';
 import { hintsOf, whyOf } from '../../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS, type Step } from '../../../../src/course/content/steps.ts';
+import { planRun } from '../../../../src/course/incidents/queries.ts';
+import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { layOut } from '../../../../src/learner/watch/screen/layout.ts';
 import { shortcutsOn } from '../../../../src/learner/watch/actions/shortcuts.ts';
 import { line, textOf, widthOf } from '../../../../src/terminal/line.ts';
@@ -20,6 +24,8 @@ const SIZES = [
   [80, 24],
   [200, 50],
 ] as const;
+
+type Watch = ReturnType<typeof openSession>;
 
 const wordsIn = (texts: readonly string[]) => texts.join(' ').split(/\s+/).filter(Boolean);
 
@@ -59,6 +65,23 @@ function setupOf(step: Step) {
   return { step: step.number, lesson, source: solutionOf(ROOT, step) };
 }
 
+/** The words of the open page, or of the notice, that paging down never shows. */
+function unreadableWords(watch: Watch, columns: number, rows: number, notice?: string, isFailing = false): string[] {
+  const { session } = watch;
+  session.notify(notice);
+  const viewport = { columns, unicode: true, plain: false, compact: rows < 20 };
+  const blocks = (session.page ?? session.view.home).content(session.state, viewport);
+  const content = blocks.flatMap((block) => ('lines' in block ? block.lines.map(textOf) : []));
+  let screen = watch.screen();
+  let seen = screen;
+  // Below a failure that is shown whole, the other lines are not announced.
+  for (let mustPage = isFailing; mustPage || /\d+ more lines? .*q (back|quit)/.test(screen); mustPage = false) {
+    screen = watch.after('pagedown').screen();
+    seen += `\n${screen}`;
+  }
+  return wordsIn([...content, notice ?? '']).filter((word) => word.length < 40 && !seen.includes(word));
+}
+
 // Between them, these steps have every page that needs no child process.
 test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a notice and a type error', (number) => {
   const step = ALL_STEPS[number - 1]!;
@@ -90,17 +113,30 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
           continue;
         }
         const notice = notices[(index + sizeIndex) % notices.length];
-        session.notify(notice);
-        const viewport = { columns, unicode: true, plain: false, compact: rows < 20 };
-        const blocks = (session.page ?? session.view.home).content(session.state, viewport);
-        const content = blocks.flatMap((block) => ('lines' in block ? block.lines.map(textOf) : []));
-        let seen = watch.screen();
-        // Below a failure that is shown whole, the other lines are not announced.
-        if (outcome === RED) seen += `\n${watch.after('pagedown').screen()}`;
-        while (/\d+ more lines? .*q (back|quit)/.test(watch.screen())) seen += `\n${watch.after('pagedown').screen()}`;
-        const missing = wordsIn([...content, notice ?? '']).filter((word) => word.length < 40 && !seen.includes(word));
+        const missing = unreadableWords(watch, columns, rows, notice, outcome === RED);
         expect(missing, `${sequence.join()} at ${columns}x${rows}`).toEqual([]);
       }
+    }
+  }
+});
+
+test("an incident's briefing, evidence and hints can be read in full", async () => {
+  const step = ALL_STEPS[6]!;
+  const createNode = await loadCode(join(ROOT, 'solutions'), step);
+  const watch = openSession({ ...setupOf(step), files: ALL_STEPS.map(() => 'own') });
+  watch.host.observe.mockImplementation(async (query) => {
+    const run = planRun(query);
+    return { scenario: run.scenario, ...observeRun(run, createNode) };
+  });
+  watch.after(tested({ ...GREEN, step: step.number }), 'g');
+  await expect.poll(() => watch.words()).toContain('open an incident');
+  watch.after('1');
+  await expect.poll(() => watch.words()).toContain('Incident 1');
+  const titles = { c: 'Counters', l: 'Main events', k: 'Stored keys', h: 'Hints', q: 'Incident 1' };
+  for (const [columns, rows] of SIZES) {
+    for (const [key, title] of Object.entries(titles)) {
+      expect(watch.resize(columns, rows).after(key).session.page?.title).toContain(title);
+      expect(unreadableWords(watch, columns, rows), `${title} at ${columns}x${rows}`).toEqual([]);
     }
   }
 });
