@@ -1,5 +1,9 @@
+import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
+import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { escapeRegExp } from './src/course/content/declared-tests.ts';
+import { slashed } from './src/platform/fs/slashed.ts';
 import { readableSteps } from './src/course/source/readable-steps.ts';
 import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-selection.ts';
 import { nextActionReporter } from './src/learner/progress/next-action-reporter.ts';
@@ -9,14 +13,24 @@ import { stepTests } from './src/runner/tests/step-tests.ts';
 import { uiPage } from './src/runner/tests/ui-page.ts';
 
 const root = import.meta.dirname;
+const WORKER_SETUP = 'test/unit/support/worker-setup.ts';
 
-/** Tests wait for what they look at, and a busy machine may take long: this is only there for what never comes. */
-const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000, expect: { poll: { timeout: 300_000 } } };
-/** A journey runs dozens of commands, at a low priority in CI. The longest has taken almost ten minutes there. */
-const JOURNEY_TIMEOUT = 1_800_000;
+/** A wait gives up after three minutes, and the hang reporter ends a run after five minutes in one test. */
+const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000, expect: { poll: { timeout: 180_000 } } };
+/** A student edition lacks this file. */
+const hangReporter = [join(root, 'test/unit/support/hang-reporter.ts')].filter((file) => existsSync(file));
+
+/**
+ * Vite reads every imported name through a getter, which slows simulations down. Node loads `src` from our cache
+ * instead, except for coverage, which Vitest counts only in files that Vite has loaded.
+ */
+const NATIVE_SOURCE = process.env.NODE_V8_COVERAGE
+  ? {}
+  : { setupFiles: [WORKER_SETUP], server: { deps: { external: [new RegExp(`^${escapeRegExp(slashed(root))}/src/`)] } } };
 
 /** A process for each file would be most of what a small test costs. Simulations make much short-lived garbage. */
-const SHARED = { isolate: false, execArgv: ['--max-semi-space-size=64'] };
+const ONE_PROCESS = { isolate: false, execArgv: ['--max-semi-space-size=64'] };
+const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];
@@ -35,6 +49,21 @@ const PROGRAMS = [
   'test/unit/course/source/earlier-files.test.ts',
   'test/unit/host/watchdog/cpu-limit.test.ts',
 ];
+
+/** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
+const EXHAUSTIVE = [
+  'canvas/{run,tour}',
+  'classroom/live/{board,participant,projector,reconnecting-relay,timetable}',
+  'course/traffic-chart',
+  'explore/hunt/{hunt,record-events}',
+  'learner/take-home/{application-recipes,protocol,store-contract}',
+  'learner/watch/{close-up,draw,experiment,keys,layout,ordering}',
+  'recording/{cards/cards,clients,ending,events/event-recorder,events/faithful,scene,story/story,summaries}',
+  'sim/theory',
+  'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
+  'view/{counts,events/page,film,frame,layout,network,playback,printed-picture}',
+  'wire/serf/bridge',
+].map((files) => `test/unit/${files}.test.ts`);
 
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
@@ -60,16 +89,17 @@ export default defineConfig({
   plugins: [uiPage()],
   test: {
     maxWorkers: '100%',
-    ...(learnerFiles && { reporters: ['default', ...annotations, nextActionReporter] }),
+    reporters: ['default', ...annotations, ...(learnerFiles ? [nextActionReporter] : hangReporter)],
     projects: learnerFiles ? [steps] : [
-      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS], ...SHARED, ...PATIENT } },
+      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE], ...SHARED, ...PATIENT } },
+      { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
-      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
+      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.
-      { test: { name: 'solutions', ...stepTests, ...SHARED }, plugins: [codeFrom(root, 'solutions')] },
+      { test: { name: 'solutions', ...stepTests, ...ONE_PROCESS }, plugins: [codeFrom(root, 'solutions')] },
       steps,
       ...browserProjects,
     ],

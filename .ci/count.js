@@ -1,24 +1,39 @@
-// Prints the closing line that CI reads: how many tests passed, failed, and were skipped, in all reports together,
-// and above it the name of each test that failed: of a long log it is the end that is read.
-// The first argument is 1 if anything has failed so far: what is no test must not end in "0 failed".
-import { readFileSync } from 'node:fs';
+// Prints the end of a CI run: the slowest test files, each failure, and the closing line that CI reads.
+// Arguments: a file that lists the checks that failed, and the folder with Vitest's reports.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 
-const [status, ...paths] = process.argv.slice(2);
-let [passed, failed, skipped] = [0, 0, 0];
-for (const path of paths) {
-  const report = JSON.parse(readFileSync(path, 'utf8'));
-  passed += report.numPassedTests;
-  failed += report.success ? report.numFailedTests : Math.max(1, report.numFailedTests);
-  skipped += report.numPendingTests + report.numTodoTests;
-  for (const file of report.testResults) {
-    const failures = file.assertionResults.filter((test) => test.status === 'failed');
-    if (file.status === 'failed' && failures.length === 0) console.log(`failed: ${file.name}: ${firstLine(file.message)}`);
-    for (const test of failures) console.log(`failed: ${file.name}: ${test.fullName}: ${firstLine(test.failureMessages[0])}`);
-  }
+const SLOWEST_FILES = 15;
+
+const [failedChecksFile = '', folder = ''] = process.argv.slice(2);
+const failedChecks = readFileSync(failedChecksFile, 'utf8').split('\n').filter(Boolean);
+const reports = readdirSync(folder).map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')));
+const files = reports.flatMap((report) => report.testResults);
+
+if (files.length > 0) console.log('\nSeconds  Slowest test files');
+const durations = files.map(({ name, startTime, endTime }) => ({ name, seconds: (endTime - startTime) / 1000 }));
+for (const { name, seconds } of durations.sort((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES)) {
+  console.log(`${seconds.toFixed(0).padStart(7)}  ${relative('.', name)}`);
 }
-failed = Math.max(failed, Number(status));
-console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+
+console.log();
+for (const name of failedChecks) console.log(`failed: ${name}`);
+for (const file of files) {
+  const failures = file.assertionResults.filter((test) => test.status === 'failed');
+  if (file.status === 'failed' && failures.length === 0) console.log(`failed: ${file.name}: ${firstLine(file.message)}`);
+  for (const test of failures) console.log(`failed: ${file.name}: ${test.fullName}: ${firstLine(test.failureMessages[0])}`);
+}
+
+// A check that fails without a failing test must not end in "0 failed".
+const failed = Math.max(total('numFailedTests'), failedChecks.length);
+const skipped = total('numPendingTests') + total('numTodoTests');
+console.log(`${total('numPassedTests')} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
 process.exitCode = failed > 0 ? 1 : 0;
+
+/** @param {string} field */
+function total(field) {
+  return reports.reduce((sum, report) => sum + report[field], 0);
+}
 
 /** @param {string | undefined} text */
 function firstLine(text) {

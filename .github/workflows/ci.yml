@@ -43,4 +43,4 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci
-      - run: npm test
+      - run: npm test -- --project=exhaustive

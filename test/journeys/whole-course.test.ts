@@ -4,7 +4,7 @@ import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
-import type { Drive } from '../unit/support/terminal.ts';
+import { drive, WITH_WARM_UP, type Drive } from '../unit/support/terminal.ts';
 
 async function tryRemedies(watch: Drive) {
   await watch.shows('g diagnose incidents');
@@ -37,7 +37,7 @@ test.runIf(HAS_TERMINAL)(
   'one watch-mode process leads through every step, and the work earns full points',
   async () => {
     const workshop = Workshop.fresh();
-    const watch = workshop.terminal('start', '--no-open');
+    const watch = drive(workshop.root, ['start', '--no-open'], WITH_WARM_UP);
     await watch.shows('Press any key to start step 1.');
     watch.press('x');
 

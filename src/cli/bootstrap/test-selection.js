@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 
 const QUICK_PROJECTS = ['rooms', 'solutions'];
-const SLOW_PROJECTS = ['programs', 'instructor', 'journeys', 'windows'];
+const SLOW_PROJECTS = ['exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
 const UPDATE_MODES = ['all', 'new', 'none', 'true', 'false'];
 
 /** These run a learner's code or need a browser, so a filter has to name their folder. */

@@ -7,9 +7,6 @@ import { killTree, withTimeout } from './processes.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 
-/** Shorter than a test's time limit, but long enough to grade a class on a busy machine. */
-const COMMAND_MINUTES = 9;
-
 export interface Finished {
   readonly code: number | null;
   readonly stdout: string;
@@ -40,7 +37,7 @@ export function rumor(args: readonly string[], env: NodeJS.ProcessEnv = {}, root
     killTree(child);
   });
   const finished = new Promise<Finished>((done) => child.on('close', (code) => done({ code, stdout, stderr: withoutBusy(stderr) })));
-  return withTimeout(finished, COMMAND_MINUTES, () => `node rumor ${args.join(' ')} to exit. It printed:\n${stdout}${stderr}`);
+  return withTimeout(finished, () => `node rumor ${args.join(' ')} to exit. It printed:\n${stdout}${stderr}`);
 }
 
 /**

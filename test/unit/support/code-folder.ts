@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../src/course/content/gaps.ts';
@@ -53,7 +53,8 @@ export function copyAsDownload(root: string): void {
   const args = ['ls-files', '-z', '--cached', '--others', '--exclude-standard'];
   const listed = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).split('\0');
   const files = listed.filter((name) => name !== '' && statSync(join(ROOT, name), { throwIfNoEntry: false })?.isFile());
-  for (const file of files) cpSync(join(ROOT, file), join(root, file));
+  for (const folder of new Set(files.map(dirname))) mkdirSync(join(root, folder), { recursive: true });
+  for (const file of files) copyFileSync(join(ROOT, file), join(root, file));
   putStarters(root);
   writeReleaseList(root, files);
 }

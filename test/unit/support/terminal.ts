@@ -11,9 +11,6 @@ import { putStarters } from './code-folder.ts';
 import { reusedFolder } from './reused-folder.ts';
 import { killTree, withTimeout } from './processes.ts';
 
-/** Far longer than any one screen takes on a busy machine, and shorter than a test's time limit. */
-const WAIT_MINUTES = 4;
-
 /**
  * Is there a `script` that lends us a pseudo-terminal, with the options of Linux? In CI on Linux there has to
  * be. That of macOS has other options, does not know this one either, and Windows has none.
@@ -50,13 +47,16 @@ export interface Drive {
   readonly ended: Promise<number | null>;
 }
 
+/** A wrapper for the tests that must also hold when watch mode's spare processes have warmed up, as they do for learners. */
+export const WITH_WARM_UP = 'env RUMOR_WARM_UP=on';
+
 /** Runs `rumor` with `args` in the repository at `root`. `wrapper` is a command that starts the one after it, such as `unshare`. */
 export function drive(root: string, args: readonly string[], wrapper = '', { columns, rows } = { columns: 80, rows: 24 }): Drive {
   const command = `stty cols ${columns} rows ${rows}; exec ${wrapper} '${process.execPath}' rumor.js ${args.join(' ')}`;
   const { CI: _ci, NO_COLOR: _none, FORCE_COLOR: _forced, ACCESSIBLE: _plain, ...env } = process.env;
   const child = spawn('script', ['--quiet', '--return', '--flush', '--command', command, '/dev/null'], {
     cwd: root,
-    env: { ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
+    env: { RUMOR_WARM_UP: 'off', ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
   });
   const model = new ScreenModel(columns, rows);
   const waiting = new Map<() => void, string | RegExp>();
@@ -74,7 +74,7 @@ export function drive(root: string, args: readonly string[], wrapper = '', { col
   const ended = new Promise<number | null>((resolve) => child.on('close', resolve));
   const screen = (): string => model.rows().join('\n');
   const waitFor = <T>(awaited: string, promise: Promise<T>): Promise<T> =>
-    withTimeout(promise, WAIT_MINUTES, () => `node rumor ${args.join(' ')} to ${awaited}. The last screen:\n${screen()}`);
+    withTimeout(promise, () => `node rumor ${args.join(' ')} to ${awaited}. The last screen:\n${screen()}`);
   const shown = (text: string | RegExp): Promise<string> =>
     new Promise((resolve, reject) => {
       const look = (): void => {

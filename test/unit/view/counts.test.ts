@@ -70,7 +70,7 @@ test('the counts on a screen match the trace, and a tree starts only at writers'
     const flags = `${step} --nodes ${NODES} --rounds 16 --seed ${seed} ${fault} ${network} ${writes}`;
     const { request } = runForArguments(flags.match(/\S+/g)!, 'solutions');
     const trace: TraceEvent[] = [];
-    const listener = (event: TraceEvent) => void trace.push(structuredClone(event));
+    const listener = (event: TraceEvent) => void trace.push(JSON.parse(JSON.stringify(event)));
     const recording = await runOf(step, request.scenario, listener);
     expect(recording.fault).toBeUndefined();
     for (const { round } of recording.frames.filter((_, i, { length }) => (length - i) % 3 === 1)) {

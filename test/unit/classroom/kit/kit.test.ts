@@ -15,7 +15,6 @@ import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { solutionOf } from '../../grade/bench.ts';
 import { unzip } from '../unzip.ts';
 
-const ENOUGH = 600_000;
 const folder = mkdtempSync(join(tmpdir(), 'rumor-kit-test-'));
 const tree = join(folder, 'tree');
 const archive = join(folder, 'kit.zip');
@@ -25,8 +24,8 @@ const workshop = join(kit, 'rumor-has-it');
 const FIRST = fileOf(STEPS[0]!);
 const LEFT_OUT = new Set(['node_modules', '.git', '.workshop', 'dist', 'coverage']);
 
-/** A kit is made of packages that only a registry has. Without one, in CI too, nothing is proved here. */
-const registry = spawnSync('npm ping', { shell: true, encoding: 'utf8', timeout: 30_000 }).status === 0;
+/** Making a kit needs a registry. In CI, the lack of one is a failure. */
+const registry = process.env.CI !== undefined || spawnSync('npm ping', { shell: true, encoding: 'utf8', timeout: 30_000 }).status === 0;
 if (!registry) console.warn('SKIPPED: the kit was not made, for no npm registry answers here.');
 /** A namespace without a network, where this system has them. Elsewhere a registry that nobody listens at must do. */
 const walled = process.platform === 'linux' && spawnSync('unshare', ['-rn', process.execPath, '--version']).status === 0;
@@ -78,7 +77,7 @@ beforeAll(async () => {
   await makeKit({ root: tree, file: archive, say: () => {} });
   mkdirSync(unpacked);
   unzip(archive, unpacked);
-}, ENOUGH);
+});
 
 afterAll(() => removeFolder(folder));
 
@@ -113,7 +112,7 @@ test.skipIf(!registry)('Explorer can unpack it below a folder of 80 characters',
   expect(80 + `\\${KIT_NAME}\\${longest}`.length, longest).toBeLessThanOrEqual(mostThatExplorerWrites);
 });
 
-test.skipIf(!registry)('what its README says works, without a network, in an empty home', { timeout: ENOUGH }, () => {
+test.skipIf(!registry)('what its README says works, without a network, in an empty home', () => {
   const commands = commandsOf(readFileSync(join(kit, 'README.txt'), 'utf8'));
   expect(commands).toEqual(['npm start', 'node rumor doctor']);
   for (const command of commands) {
@@ -123,7 +122,7 @@ test.skipIf(!registry)('what its README says works, without a network, in an emp
   }
 });
 
-test.skipIf(!registry)('it names no registry, and installs from the one of whoever unpacked it', { timeout: ENOUGH }, async () => {
+test.skipIf(!registry)('it names no registry, and installs from the one of whoever unpacked it', async () => {
   const elsewhere = mkdtempSync(join(folder, 'elsewhere-'));
   for (const name of ['package.json', 'package-lock.json', '.npmrc']) cpSync(join(workshop, name), join(elsewhere, name));
   const { packages } = JSON.parse(readFileSync(join(workshop, 'package-lock.json'), 'utf8')) as { packages: Record<string, Locked> };

@@ -1,17 +1,15 @@
+import { spawn } from 'node:child_process';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { watch } from '../../../../src/grade/sandbox/time-limits.ts';
 
-vi.mock('../../../../src/grade/sandbox/isolation.ts', () => ({
-  usageOf: () => ({ cpu: 0, megabytes: 1 }),
-  MEGABYTES_IN_ALL: 100,
-}));
-
 test('time while the grader is suspended does not count toward the limit, but idle time does', () => {
+  const idle = spawn(process.execPath, ['--eval', 'process.stdin.resume()']);
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'] });
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => Date.now());
   const onExcess = vi.fn();
-  const watching = watch(0, onExcess);
+  const watching = watch(idle.pid!, onExcess);
   onTestFinished(() => {
+    idle.kill();
     watching.stop();
     clock.mockRestore();
     vi.useRealTimers();

@@ -13,7 +13,10 @@ import { learnersRepository, numbers } from './repository.ts';
 function runnable() {
   const { root, read, write, solution } = learnersRepository();
   for (const name of ['src', 'test', 'package.json', 'tsconfig.json', 'vitest.config.ts'])
-    cpSync(join(ROOT, name), join(root, name), { recursive: true, filter: (path) => !path.endsWith('node_modules') });
+    cpSync(join(ROOT, name), join(root, name), {
+      recursive: true,
+      filter: (path) => !/(node_modules|unit)$/.test(path),
+    });
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');
   for (const { number } of STEPS) write(number, solution(number));
   return { root, read, write, solution };

@@ -113,7 +113,8 @@ test.each(alternativesOf(ROOT, ALL_STEPS[0]!))('the first rumor is typical with 
     [],
     async (code) => {
       replaceFile(join(code, fileOf(ALL_STEPS[0]!)), source!);
-      const { film } = await record({ ...requestFor(featuredArguments(ALL_STEPS[1]!)), code });
+      // An unfinished step is not compared with larger clusters, which takes some solutions many seconds.
+      const { film } = await record({ ...requestFor(featuredArguments(ALL_STEPS[1]!)), code, isUnfinished: true });
       expect(storyOf(film!).ending).toMatch(/in (8|9|10|11) rounds/);
     },
     styledFolder(ROOT, 'plain'),

@@ -1,4 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
+import { Runners } from '../../../../src/authoring/verify/pooled-test-runner.ts';
 import { fillGaps, gapsIn, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
@@ -11,7 +12,8 @@ import { judgeFile } from '../../../../src/runner/tests/verdict.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 
 const runner = await TestRunner.open({ root: ROOT, code: 'solutions' });
-afterAll(() => runner.close());
+const pool = new Runners(ROOT, 1);
+afterAll(() => Promise.all([runner.close(), pool.close()]));
 
 /** Each of these fails first in a test that also needs another gap. */
 const HALF_WRITTEN: [step: number, gap: string, state: string, code: string][] = [
@@ -64,9 +66,9 @@ test.each(HALF_WRITTEN)('step %i names %s when it %s', async (number, gap, _stat
       exports: [],
       partial,
     };
-    const outcome = await judgeFile(file, (filled) =>
-      runner.run(step, { source: filled ?? source, untilFailure: true }),
-    );
+    const outcome = await judgeFile(file, async (filled) => {
+      return (await pool.runQuickly(step, { source: filled ?? source, untilFailure: true, env: {} }))!;
+    });
     expect(firstFailure(outcome)!.message).toMatch(new RegExp(`^because .*\\b${gap}\\b`, 'm'));
     expect(gapToHint(outcome, source)).toBe(gap);
   }
