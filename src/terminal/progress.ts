@@ -13,8 +13,8 @@ let said = false;
 let isScreenOwned = false;
 
 /** For a command that draws the whole screen: a stray line would land in its picture. */
-export function neverTellBusy(): void {
-  isScreenOwned = true;
+export function neverTellBusy(isOwned = true): void {
+  isScreenOwned = isOwned;
 }
 
 /** Prints a status line from background work, unless a full-screen command owns the terminal. */

@@ -1,15 +1,15 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { progressTeller } from '../../../../src/runner/playback/record.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
+import { neverTellBusy } from '../../../../src/terminal/progress.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();
-  vi.resetModules();
+  neverTellBusy(false);
 });
 
-test('a slow recording prints no progress once watch mode owns the screen', async () => {
-  vi.resetModules();
-  const { progressTeller } = await import('../../../../src/runner/playback/record.ts');
-  const { neverTellBusy } = await import('../../../../src/terminal/progress.ts');
+test('a slow recording prints no progress once watch mode owns the screen', () => {
+  neverTellBusy(false);
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const now = vi.spyOn(performance, 'now');
   const tell = progressTeller(defineScenario({}));

@@ -1,10 +1,12 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { patienceForAccused } from '../../../../src/runner/jobs/guard.ts';
+import { progressTeller } from '../../../../src/runner/playback/record.ts';
 import { rerun } from '../../../../src/runner/playback/show-run.ts';
 import { refuseIfTooLarge } from '../../../../src/runner/playback/too-large.ts';
 import { toggleCut } from '../../../../src/sim/changes.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
+import { neverTellBusy } from '../../../../src/terminal/progress.ts';
 
 const TIMEOUT = { kind: 'timeout', limit: '3 s', printed: 0 } as const;
 const STOPPED = { fault: { sentence: 'any wording', round: 1, failure: TIMEOUT } };
@@ -47,10 +49,9 @@ test('a key of the viewer cannot start a run that the command line would refuse'
   await expect(film).rejects.toThrow(/too many membership updates; .* at most \d+ nodes/);
 });
 
-test('a long run reports progress periodically, whatever its size', async () => {
+test('a long run reports progress periodically, whatever its size', () => {
   // Test files share modules, and an earlier one may have turned status lines off.
-  vi.resetModules();
-  const { progressTeller } = await import('../../../../src/runner/playback/record.ts');
+  neverTellBusy(false);
   onTestFinished(() => void vi.restoreAllMocks());
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
