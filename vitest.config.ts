@@ -15,8 +15,10 @@ import { uiPage } from './src/runner/tests/ui-page.ts';
 const root = import.meta.dirname;
 const WORKER_SETUP = 'test/unit/support/worker-setup.ts';
 
-/** A wait gives up after three minutes, and the hang reporter ends a run after five minutes in one test. */
-const PATIENT = { testTimeout: 600_000, hookTimeout: 600_000, expect: { poll: { timeout: 180_000 } } };
+/** These limits only end what will never succeed. The hang reporter enforces them where Vitest cannot. */
+const PATIENT = { testTimeout: 360_000, hookTimeout: 360_000, expect: { poll: { timeout: 180_000 } } };
+/** The longest journey takes five minutes in CI. Each of its waits has the usual limit. */
+const JOURNEY_TIMEOUT = 900_000;
 /** A student edition lacks this file. */
 const hangReporter = [join(root, 'test/unit/support/hang-reporter.ts')].filter((file) => existsSync(file));
 
@@ -95,7 +97,7 @@ export default defineConfig({
       { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
-      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT } },
+      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.

@@ -8,8 +8,8 @@ const HANG_REPORTER = join(import.meta.dirname, '../unit/support/hang-reporter.t
 export const WAIT_MS = 180_000;
 
 export const TIME_LIMITS = {
-  testTimeout: 600_000,
-  hookTimeout: 600_000,
+  testTimeout: 420_000,
+  hookTimeout: 420_000,
   expect: { poll: { timeout: WAIT_MS } },
   reporters: ['default', HANG_REPORTER],
 };

@@ -7,10 +7,13 @@ import { descendantsOf, killDescendants } from './processes.ts';
 
 /** Ticks are counted so that a suspended laptop adds only one. */
 const TICK_MS = 1000;
-/** Set RUMOR_HANG_SECONDS on a very slow machine, or to try this reporter. */
-const LIMIT_SECONDS = Number(process.env.RUMOR_HANG_SECONDS ?? 300);
-/** A single wait gives up later than this, so its processes are still there to be listed. */
-const WARNING_SECONDS = Math.ceil(LIMIT_SECONDS / 2);
+/** Set RUMOR_HANG_SECONDS to try this reporter without the wait. */
+const CHOSEN_LIMIT = Number(process.env.RUMOR_HANG_SECONDS) || undefined;
+const SETUP_SECONDS = 300;
+/** A test that Vitest can time out fails by itself first, and the run continues. */
+const GRACE_SECONDS = 20;
+/** A wait gives up after three minutes, so its processes are listed at least once before that. */
+const WARNING_SECONDS = 170;
 
 export default class HangReporter implements Reporter {
   /** The seconds since each running file last finished a test. */
@@ -62,16 +65,16 @@ export default class HangReporter implements Reporter {
   }
 
   #tick(): void {
-    if (this.#quietFiles.size === 0) this.#check(++this.#secondsWithoutFile, () => 'the global setup');
+    if (this.#quietFiles.size === 0) this.#check(++this.#secondsWithoutFile, SETUP_SECONDS, () => 'the global setup');
     for (const [file, seconds] of this.#quietFiles) {
       this.#quietFiles.set(file, seconds + 1);
-      this.#check(seconds + 1, () => placeIn(file));
+      this.#check(seconds + 1, file.project.config.testTimeout / 1000 + GRACE_SECONDS, () => placeIn(file));
     }
   }
 
-  #check(seconds: number, describePlace: () => string): void {
-    if (seconds !== WARNING_SECONDS && seconds !== LIMIT_SECONDS) return;
-    const isHang = seconds === LIMIT_SECONDS;
+  #check(seconds: number, limit: number, describePlace: () => string): void {
+    const isHang = seconds >= (CHOSEN_LIMIT ?? limit);
+    if (!isHang && seconds % WARNING_SECONDS !== 0) return;
     const heading = `${isHang ? 'Hang' : 'Still running'} after ${seconds} s: ${describePlace()}`;
     console.error([heading, ...descendantsOf(process.pid).map(({ row }) => `  ${row}`)].join('\n'));
     if (!isHang) return;

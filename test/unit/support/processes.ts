@@ -1,6 +1,6 @@
 import { spawnSync, type ChildProcess } from 'node:child_process';
 
-/** Longer than any one command or screen takes on a busy machine, and shorter than the hang reporter's limit. */
+/** Longer than any one command or screen takes on a busy machine, and shorter than a test's limit. */
 const WAIT_MINUTES = 3;
 const ROW_LENGTH = 200;
 
