@@ -113,9 +113,10 @@ test.each(alternativesOf(ROOT, ALL_STEPS[0]!))('the first rumor is typical with 
     [],
     async (code) => {
       replaceFile(join(code, fileOf(ALL_STEPS[0]!)), source!);
-      // An unfinished step is not compared with larger clusters, which takes some solutions many seconds.
+      // This skips the comparison with larger clusters, which takes some solutions many seconds.
       const { film } = await record({ ...requestFor(featuredArguments(ALL_STEPS[1]!)), code, isUnfinished: true });
-      expect(storyOf(film!).ending).toMatch(/in (8|9|10|11) rounds/);
+      const gain = { metric: 'reach', mechanism: 'push' } as const;
+      expect(storyOf({ ...film!, gain }).ending).toMatch(/in (8|9|10|11) rounds/);
     },
     styledFolder(ROOT, 'plain'),
   ),
