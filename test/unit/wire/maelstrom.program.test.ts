@@ -57,7 +57,7 @@ test.each([
     .map((body) => `${JSON.stringify({ src: 'c1', dest: 'n0', body })}\n`)
     .join('');
   const args = [join(ROOT, 'rumor.js'), 'maelstrom', '--code', code];
-  const { status, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', timeout: 300_000 });
+  const { status, stderr } = spawnSync(process.execPath, args, { input, encoding: 'utf8', timeout: 180_000 });
   // On a busy machine, Node adds a line about the thread that watches for loops.
   expect([status, stderr]).toEqual([1, expect.stringMatching(`^.*${words}\n(Waiting for the debugger.*\n)?$`)]);
 });

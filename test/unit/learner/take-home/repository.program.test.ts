@@ -44,7 +44,7 @@ async function start(name: string, seeds: readonly string[], secret = 'for tests
 }
 
 const until = (condition: () => boolean): Promise<boolean> =>
-  vi.waitUntil(condition, { timeout: 300_000, interval: 20 });
+  vi.waitUntil(condition, { timeout: 180_000, interval: 20 });
 
 test('the package name is valid, and the README credits the reference solution', () => {
   expect(JSON.parse(read('package.json'))).toMatchObject({ name: 'mine-yours' });

@@ -94,7 +94,7 @@ interface Receiver {
 function messageQueue(world: Receiver): () => Promise<{ from: number; bytes: Uint8Array }> {
   const got: { from: number; bytes: Uint8Array }[] = [];
   world.listen((from, bytes) => void got.push({ from, bytes }));
-  return () => vi.waitUntil(() => got.shift(), { timeout: 300_000, interval: 5 });
+  return () => vi.waitUntil(() => got.shift(), { timeout: 180_000, interval: 5 });
 }
 
 test('messages of any length go both ways', async () => {
@@ -126,7 +126,7 @@ test('messages go to the advertised address of the latest life', async () => {
 test('two members with different secrets both warn', async () => {
   const [ours, theirs] = [await libraryMember(1), await libraryMember(2, { secret: 'other words' })];
   theirs.send(ours.address, text('hello'));
-  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 300_000 });
+  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 180_000 });
   for (const { address } of [ours, theirs]) {
     expect(warn).toHaveBeenCalledWith(`ignoring ${address}: it uses a different secret or version`);
   }
@@ -143,10 +143,10 @@ test('two members with one name both warn, whether they meet directly or through
   await other.nextMessage();
   // The first few that come back could have been reflected by NAT.
   for (let count = 0; count < 4; count++) earlier.send(other.address, text('no, I am'));
-  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 300_000 });
+  await vi.waitUntil(() => warn.mock.calls.length === 2, { timeout: 180_000 });
   const [first, second] = [await libraryMember(3, { life: 5 }), await libraryMember(3, { life: 6 })];
   second.send(first.address, text('hello'));
-  await vi.waitUntil(() => warn.mock.calls.length === 4, { timeout: 300_000 });
+  await vi.waitUntil(() => warn.mock.calls.length === 4, { timeout: 180_000 });
   expect(new Set(warn.mock.calls.flat())).toEqual(new Set([warning]));
 });
 
@@ -158,9 +158,9 @@ test('a failed socket reopens once its port is free', async () => {
   const { port } = sockets[0]!.address();
   sockets[0]!.emit('error', new Error('recvmsg ENETRESET'));
   const squatter = await openUdp({ host: '127.0.0.1', port });
-  await vi.waitUntil(() => sockets.length > 3, { timeout: 300_000 });
+  await vi.waitUntil(() => sockets.length > 3, { timeout: 180_000 });
   await squatter.close();
-  await vi.waitFor(() => expect(sockets.at(-1)!.address().port).toBe(port), { timeout: 300_000 });
+  await vi.waitFor(() => expect(sockets.at(-1)!.address().port).toBe(port), { timeout: 180_000 });
   other.send(home.address, text('there?'));
   expect(await home.nextMessage()).toEqual({ from: 2, bytes: text('there?') });
   home.send(2, text('yes'));

@@ -44,7 +44,7 @@ function historiesOf(version: string) {
 }
 
 async function expectDrawn(world: FakeWorld, pattern: RegExp): Promise<void> {
-  await vi.waitFor(() => expect(world.stdout.text).toMatch(pattern), { timeout: 300_000, interval: 1 });
+  await vi.waitFor(() => expect(world.stdout.text).toMatch(pattern), { timeout: 180_000, interval: 1 });
   world.stdout.text = '';
 }
 
