@@ -51,7 +51,7 @@ function runSlides(): number {
 
 /** Some tests start the program from a copy of the repository. Its lines are the lines of the original. */
 function takeCopiesForTheOriginal(): void {
-  const copy = /file:\/\/[^"]*?\/rumor-\w+\/(?=src\/)/g;
+  const copy = /file:\/\/[^"]*?\/rumor-[\w-]+\/(?=src\/)/g;
   const original = `${pathToFileURL(ROOT).href}/`;
   for (const name of readdirSync(ELSEWHERE)) {
     const file = join(ELSEWHERE, name);
