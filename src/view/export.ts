@@ -19,14 +19,16 @@ export interface Wanted {
   readonly mark?: number | undefined;
 }
 
+type Timing = Partial<Pick<Player, 'pace' | 'speed'>>;
+
 /** One frame as a picture: the last one, unless told. */
 export function stillSvg(film: Recording, { round, mark }: Wanted = {}): string {
   return toSvg(draw(seek(openPlayer(film), round ?? Infinity), mark), SIZE.columns, titleOf(film, within(film, round)));
 }
 
 /** The run as a picture that moves, without scripts. It stands still at `round` for whoever wants no movement. */
-export function movingSvg(film: Recording, { round, mark }: Wanted = {}): string {
-  const frames = playAll(film, mark, round);
+export function movingSvg(film: Recording, { round, mark }: Wanted = {}, timing: Timing = {}): string {
+  const frames = playAll(film, mark, round, timing);
   const still = frames.findLastIndex((frame) => frame.round <= within(film, round));
   return toMovingSvg(frames, still, SIZE.columns, titleOf(film, within(film, round)));
 }
@@ -41,10 +43,10 @@ function draw(player: Player, mark: Wanted['mark']): Line[] {
 }
 
 /** The end of `stillRound` is always one of the frames. */
-function playAll(recording: Recording, mark: Wanted['mark'], stillRound = Infinity): (TimedFrame & { readonly round: number })[] {
+function playAll(recording: Recording, mark: Wanted['mark'], stillRound = Infinity, timing: Timing = {}): (TimedFrame & { readonly round: number })[] {
   const steady = { pace: 'steady', speed: Math.max(1, recording.frames.length / MAX_STEADY_ROUNDS) } as const;
   const hasMotion = recording.frames[0]!.motion !== undefined;
-  let player = openPlayer(recording, { hasMotion, ...(mark === undefined ? {} : steady) });
+  let player = openPlayer(recording, { hasMotion, ...(mark === undefined ? timing : steady) });
   let time = 0;
   const frames = [{ lines: draw(player, mark), seconds: 0, round: 0 }];
   while (player.isPlaying) {

@@ -8,7 +8,7 @@ import { ROOT } from '../../support/cli.ts';
 import { treeWith } from './copied-tree.ts';
 
 test('a picture that the program does not draw any more is found, and --update mends it', async () => {
-  const root = treeWith([PICTURE, '38 of 40', '39 of 40']);
+  const root = treeWith([PICTURE, '49 of 50', '48 of 50']);
   expect((await checkPicture(root, false)).map(tellFinding)).toEqual([
     `${PICTURE}: is out of date; run npm run regenerate images and review the new image`,
   ]);
