@@ -16,7 +16,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   cross: '<path d="M3 3 15 15M15 3 3 15" fill="none" stroke-width="3.5"/>',
 };
 
-const LOST: Look = { word: 'lost', shape: 'cross', color: VERMILLION };
+const LOST: Look = { word: 'lost', shape: 'dot', color: VERMILLION };
+const LOST_ICON = '<path d="M0 9H4M7 9H11M15 2V16" fill="none" stroke-width="3"/>';
 
 /** What the signs mean, how many there are of each, and what was sent. */
 export class Legend {
@@ -99,8 +100,8 @@ export function countsOf(listed: readonly Look[], looks: readonly Look[]): numbe
 function legendLine(look: Look): { item: HTMLLIElement; count: HTMLElement } {
   const { shape, color, word } = look;
   const count = el('b');
-  const item = el('li', shape === 'dot' || look === LOST ? { class: 'traffic' } : {});
-  item.innerHTML = `<svg viewBox="0 0 18 18" aria-hidden="true" fill="${color}" stroke="${color}" stroke-width="0">${SHAPES[shape]}</svg>`;
+  const item = el('li', shape === 'dot' ? { class: 'traffic' } : {});
+  item.innerHTML = `<svg viewBox="0 0 18 18" aria-hidden="true" fill="${color}" stroke="${color}" stroke-width="0">${look === LOST ? LOST_ICON : SHAPES[shape]}</svg>`;
   item.append(word, count);
   return { item, count };
 }

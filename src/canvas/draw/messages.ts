@@ -3,7 +3,6 @@ import type { MovingMessage } from '../../recording/story/spotlight.ts';
 import { RING, type Point } from '../model/place.ts';
 import { lookOf } from './looks.ts';
 import { VERMILLION } from './palette.ts';
-import { paintShape } from './shapes.ts';
 import { toScreen, type Viewport } from './viewport.ts';
 
 /** A message on screen: `progress` from 0 (leaves) to 1 (has arrived); above 1 it has been there a while. */
@@ -18,6 +17,11 @@ export interface MovingFlight extends MovingMessage {
   readonly isTwoWay?: boolean;
 }
 
+/** What it takes to draw a message. */
+export interface DrawnMessage extends Pick<MovingFlight, 'label' | 'role' | 'isFaint' | 'progress' | 'reach' | 'hasArrow' | 'isTwoWay'> {
+  readonly flight: Pick<Flight, 'from' | 'to' | 'outcome'>;
+}
+
 /** Above this many nodes the lines between them would hide the network. */
 export const CROWD = 300;
 
@@ -25,7 +29,7 @@ const BRIGHT = { width: 2.5, alpha: 0.85 };
 const FAINT = { width: 1.2, alpha: 0.25 };
 
 /** How far a message gets: to the partition that stops it, to just short of a crashed node, or halfway. */
-export function reachOf({ from, to, loss }: Flight, places: readonly Point[], cut: readonly [Point, Point] | undefined): number {
+export function reachOf({ from, to, loss }: Pick<Flight, 'from' | 'to' | 'loss'>, places: readonly Point[], cut: readonly [Point, Point] | undefined): number {
   if (loss === undefined) return 1;
   if (loss === 'crash') return 0.85;
   if (loss === 'loss' || cut === undefined) return 0.5;
@@ -36,7 +40,7 @@ export function reachOf({ from, to, loss }: Flight, places: readonly Point[], cu
 }
 
 /** Where a message is, between its two ends. */
-export function placeOf(view: Viewport, places: readonly Point[], { flight, progress, reach, isTwoWay }: MovingFlight): Point {
+export function placeOf(view: Viewport, places: readonly Point[], { flight, progress, reach, isTwoWay }: DrawnMessage): Point {
   const from = toScreen(view, places[flight.from]!);
   const to = toScreen(view, places[flight.to]!);
   const share = Math.min(progress, 1) * reach;
@@ -46,7 +50,7 @@ export function placeOf(view: Viewport, places: readonly Point[], { flight, prog
 }
 
 /** Who sent to whom: bright for the view's subject, faint for its context, and dashed if the message is lost. */
-export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], flights: readonly MovingFlight[]): void {
+export function paintLines(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], flights: readonly DrawnMessage[]): void {
   // One by one: a single path of hundreds of lines takes the processor half as long again.
   const painted = new Set<string>();
   for (const moving of flights.toSorted((a, b) => Number(b.isFaint) - Number(a.isFaint))) {
@@ -92,7 +96,7 @@ function markSize(view: Viewport): number {
   return Math.max(1.5, Math.min(6, view.radius * 0.5));
 }
 
-export function paintMessages(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], flights: readonly MovingFlight[]): void {
+export function paintMessages(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], flights: readonly DrawnMessage[]): void {
   const size = markSize(view);
   for (const moving of flights) {
     const { x, y } = placeOf(view, places, moving);
@@ -122,10 +126,17 @@ export function paintMessageLabel(ctx: CanvasRenderingContext2D, view: Viewport,
   ctx.restore();
 }
 
-/** Where a message was lost. */
+/** A bar across the line of a lost message, where it ends. A cross would mean a crashed node. */
 export function paintLost(ctx: CanvasRenderingContext2D, view: Viewport, places: readonly Point[], moving: MovingFlight): void {
+  const from = placeOf(view, places, { ...moving, progress: 0 });
   const { x, y } = placeOf(view, places, moving);
-  paintShape(ctx, { shape: 'cross', color: VERMILLION }, x, y, markSize(view) * (moving.isFaint ? 0.6 : 1.2));
+  const size = markSize(view) * (moving.isFaint ? 0.6 : 1.2);
+  ctx.save();
+  ctx.translate(x, y);
+  ctx.rotate(Math.atan2(y - from.y, x - from.x));
+  ctx.fillStyle = VERMILLION;
+  ctx.fillRect(-size / 4, -size, size / 2, 2 * size);
+  ctx.restore();
 }
 
 function paintMark(ctx: CanvasRenderingContext2D, color: string, x: number, y: number, size: number): void {

@@ -119,7 +119,7 @@ function paintPage(ctx: CanvasRenderingContext2D, view: Viewport, { places, look
   ctx.restore();
 }
 
-function paintCut(ctx: CanvasRenderingContext2D, view: Viewport, [from, to]: Across): void {
+export function paintCut(ctx: CanvasRenderingContext2D, view: Viewport, [from, to]: Across): void {
   const a = toScreen(view, from);
   const b = toScreen(view, to);
   ctx.beginPath();
@@ -149,7 +149,7 @@ function paintSide(ctx: CanvasRenderingContext2D, view: Viewport, side: readonly
   ctx.fill();
 }
 
-function paintChoice(ctx: CanvasRenderingContext2D, view: Viewport, place: Point): void {
+export function paintChoice(ctx: CanvasRenderingContext2D, view: Viewport, place: Point): void {
   const { x, y } = toScreen(view, place);
   ctx.strokeStyle = INK;
   ctx.lineWidth = 2;

@@ -21,7 +21,7 @@ import type { Cue } from '../../view/playing/player.ts';
 /** What a run looks like at a moment. It keeps what has not changed since the last picture. */
 export class Picture {
   marksSlowNodes = true;
-  /** Whether to put a cross on a lost message, and a mark on a node that is about to change. */
+  /** Whether to mark where a message was lost, and a node that is about to change. */
   hasMarks = true;
   /** Shows what each node believes about this one, whatever the view would choose. */
   about: number | undefined;

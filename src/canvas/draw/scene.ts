@@ -144,7 +144,7 @@ export function drawArrow({ start, end }: Line, progress: number, isLost = false
   const transform = `translate(${x} ${y}) rotate(${degrees})`;
   const head =
     isLost && progress === 1
-      ? svg('path', { d: SHAPES.cross, transform: `${transform} scale(0.85)` })
+      ? svg('path', { d: 'M0-8V8', transform })
       : svg('path', { class: 'tip', d: 'M3 0-8 5V-5z', transform });
   return [svg('path', { class: 'shaft', d: pathOf({ start, end: { x, y } }) }), head];
 }

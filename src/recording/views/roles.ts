@@ -50,7 +50,7 @@ const MARKERS = {
   secondCamp: { hue: 'orange', shape: 'square', ascii: 'B' },
 
   right: { hue: 'green', shape: 'square', ascii: '#' },
-  wrong: { hue: 'red', shape: 'triangle', ascii: '!' },
+  wrong: { hue: 'red', shape: 'disc', ascii: '!' },
   counted: { hue: 'orange', shape: 'disc', ascii: '*' },
 
   // These are for messages only.
