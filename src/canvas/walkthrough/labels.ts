@@ -1,6 +1,7 @@
 /** How a walkthrough words each recorded event. */
 import { beliefText, isVersion, messageLabel, updateText, type StepMessage } from '../../host/node/notation.ts';
 import { visibleEvents, type Row, type RowEvent } from '../../recording/walkthrough.ts';
+import { everydayMessage, everydayWrite } from './everyday.ts';
 import type { Entry } from './record.ts';
 
 const LOCAL_LABELS = {
@@ -13,19 +14,21 @@ const LOCAL_LABELS = {
   leave: 'leave',
 };
 
-export function describeEntry(entry: Entry, run: readonly Entry[]): RowEvent {
+export function describeEntry(entry: Entry, run: readonly Entry[], isEveryday: boolean): RowEvent {
   const { event, cause, cards } = entry;
   const { type, round } = event;
   if (event.type === 'round') throw new Error('The start of a round is not an event of any node.');
   if ('message' in event) {
     const { from, to: node, message } = event;
-    return { type: message.type, round, from, node, ...labelsOf(message, cause), lost: type === 'lost' || undefined };
+    const words = everydayMessage(message);
+    const labels = isEveryday ? { label: words, shortLabel: words } : labelsOf(message, cause);
+    return { type: message.type, round, from, node, ...labels, lost: type === 'lost' || undefined };
   }
   const { node } = event;
   const labeled = (label: string, shortLabel = label): RowEvent => ({ type, round, node, label, shortLabel });
   switch (event.type) {
     case 'wrote':
-      return labeled(`write ${updateText(event.update)}`, 'write');
+      return labeled(isEveryday ? everydayWrite(event.update) : `write ${updateText(event.update)}`, 'write');
     case 'turn':
       return labeled(endsFailedProbe(entry, run) ? 'probe failed' : 'new round');
     case 'believes': {

@@ -8,6 +8,7 @@ import type { Role } from '../../recording/views/roles.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { simulate, Simulation } from '../../sim/simulate.ts';
 import { readSettings, scenarioOf, type Attributes } from '../model/settings.ts';
+import { everydayCard } from './everyday.ts';
 import type { Cue } from './script.ts';
 
 /** The trace has no event for one node's start of a round, or for step 08's calls of `join` and `leave`. */
@@ -37,6 +38,7 @@ export function recordRun(attributes: Attributes, cues: readonly Cue[], createNo
   const members = subjectOf(scenario, createNode);
   const fields = selected(fieldsOf(attributes, cues), attributes.getAttribute('card'));
   const otherFields = selected(fields, attributes.getAttribute('others'));
+  const everyday = attributes.getAttribute('everyday');
   const entries: Entry[] = [];
   const senders = new Map<string, Entry>();
   let handling: Entry;
@@ -50,7 +52,8 @@ export function recordRun(attributes: Attributes, cues: readonly Cue[], createNo
   }
   function refresh(node: NodeId, isDown = false): void {
     const isFollowed = (settings.node ?? node) === node;
-    const all = readCard(simulation.nodes[node]!, isFollowed ? fields : otherFields, topic, members);
+    const read = readCard(simulation.nodes[node]!, isFollowed ? fields : otherFields, topic, members);
+    const all = everyday === null ? read : everydayCard(read, simulation.nodes[node]!, everyday === 'versions');
     const card = { node, entries: isFollowed ? all : withoutRoutine(all), ...(isDown && { isDown }) };
     handling.cards = handling.cards.toSpliced(node, 1, card);
   }

@@ -37,7 +37,7 @@ export async function traceWalkthrough(
     const entries = isCluster
       ? recordMembers(run, await loadRuntime())
       : recordRun(run, own, await loadNode(readSettings(run)));
-    const reader = new RunReader(entries, own);
+    const reader = new RunReader(entries, own, attributes.getAttribute('everyday') !== null);
     for (const cue of own) {
       const row = reader.rowFor(cue, cues.indexOf(cue) + 1);
       const startsOver = cue === own[0] && rows.length > 0;
@@ -58,13 +58,15 @@ function problemAttributes(attributes: Attributes): Attributes {
 class RunReader {
   readonly #entries: readonly Entry[];
   readonly #timerCues: readonly Cue[];
+  readonly #isEveryday: boolean;
   readonly #drawn = new Set<Entry>();
   /** The index of the last entry that a row has covered, and that row's round. */
   #position = 0;
   #round = 0;
 
-  constructor(entries: readonly Entry[], cues: readonly Cue[]) {
+  constructor(entries: readonly Entry[], cues: readonly Cue[], isEveryday: boolean) {
     this.#entries = entries;
+    this.#isEveryday = isEveryday;
     this.#timerCues = cues.filter(({ event }) => event === 'timer');
   }
 
@@ -167,7 +169,7 @@ class RunReader {
     return drawn.flatMap((entry) => {
       const index = this.#entries.indexOf(entry);
       const isNamed = named.includes(entry) || undefined;
-      const event = { ...describeEntry(entry, this.#entries), role: entry.role, isNamed };
+      const event = { ...describeEntry(entry, this.#entries, this.#isEveryday), role: entry.role, isNamed };
       const isNew = index > this.#position;
       const [before, after] = [index - 1, index].map((each) => this.#cardsAt(each, now)[event.node]!);
       const changed = isNew && !isSame(before!, after!) ? { ...event, before } : event;
