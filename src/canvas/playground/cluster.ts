@@ -1,0 +1,222 @@
+/** The playground's cluster: a simulation without an end, which takes its faults and writes one round at a time. */
+import type { CreateNode, Effect, GossipEvent, Message, NodeId, Update } from '../../gossip/types.ts';
+import { NodeFault } from '../../host/node/node-fault.ts';
+import { DEFAULT_KEY, DEFAULTS, type Fault, type Write } from '../../sim/scenario.ts';
+import { Simulation } from '../../sim/simulate.ts';
+import { places, sides } from '../model/place.ts';
+import type { Across } from '../model/run-state.ts';
+
+/** Just enough to fill a disc, in which a finger can hit one node. */
+export const PLACES = places(64);
+export const NODE_IDS: readonly NodeId[] = [...PLACES.keys()];
+
+/** As in the standard runs of steps 05 to 07. */
+const K = 3;
+/** With step 07's usual five, most writes just after a heal take more than ten rounds to reach every node. */
+export const REPAIR_EVERY = 2;
+/** Several times the reference's busiest round. Wrong code would otherwise fill the memory. */
+const MAX_EVENTS_PER_ROUND = 200_000;
+const MAX_TRANSFERS = 500;
+
+export interface Conditions {
+  /** Nodes read it only when they start. */
+  readonly fanout: number;
+  readonly loss: number;
+  readonly hasRepair: boolean;
+  readonly down: readonly NodeId[];
+  readonly cut: Across | undefined;
+}
+
+export interface ClientWrite {
+  readonly node: NodeId;
+  readonly value: string;
+}
+
+export interface RoundInput extends Conditions {
+  /** Round 1 starts new nodes. */
+  readonly number: number;
+  readonly seed: number;
+  readonly writes: readonly ClientWrite[];
+}
+
+export interface NodeState {
+  readonly update: Update | undefined;
+  readonly isHot: boolean;
+  readonly isDown: boolean;
+  /** How many live nodes consider it dead. */
+  readonly accusers: number;
+}
+
+/** Spreading the written value, with the replies; anti-entropy; and probes with the membership updates they cause. */
+export type Purpose = 'news' | 'repair' | 'checks';
+
+/** A message to draw: one that carries the written value, or a node's routine ping. */
+export interface Transfer {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly purpose: Purpose;
+  readonly value: string | undefined;
+  outcome: 'news' | 'known' | 'lost';
+}
+
+export interface AppliedWrite {
+  readonly update: Update;
+  /** What the node held before. */
+  readonly previous: Update | undefined;
+  readonly isStored: boolean;
+}
+
+export interface Round {
+  readonly nodes: readonly NodeState[];
+  readonly writes: readonly AppliedWrite[];
+  readonly transfers: readonly Transfer[];
+  readonly cost: Readonly<Record<Purpose, number>>;
+}
+
+export class LiveCluster {
+  simulation: Simulation<Message> | undefined;
+  readonly #createNode: CreateNode;
+  #input!: RoundInput;
+  #held: (Update | undefined)[] = [];
+  #writes: AppliedWrite[] = [];
+  #transfers = new Map<Message, Transfer[]>();
+  #cost = { news: 0, repair: 0, checks: 0 };
+  #events = 0;
+
+  constructor(createNode: CreateNode) {
+    this.#createNode = createNode;
+  }
+
+  /** Throws a `NodeFault` if the nodes' code fails. */
+  play(input: RoundInput): Round {
+    const wasDown = input.number === 1 ? [] : this.#input.down;
+    this.#input = input;
+    if (input.number === 1) this.#start();
+    const simulation = this.simulation!;
+    this.#writes = [];
+    this.#transfers = new Map();
+    this.#cost = { news: 0, repair: 0, checks: 0 };
+    this.#events = 0;
+    simulation.reschedule({
+      writes: input.writes.map((write) => this.#numbered(write)),
+      faults: faultsOf(input, wasDown),
+    });
+    simulation.playRound();
+    const transfers = [...this.#transfers.values()].flat();
+    return { nodes: this.#readNodes(), writes: this.#writes, transfers, cost: this.#cost };
+  }
+
+  #start(): void {
+    const { seed, fanout } = this.#input;
+    this.#held = [];
+    this.simulation = undefined;
+    const scenario = { ...DEFAULTS, nodes: PLACES.length, k: K, repairEvery: REPAIR_EVERY, seed, fanout, writes: [] };
+    this.simulation = new Simulation(scenario, (setup) => {
+      const node = this.#createNode(setup);
+      const handle = node.handle.bind(node);
+      // A sync starts with a digest. Withholding that turns repair off without a restart.
+      node.handle = (event) => (this.#input.hasRepair ? handle(event) : withoutDigests(handle(event)));
+      return node;
+    });
+    this.simulation.onHandled = (node, event, effects) => this.#observe(node, event, effects);
+  }
+
+  /** A client knows only the version on its own node, so two writes can get the same one. */
+  #numbered({ node, value }: ClientWrite): Write {
+    return { round: this.#input.number, node, key: DEFAULT_KEY, value, version: (this.#held[node]?.version ?? 0) + 1 };
+  }
+
+  #observe(node: NodeId, event: GossipEvent | undefined, effects: readonly Effect[] | undefined): void {
+    if (event === undefined) return this.#noteWrite(node);
+    if (event.type === 'message' && valueIn(event.message) !== undefined) this.#noteArrival(node, event.message);
+    else if (event.type === 'message') this.#settle(node, event.message, 'known');
+    // The simulator rejects malformed effects after this call, with a better message.
+    const sends = Array.isArray(effects) ? effects.filter((effect) => effect?.type === 'send' && effect.message) : [];
+    this.#events += 1 + sends.length;
+    if (this.#events > MAX_EVENTS_PER_ROUND) {
+      throw new NodeFault(node, this.#input.number, 'the nodes send messages or set timers without end');
+    }
+    for (const { to, message } of sends) this.#noteSend(node, to, message, event);
+  }
+
+  #noteWrite(node: NodeId): void {
+    const { key, value, version } = this.#numbered(this.#input.writes.find((write) => write.node === node)!);
+    const update = { key, value, version, writer: node };
+    const previous = this.#held[node];
+    this.#writes.push({ update, previous, isStored: isSameWrite(this.#read(node), update) });
+  }
+
+  #noteSend(from: NodeId, to: NodeId, message: Message, cause: GossipEvent): void {
+    const purpose = purposeOf(message);
+    const value = valueIn(message);
+    this.#cost[purpose]++;
+    const isDrawn = value !== undefined || (cause.type === 'round' && message.type === 'ping');
+    if (!isDrawn || this.#transfers.size >= MAX_TRANSFERS) return;
+    const transfer: Transfer = { from, to, purpose, value, outcome: 'lost' };
+    this.#transfers.set(message, [...(this.#transfers.get(message) ?? []), transfer]);
+  }
+
+  #noteArrival(node: NodeId, message: Message): void {
+    const before = this.#held[node];
+    this.#settle(node, message, isSameWrite(before, this.#read(node)) ? 'known' : 'news');
+  }
+
+  /** A message counts as lost until it arrives. */
+  #settle(node: NodeId, message: Message, outcome: Transfer['outcome']): void {
+    const transfer = this.#transfers.get(message)?.find(({ to }) => to === node);
+    if (transfer !== undefined) transfer.outcome = outcome;
+  }
+
+  #read(node: NodeId): Update | undefined {
+    const update = this.simulation!.read(node, DEFAULT_KEY);
+    // A copy, because the node may change its object, and a worker can post only data.
+    this.#held[node] = update && {
+      key: DEFAULT_KEY,
+      value: String(update.value),
+      version: +update.version,
+      writer: +update.writer,
+    };
+    return this.#held[node];
+  }
+
+  #readNodes(): NodeState[] {
+    const { nodes } = this.simulation!;
+    const live = nodes.filter(({ id }) => !this.#input.down.includes(id));
+    const beliefs = live.map((node) => node.beliefs);
+    return nodes.map((node, id) => ({
+      update: this.#read(id),
+      isHot: node.isHot(DEFAULT_KEY) === true,
+      isDown: !live.includes(node),
+      accusers: beliefs.filter((each) => each?.get(id) === 'dead').length,
+    }));
+  }
+}
+
+export function isSameWrite(a: Update | undefined, b: Update | undefined): boolean {
+  return a?.version === b?.version && a?.writer === b?.writer && a?.value === b?.value;
+}
+
+function faultsOf({ number: at, down, loss, cut }: RoundInput, wasDown: readonly NodeId[]): Fault[] {
+  const faults: Fault[] = [
+    ...down.filter((node) => !wasDown.includes(node)).map((node): Fault => ({ type: 'crash', node, at })),
+    ...wasDown.filter((node) => !down.includes(node)).map((node): Fault => ({ type: 'recover', node, at })),
+    { type: 'link', from: 'all', to: 'all', loss, at },
+  ];
+  const groups = cut && sides(PLACES, ...cut);
+  return groups === undefined ? faults : [...faults, { type: 'link', from: groups[0], to: groups[1], loss: 1, at }];
+}
+
+function withoutDigests(effects: Effect[]): Effect[] {
+  if (!Array.isArray(effects)) return effects;
+  return effects.filter((effect) => effect?.type !== 'send' || effect.message?.type !== 'digest');
+}
+
+function valueIn({ updates }: Message): string | undefined {
+  const update = Array.isArray(updates) ? updates.find((each) => each?.key === DEFAULT_KEY) : undefined;
+  return update && String(update.value);
+}
+
+function purposeOf(message: Message & { readonly key?: string }): Purpose {
+  if (message.type === 'digest' || message.type === 'delta') return 'repair';
+  return message.key === DEFAULT_KEY || valueIn(message) !== undefined ? 'news' : 'checks';
+}

@@ -1,0 +1,161 @@
+/** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
+import { NODE_IDS, type Round, type RoundInput } from './cluster.ts';
+import { Observer, type Observation } from './observations.ts';
+import { applyAction, INITIAL_STATE, restartsNodes, type Action, type PlaygroundState } from './state.ts';
+
+/** In each round, the messages fly, and the picture then rests. */
+export const FLIGHT_MS = 600;
+export const ROUND_MS = 800;
+export const CHART_ROUNDS = 36;
+/** A sentence stays for this many rounds, unless an action or a dare replaces it. */
+const READING_ROUNDS = 3;
+const AUTOPLAY_ROUNDS = 11;
+
+export interface PlaygroundOptions {
+  /** It may run the round elsewhere. If it fails, the error's message is shown. */
+  readonly playRound: (input: RoundInput) => Round | Promise<Round>;
+  readonly onChange: (state: PlaygroundState) => void;
+  /** How many rumors start by themselves, one after another, until the first action. */
+  readonly rumors?: number;
+  readonly seed?: number;
+}
+
+export class Playground {
+  state = INITIAL_STATE;
+  readonly #options: PlaygroundOptions;
+  #observer = new Observer();
+  /** It changes with each restart, which also tells a round of the previous nodes from a current one. */
+  #seed: number;
+  #round = 0;
+  #flights = 0;
+  #isVisible = false;
+  #isPlaying = false;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The observations that have been said since they became true, and the one on screen. */
+  #said = new Set<string>();
+  #shown: string | undefined;
+  #roundsToRead = 0;
+
+  constructor(options: PlaygroundOptions) {
+    this.#options = options;
+    this.#seed = options.seed ?? 1;
+  }
+
+  /** A hidden playground finishes its round, and starts no other. */
+  setVisible(isVisible: boolean): void {
+    this.#isVisible = isVisible;
+    this.#resume();
+  }
+
+  act(action: Action): void {
+    if (restartsNodes(action)) this.#restart();
+    const state = applyAction(this.state, action);
+    if (action.type !== 'pause') {
+      this.#shown = undefined;
+      this.#roundsToRead = READING_ROUNDS;
+    }
+    this.#update(state);
+    this.#resume();
+  }
+
+  /** Starts other code, under the same conditions. */
+  reload(sentence: string): void {
+    const { fanout, isTouched } = this.state;
+    this.act({ type: 'fanout', value: fanout });
+    this.#update({ isTouched, sentence });
+  }
+
+  /** Plays a round without waiting for its messages to fly, for a picture on paper. */
+  async skipRound(): Promise<void> {
+    (await this.#launch())?.();
+  }
+
+  #restart(): void {
+    clearTimeout(this.#timer);
+    this.#isPlaying = false;
+    this.#seed++;
+    this.#round = 0;
+    this.#observer = new Observer();
+    this.#said.clear();
+  }
+
+  #resume(): void {
+    if (this.#isPlaying) return;
+    this.#isPlaying = true;
+    // The action is painted first.
+    this.#timer = setTimeout(() => void this.#play());
+  }
+
+  async #play(): Promise<void> {
+    const { isPaused, hasFailed } = this.state;
+    this.#isPlaying = this.#isVisible && !isPaused && !hasFailed;
+    const seed = this.#seed;
+    const land = this.#isPlaying ? await this.#launch() : undefined;
+    if (land === undefined || seed !== this.#seed) return;
+    this.#timer = setTimeout(() => {
+      land();
+      this.#timer = setTimeout(() => void this.#play(), ROUND_MS - FLIGHT_MS);
+    }, FLIGHT_MS);
+  }
+
+  /** Plays a round and shows its messages. Returns a function that shows its result. */
+  async #launch(): Promise<(() => void) | undefined> {
+    this.#autoplay();
+    const { fanout, loss, hasRepair, down, cut, writes } = this.state;
+    const seed = this.#seed;
+    try {
+      const input = { number: ++this.#round, seed, fanout, loss, hasRepair, down, cut, writes };
+      const round = await this.#options.playRound(input);
+      if (seed !== this.#seed) return undefined;
+      this.#update({ flight: { id: ++this.#flights, transfers: round.transfers, hasLanded: false } });
+      return () => this.#land(round, input);
+    } catch (error) {
+      if (seed === this.#seed) this.#update({ hasFailed: true, flight: undefined, sentence: (error as Error).message });
+      return undefined;
+    }
+  }
+
+  #autoplay(): void {
+    const count = this.#round / AUTOPLAY_ROUNDS;
+    if (this.state.isTouched || !Number.isInteger(count) || count >= (this.#options.rumors ?? 0)) return;
+    const { writes, lastWrite } = applyAction(this.state, { type: 'tell', node: (23 * count) % NODE_IDS.length });
+    this.state = { ...this.state, writes, lastWrite };
+  }
+
+  #land(round: Round, input: RoundInput): void {
+    const { flight, history, writes, isTouched } = this.state;
+    const observations = this.#observer.observe(round);
+    const sample = {
+      values: round.nodes.filter(({ isDown }) => !isDown).map(({ update }) => update?.value),
+      cost: round.cost,
+    };
+    this.#update({
+      values: round.nodes.map(({ update }) => update?.value),
+      accused: this.#observer.accused,
+      writes: writes.filter((write) => !input.writes.includes(write)),
+      flight: { ...flight!, hasLanded: true },
+      history: [...history, sample].slice(-CHART_ROUNDS),
+      ...(isTouched && this.#narrate(observations)),
+    });
+  }
+
+  #narrate(observations: readonly Observation[]): Partial<PlaygroundState> {
+    const { met } = this.state;
+    this.#said = new Set(observations.map(({ id }) => id).filter((id) => this.#said.has(id)));
+    const dare = observations.find(({ meets }) => meets !== undefined && !met.includes(meets));
+    if (--this.#roundsToRead > 0 && dare === undefined) return {};
+    const current =
+      this.#shown === undefined ? undefined : (observations.find(({ id }) => id === this.#shown) ?? observations[0]);
+    const next = dare ?? observations.find(({ id }) => !this.#said.has(id)) ?? current;
+    if (next === undefined) return {};
+    this.#said.add(next.id);
+    this.#shown = next.id;
+    if (next.text !== this.state.sentence) this.#roundsToRead = READING_ROUNDS;
+    return { sentence: next.text, met: dare === undefined ? met : [...met, dare.meets!] };
+  }
+
+  #update(changes: Partial<PlaygroundState>): void {
+    this.state = { ...this.state, ...changes };
+    this.#options.onChange(this.state);
+  }
+}
