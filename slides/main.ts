@@ -5,6 +5,7 @@ import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository } from 'virtual:course';
 import { GossipDecision } from './element/gossip-decision.ts';
+import { GossipPlayground } from './element/gossip-playground.ts';
 import { GossipReplicas } from './element/gossip-replicas.ts';
 import { GossipSim } from './element/gossip-sim.ts';
 import { GossipWalkthrough } from './element/gossip-walkthrough.ts';
@@ -16,6 +17,7 @@ import { highlightListings } from './stage/highlights.ts';
 import { Invitation } from './stage/invitation.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
+import { playgrounds, runPlaygrounds } from './stage/playgrounds.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
 import { mendSpeakersPage, quietStart } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
@@ -48,6 +50,7 @@ const roomControls: (RoomSlides | RoomPolls)[] = [];
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
+customElements.define('gossip-playground', GossipPlayground);
 customElements.define('gossip-replicas', GossipReplicas);
 customElements.define('gossip-walkthrough', GossipWalkthrough);
 const run = linkedRunSlide(query);
@@ -84,7 +87,9 @@ const deck = new Reveal({
 
 deck.addKeyBinding({ keyCode: ENTER, key: 'Enter', description: 'Play or pause the simulation or countdown' }, () => {
   if (deck.isOverview()) return deck.toggleOverview(false);
+  const playground = deck.getCurrentSlide().querySelector<GossipPlayground>('gossip-playground');
   if (currentSims().length > 0) playOrPause();
+  else if (playground !== null) playground.act({ type: 'pause', isOn: !playground.state.isPaused });
   else countdowns.get(deck.getCurrentSlide())?.toggle();
 });
 document.querySelector('.slides')!.addEventListener('click', ({ target }) => {
@@ -116,6 +121,7 @@ deck.on('ready', () => {
   if (isCopy && query.has('postMessageEvents')) showNextPress(deck);
   if (!onPaper && (!isCopy || query.has('postMessageEvents'))) connectToRoom();
   windows.join([...countdowns.values(), ...tallies.values(), theme]);
+  if (!isCopy && !onPaper) runPlaygrounds(deck);
   enter();
 });
 deck.on('slidechanged', enter);
@@ -130,6 +136,7 @@ deck.on('pdf-ready', async () => {
   for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.run();
   await Promise.all([...document.querySelectorAll<GossipWalkthrough>('gossip-walkthrough')].map(({ ready }) => ready));
   await Promise.all([...document.querySelectorAll('gossip-sim')].map((sim) => standStill(sim as GossipSim)));
+  for (const playground of playgrounds()) await playground.showPoster();
   requestAnimationFrame(() => {
     document.body.dataset['printable'] = 'yes';
   });

@@ -25,6 +25,7 @@ function nextPress(deck: RevealApi): string {
   if (slide.matches(':has(.unrevealed)')) return 'reveal the votes';
   if (slide.matches('.live:not(:has(.beat.visible))')) return 'advance the demonstration';
   if (fragment.matches('.row')) return `show “${fragment.querySelector('p')?.textContent}”`;
+  if (fragment.matches('[data-press]')) return fragment.getAttribute('data-press')!;
   if (fragment.matches('.pair')) return 'reveal the answer';
   if (!fragment.matches('.beat')) return 'show the next part of this slide';
 

@@ -1,6 +1,8 @@
 import { GossipSim, MOVED, USED } from '../element/gossip-sim.ts';
 import type { Playhead } from '../../src/canvas/model/playhead.ts';
 import type { RunState } from '../../src/canvas/model/run-state.ts';
+import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
+import { playgrounds } from './playgrounds.ts';
 
 /** What the windows of one deck tell each other. */
 type Word =
@@ -11,6 +13,9 @@ type Word =
   | ({ readonly rumor: 'done' } & Done)
   | { readonly rumor: 'run'; readonly picture: number; readonly state: RunState }
   | { readonly rumor: 'head'; readonly picture: number; readonly head: Playhead }
+  /** Actions go only to the projector, and states come only from it. */
+  | { readonly rumor: 'action'; readonly playground: number; readonly action: Action }
+  | { readonly rumor: 'cluster'; readonly playground: number; readonly state: PlaygroundState }
   | { readonly rumor: 'clock'; readonly clock: number; readonly state: unknown };
 
 /** All runs that somebody has used, by their picture, and all clocks. */
@@ -58,6 +63,10 @@ export class Windows {
       const sim = target as GossipSim;
       this.#tell({ rumor: 'head', picture: pictures().indexOf(sim), head: { position: sim.position, playing: sim.playing } });
     });
+    for (const [playground, element] of playgrounds().entries()) {
+      if (this.#wall === undefined) element.onChange = (state) => this.#tell({ rumor: 'cluster', playground, state });
+      else element.forward = (action) => this.#tell({ rumor: 'action', playground, action });
+    }
     if (this.#wall === undefined) return;
     for (const sim of pictures()) sim.led = true;
     this.#tell({ rumor: 'hello', isNew: true });
@@ -84,6 +93,10 @@ export class Windows {
         return this.#passOn(word);
       case 'head':
         return pictures()[word.picture]?.follow(word.head);
+      case 'action':
+        return playgrounds()[word.playground]?.act(word.action);
+      case 'cluster':
+        return playgrounds()[word.playground]?.view.show(word.state);
       case 'clock':
         this.#clocks[word.clock]?.adopt(word.state as never);
         return this.#passOn(word);
@@ -114,6 +127,7 @@ export class Windows {
   #tellAll(window: Window): void {
     const { runs, clocks } = this.#done();
     for (const [picture, state] of runs) post(window, { rumor: 'run', picture, state });
+    playgrounds().forEach(({ state }, playground) => post(window, { rumor: 'cluster', playground, state }));
     clocks.forEach((state, clock) => post(window, { rumor: 'clock', clock, state }));
   }
 

@@ -231,6 +231,26 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     }
   });
 
+  test("a clicker plays the playground's script, and the speaker view shares the projector's cluster", async () => {
+    const page = await open('So how do you reach them all?', { reducedMotion: 'reduce' });
+    const preview = await openSpeakerView(page);
+    const cutButton = (where: Page | Frame) => where.locator('section.present .inputs > button');
+    await expect.poll(() => preview.textContent('.next-press')).toBe('Next press: tell=40 tell=44');
+    for (const [key, label] of [
+      ['PageDown', 'Cut'],
+      ['PageDown', 'Heal'],
+      ['PageDown', 'Cut'],
+      ['PageUp', 'Heal'],
+    ] as const) {
+      const before = await preview.textContent('.next-press');
+      await preview.page().keyboard.press(key);
+      await expect.poll(() => preview.textContent('.next-press')).not.toBe(before);
+      for (const where of [page, preview]) await expect.poll(() => cutButton(where).textContent()).toBe(label);
+    }
+    await cutButton(preview).click();
+    await expect.poll(() => cutButton(page).textContent()).toBe('Cut');
+  });
+
   test.each([
     ['a walkthrough', 'Gossip is eventually consistent', '.row.current-fragment p'],
     ['a simulation with a listing', 'Addition 2: a suspect returns, and refutes', ':is(.said, .highlighted)'],

@@ -1,15 +1,25 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Browser, Frame, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { axeIn, contrastIn, faultsIn } from './axe.ts';
 import { goTo, openBrowser, openDeck, settled, SIZES, SKIP, slideCalled } from './open.ts';
 
-const url = inject('deck');
+const url = withEveryTool(inject('deck'));
 const SANDBOX = 'What happens if …?';
 /** The first question, by its place: its heading is that of a lesson. */
 const GUESS = 10;
 /** The hands come after the countdowns of steps 01 to 05 and the two breaks, in what the windows have in common. */
 const FIRST_TALLY = 7;
+
+/** No slide of ours offers all the tools and knobs, so this copy of the deck has one in place of the playground. */
+function withEveryTool(deck: string): string {
+  const sim = `<gossip-sim step="7" nodes="60" rounds="60" k="2" cut="30@1-20" figure="chart" knobs="step fanout k loss" steps="2 4 7" tools="tell kill cut"></gossip-sim>`;
+  const copy = new URL('tools.html', deck);
+  writeFileSync(copy, readFileSync(new URL(deck), 'utf8').replace(/<gossip-playground .*?<\/gossip-playground>/, sim));
+  afterAll(() => rmSync(copy));
+  return copy.href;
+}
 
 describe.skipIf(SKIP)('the deck on stage', () => {
   let browser: Browser;

@@ -17,7 +17,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
   opening: 'opening', 'why gossip': 'why-gossip', 'step 01': 'peer-selection', 'step 02': 'push', 'step 03': 'merge', 'step 04': 'rumor-decay',
   'step 05': 'failure-detection', 'step 06': 'suspicion', 'step 07': 'anti-entropy', 'step 08': 'cluster', 'in the wild': 'in-the-wild',
   'step 10': 'applications', '[incidents]': 'incidents', recap: 'next', 'the whole protocol': 'whole-protocol',
-  fanout: 'push', 'only new': 'rumor-decay', merge: 'merge', 'packet loss': 'faults', probes: 'failure-detection', 'three terminals': 'anti-entropy',
+  fanout: 'push', 'only new': 'rumor-decay', merge: 'merge', 'a partition': 'faults', probes: 'failure-detection', 'three terminals': 'anti-entropy',
 };
 
 interface Row {
@@ -96,6 +96,11 @@ test.each(PATHS)('path %s shows the lost likes after merge, the whole protocol a
   expect(text).toMatch(/applies the same rule[^]*view="counter"[^]*\{protocol\}[^]*## Recap[^]*Rootconf/);
   expect(text).toMatch(/never stops[^]*\{protocol\}/);
   expect(text).not.toMatch(/\{[\w ]+: /);
+});
+
+test.each(PATHS)('the last picture of path %s is the playground', (path) => {
+  const text = deckOf(path, texts).map((slide) => textOf(slide, path)).join('');
+  expect(text.match(/<gossip-\w+/g)!.at(-1)).toBe('<gossip-playground');
 });
 
 test('each break of the half day has a slide, and ten minutes are unplanned', () => {

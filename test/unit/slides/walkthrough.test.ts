@@ -33,7 +33,7 @@ function inSection(name: string) {
 
 /** What each caption claims must show in its row: the message, or the card of the node that it names. */
 const CLAIMS: readonly [section: string, caption: string, node: number, card: string][] = [
-  ['why-gossip', 'still returns the old value', 2, '"old" v1 by 0'],
+  ['why-gossip', 'still answers pizza', 2, 'pizza'],
   ['push', 'No node ever learns', 1, 'no value'],
   ['push', 'a read here is stale', 3, 'no value'],
   ['merge', 'keeps that and ignores', 1, '"a" v1 by 0'],

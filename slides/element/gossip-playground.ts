@@ -1,0 +1,84 @@
+import { el } from '../../src/canvas/draw/controls.ts';
+import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
+import { Playground } from '../../src/canvas/playground/playground.ts';
+import '../../src/canvas/draw/playground/playground.css';
+import { parseScript, type Press } from '../../src/canvas/playground/script.ts';
+import { standInFor } from '../../src/canvas/playground/stand-in.ts';
+import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
+import { PlaygroundView } from '../../src/canvas/draw/playground/view.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { codeWanted, loadNode } from '../model/code.ts';
+
+const { number: STEP, features: FEATURES = [] } = ALL_STEPS[6]!;
+const POSTER = { script: 'tell=40 tell=44', rounds: 3 };
+
+/** The playground on a slide. Each press of its `script` is an invisible Reveal fragment. */
+export class GossipPlayground extends HTMLElement {
+  presses: readonly Press[] = [];
+  /** Set in the speaker view, which passes its actions to the projector and shows the states that come back. */
+  forward: ((action: Action) => void) | undefined;
+  onChange: ((state: PlaygroundState) => void) | undefined;
+  readonly view = new PlaygroundView((action) => this.act(action));
+  #cluster: Promise<LiveCluster> | undefined;
+  readonly #playground = new Playground({
+    playRound: async (input) => (await (this.#cluster ??= loadCluster())).play(input),
+    onChange: (state) => {
+      this.view.show(state);
+      this.onChange?.(state);
+    },
+  });
+  /** How many presses have been performed. Undefined while another slide is shown. */
+  #pressed: number | undefined;
+
+  connectedCallback(): void {
+    if (this.childElementCount > 0) return;
+    try {
+      this.presses = parseScript(this.getAttribute('script') ?? '');
+    } catch (error) {
+      this.append(el('p', { class: 'source', role: 'alert' }, (error as Error).message));
+    }
+    const fragments = this.presses.map(({ text }) => el('span', { class: 'fragment', 'data-press': text, hidden: '' }));
+    this.view.offer({ features: FEATURES });
+    // A drag across the network cuts it, and must not turn the page.
+    this.view.element.querySelector('.cluster')!.setAttribute('data-prevent-swipe', '');
+    this.append(this.view.element, ...fragments);
+    addEventListener('resize', () => requestAnimationFrame(() => this.view.redraw()));
+  }
+
+  get state(): PlaygroundState {
+    return this.view.state;
+  }
+
+  act(action: Action): void {
+    if (this.forward === undefined) this.#playground.act(action);
+    else this.forward(action);
+  }
+
+  /**
+   * Catches up with the deck. A live cluster cannot rewind, so going back, or arriving in the middle of the script,
+   * starts over with the conditions that the script has at that point.
+   */
+  follow(isShown: boolean): void {
+    const before = this.#pressed;
+    const pressed = this.querySelectorAll('.fragment.visible').length;
+    this.#pressed = isShown ? pressed : undefined;
+    this.#playground.setVisible(isShown && !document.hidden);
+    if (!isShown || pressed === before) return;
+    const startsOver = before === undefined || pressed < before;
+    if (startsOver) this.act({ type: 'reset' });
+    for (const { actions } of this.presses.slice(startsOver ? 0 : before, pressed))
+      actions.forEach((each) => this.act(each));
+    this.act({ type: 'pause', isOn: false });
+  }
+
+  async showPoster(): Promise<void> {
+    parseScript(POSTER.script)[0]!.actions.forEach((action) => this.act(action));
+    for (let round = 0; round < POSTER.rounds; round++) await this.#playground.skipRound();
+  }
+}
+
+async function loadCluster(): Promise<LiveCluster> {
+  const { code } = codeWanted(new URLSearchParams(location.search));
+  const loading = loadNode({ step: STEP, chooser: 'step', mistake: undefined }, code);
+  return new LiveCluster(await (code === 'steps' ? loading : loading.catch(() => standInFor(FEATURES))));
+}
