@@ -11,7 +11,6 @@ declare module 'generated:page' {
 
 declare module 'generated:tour' {
   export const markdown: string;
-  export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
   /** By step number. A withheld step has none. */
   export const solutions: Readonly<Record<number, import('../src/gossip/types.ts').CreateNode>>;
 }

@@ -1,4 +1,5 @@
 /** The data that passes between the build, the page and its workers. */
+import type { Round, RoundInput } from '../src/canvas/playground/cluster.ts';
 import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
@@ -154,6 +155,9 @@ export interface RunnerApi {
   inspectHunt: (files: Files, command: string) => Promise<HuntInspection>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
+  /** Loads the nodes' code for the calls of `playRound` that follow. */
+  loadPlayground: (files: Files, step: number) => Promise<void>;
+  playRound: (input: RoundInput) => Round;
 }
 
 export interface LanguageApi {
@@ -177,6 +181,10 @@ export interface Intake {
 export interface IntakeApi {
   read: (uploads: readonly Upload[]) => Intake;
 }
+
+export const NO_RESPONSE =
+  'Your code did not return and was stopped. Look for an infinite loop or runaway recursion. ' +
+  'If this device is just slow or busy, try again.';
 
 export type Request = { kind: 'call'; method: string; args: unknown[] } | { kind: 'cancel' };
 

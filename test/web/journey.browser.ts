@@ -57,7 +57,7 @@ async function run(args: string) {
 test('a newcomer starts, and always knows whose code runs', async () => {
   await page.goto(url);
   await expectText(page, '#welcome', 'gossip protocol');
-  await expectText(page, '#demo-count', 'of 200 know');
+  await expectText(page, '#demo .legend', 'pizza');
   await expectAccessible();
   await page.click('#start');
   await page.click('[data-panel=lesson]');

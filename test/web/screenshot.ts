@@ -2,24 +2,26 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ROUND_MS } from '../../src/canvas/playground/playground.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import type { Page } from '../slides/driver.ts';
-import { buildInto, choose, launch } from './support.ts';
+import { buildInto, launch } from './support.ts';
 
 /** Shorter than in the tests, because a maintainer is waiting. */
 const WAIT_MS = 60_000;
 
-const STEP = 4;
-/** The row in which two nodes push to a third. */
-const PRESSES = 7;
-
-/** Students get this image too, so the editor shows a starter. */
+/** Two values race, around a crashed node. The clock is under our control, so that the picture is always the same. */
 async function openScene(page: Page, url: string): Promise<void> {
-  await page.goto(`${url}#${STEP}`);
-  await choose(page, '#catch-up');
-  await page.click('text=Use the solutions');
-  await page.waitForSelector('#status:has-text("Next: write")');
-  for (let press = 0; press < PRESSES; press++) await page.click('#guide .primary');
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(1000);
+  await page.goto(`${url}#home`);
+  const network = page.locator('#demo .cluster canvas');
+  await network.hover();
+  await page.clock.runFor(10 * ROUND_MS);
+  for (const x of [70, 300]) await network.click({ position: { x, y: 240 } });
+  await page.click('#demo button:text("Crash")');
+  await network.click({ position: { x: 190, y: 150 } });
+  await page.clock.runFor(3.6 * ROUND_MS);
 }
 
 const browser = await launch();
@@ -28,7 +30,6 @@ try {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 650 },
     colorScheme: 'dark',
-    reducedMotion: 'reduce',
   });
   page.setDefaultTimeout(WAIT_MS);
   await openScene(page, await buildInto(folder));

@@ -13,8 +13,8 @@ const SIDEWAYS = { width: 844, height: 390 };
 const PRIMARY = '#guide .primary:not(.toggle)';
 const INTERACTIONS = [
   { name: 'attack', control: 'button:text("Crash a node")', outcome: 'still reached' },
-  { name: 'writes', control: 'button:text("Pizza on 0")', outcome: 'beats writer' },
-  { name: 'decision', control: '.trial-goals', outcome: 'meets the goals' },
+  { name: 'race', control: '#tour .dares:not(:has(li + li)):has-text("Lose a write")', outcome: 'A node is told' },
+  { name: 'loss', control: '#tour .dares:not(:has(li + li)):has-text("declared down")', outcome: 'now loses 30%' },
 ];
 const url = inject('lightPage');
 const browser = await launch();
@@ -69,11 +69,11 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
   for (let number = 1; ; number++) {
     await reach(page, number);
     expect(await page.evaluate(screenFaults, '#tour .primary'), page.url()).toEqual([]);
-    const sizes = await page.$$eval('#tour .network canvas', (all) =>
+    const sizes = await page.$$eval('#tour :is(.network, .cluster) canvas', (all) =>
       all.map((each) => Math.min(each.clientWidth, each.clientHeight)),
     );
-    // A decision shares the screen with its marks, and a chart with its network.
-    const least = (await page.isVisible('.trial-goals, .charted')) ? 180 : 280;
+    // These share the screen with a chart.
+    const least = (await page.isVisible('#tour :is(.playground, .charted)')) ? 180 : 280;
     expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
     story += await page.innerText('#tour-words');
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
@@ -81,13 +81,13 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     for (const { name, control, outcome } of INTERACTIONS) {
       if (!(await page.isVisible(control))) continue;
       await page.tap('#tour-next');
-      await expect.poll(() => page.innerText('#tour-outcome')).toContain(outcome);
+      await expect.poll(() => page.innerText('#tour')).toContain(outcome);
       await reach(page, number);
       interactions.push(name);
     }
     await page.tap('#tour-next');
   }
-  expect(interactions).toEqual(['attack', 'writes', 'decision', 'decision']);
+  expect(interactions).toEqual(['attack', 'race', 'loss']);
   expect(story).toMatch(/doubles[^]*eventual consistency[^]*80 of 97[^]*97 of 97[^]*consensus/);
   expect(await stored()).toEqual({
     ...before,
@@ -108,21 +108,11 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.goBack();
   await reach(page, 12);
 
-  await page.goto(`${url}#4?watch=stop-5`);
-  await reach(page, 23);
-  expect(await page.innerText('#tour-outcome')).toBe('');
-  await page.keyboard.press('ArrowRight');
-  await expectText(page, '#tour-verdict', 'Too soon');
-  await expectText(page, '#tour figure', 'over the limit');
+  await page.goto(`${url}#2?watch=fast-5`);
+  await reach(page, 11);
   await page.locator('#tour-slider').fill('3');
-  await expectText(page, '#tour-verdict', 'This meets the goal');
-  await reach(page, 23);
-  await pressFor(page, 'PageDown', 24);
-  await pressFor(page, 'ArrowLeft', 23);
-  await pressFor(page, 'ArrowLeft', 22);
-  await pressFor(page, 'PageDown', 23);
   await page.reload();
-  await expectText(page, '#tour-value', '4 in a row');
+  await expectText(page, '#tour-value', '4 peers');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
   await page.tap('text=Full walkthrough');
@@ -132,13 +122,13 @@ test('keys, Back and a reload keep the place and the choice, and a visitor can c
   await page.keyboard.press('Escape');
   await page.waitForURL(/choice=4$/);
   await page.tap('#tour-write');
-  await page.waitForURL(/#4$/);
+  await page.waitForURL(/#2$/);
   await page.goBack();
-  await reach(page, 23);
+  await reach(page, 11);
 
   await page.goto(url);
   await page.tap('text=Continue watching');
-  await reach(page, 23);
+  await reach(page, 11);
 });
 
 test('Next finishes a running picture first, and an open menu keeps the arrow keys', async () => {
@@ -178,7 +168,7 @@ test('the tour runs on the first 250 kB of the page, and offers a reload if the 
     route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 250_000) }),
   );
   await page.goto('http://localhost/');
-  await expectText(page, '#demo-count', 'of 200 know');
+  await expectText(page, '#demo .legend', 'pizza');
   await page.tap('#start');
   await page.waitForSelector('#reload');
   await page.tap('#watch');

@@ -11,15 +11,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
 import type { Files } from '../protocol.ts';
-import {
-  parseTour,
-  runsIn,
-  TOUR_DEMO_SUFFIX,
-  TOUR_FILE,
-  tourDemoFile,
-  trialsFile,
-} from '../../src/canvas/model/tour.ts';
-import { decisionsOf } from '../../src/course/content/experiments.ts';
+import { parseTour, runsIn, TOUR_DEMO_SUFFIX, TOUR_FILE, tourDemoFile } from '../../src/canvas/model/tour.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { Reference } from './reference.ts';
@@ -33,8 +25,15 @@ export interface BuildOptions {
   readonly exclude?: readonly string[] | undefined;
 }
 
-const FIRST_STYLES = ['base', 'layout', 'prose', 'simulation', 'welcome', 'tour'];
-const WORKSHOP_STYLES = ['editor', 'inspector', 'diagrams', 'guide', 'incident', 'room'];
+const pageStyles = (...names: string[]): string[] => names.map((name) => `web/page/style/${name}.css`);
+const FIRST_STYLES = [
+  ...pageStyles('base', 'layout', 'prose', 'welcome', 'tour'),
+  'src/canvas/draw/playground/playground.css',
+];
+const WORKSHOP_STYLES = [
+  ...['cards', 'scene', 'trials'].map((name) => `src/canvas/draw/${name}.css`),
+  ...pageStyles('simulation', 'editor', 'inspector', 'diagrams', 'guide', 'incident', 'room'),
+];
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(options: BuildOptions = {}): Promise<string> {
@@ -64,7 +63,6 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
         ]),
       }),
   });
-  const shared = ['src/canvas/draw/cards.css', 'src/canvas/draw/scene.css', 'src/canvas/draw/trials.css'];
   // A browser runs each script as it arrives, so the tour does not wait for the workshop, nor that for the compiler.
   const scripts = [
     ...(await buildTour(reference)),
@@ -74,12 +72,12 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     dataElement(LATE_WORKERS.language, language!),
   ];
   return readText(ROOT, 'web/page/index.html')
-    .replace('<!-- style -->', () => styleElement(FIRST_STYLES, shared))
+    .replace('<!-- style -->', () => styleElement(FIRST_STYLES))
     .replace('<!-- script -->', () => scripts.join('\n'));
 }
 
-function styleElement(names: readonly string[], shared: readonly string[] = []): string {
-  const sheets = [...shared, ...names.map((name) => `web/page/style/${name}.css`)].map((path) => readText(ROOT, path));
+function styleElement(paths: readonly string[]): string {
+  const sheets = paths.map((path) => readText(ROOT, path));
   return `<style>${transformSync(sheets.join('\n'), { loader: 'css', minifyWhitespace: true }).code}</style>`;
 }
 
@@ -94,19 +92,18 @@ function dataElement(id: string, base64: string): string {
 
 /** The tour's script, followed by the recordings of withheld steps in the order in which it plays them. */
 async function buildTour(reference: Reference): Promise<string[]> {
-  const markdown = readText(ROOT, TOUR_FILE);
-  const decisions = decisionsOf(ROOT);
-  const runs = runsIn(parseTour(markdown, decisions));
+  // The instructions for authors and the claims would only delay the first picture.
+  const file = readText(ROOT, TOUR_FILE);
+  const markdown = file.slice(file.indexOf('\n## ')).replace(/^<!-- claim.*\n/gm, '');
+  const runs = runsIn(parseTour(markdown));
   const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
   const script = await bundle('tour/main.ts', {
     'generated:files': dataModule({ files: {} }),
-    'generated:tour': dataModule({ markdown, decisions }) + reference.nodesModule(steps),
+    'generated:tour': dataModule({ markdown }) + reference.nodesModule(steps),
   });
   const demos = await reference.demos();
-  const results = Object.values(decisions).flatMap((each) => each.options.map(({ value }) => trialsFile(each, value)));
-  const replays = Object.keys(demos).filter((file) => file.endsWith(TOUR_DEMO_SUFFIX));
-  const files = [...new Set([...results, ...runs.map(tourDemoFile), ...replays])].filter((file) => file in demos);
-  return [scriptElement(script), ...files.map((file) => dataElement(file, demos[file]!))];
+  const files = [...new Set(runs.map(tourDemoFile))].filter((each) => each in demos);
+  return [scriptElement(script), ...files.map((each) => dataElement(each, demos[each]!))];
 }
 
 export async function buildRunner({

@@ -4,7 +4,7 @@ import { emit } from './events.ts';
 import { load, save } from './store.ts';
 import { updateHistory } from './route.ts';
 
-const SIDE_PANELS = ['guide', 'lesson', 'hints', 'simulation', 'events'] as const;
+const SIDE_PANELS = ['guide', 'lesson', 'hints', 'simulation', 'playground', 'events'] as const;
 
 type SidePanel = (typeof SIDE_PANELS)[number];
 type Pane = SidePanel | 'code' | 'result';

@@ -1,8 +1,5 @@
-import type { Reply, Request } from '../protocol.ts';
+import { NO_RESPONSE, type Reply, type Request } from '../protocol.ts';
 
-const NO_RESPONSE =
-  'Your code did not return and was stopped. Look for an infinite loop or runaway recursion. ' +
-  'If this device is just slow or busy, try again.';
 /** How long a cancelled call gets to end by itself. A worker that survives keeps its compiled code. */
 const CANCEL_GRACE_MS = 300;
 /** A time limit is counted in ticks, so that a tab's sleep uses up only one of them, however long it lasts. */

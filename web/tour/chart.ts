@@ -1,14 +1,12 @@
 /** The spread per round, beside the run that it is compared to. The deck's chart draws it. */
 import { paintCurve } from '../../src/canvas/draw/chart.ts';
 import type { Line } from '../../src/canvas/draw/curves.ts';
-import { lookOf, type Look } from '../../src/canvas/draw/looks.ts';
+import { lookOf } from '../../src/canvas/draw/looks.ts';
 import { MUTED } from '../../src/canvas/draw/palette.ts';
 import { Layer, Surface } from '../../src/canvas/draw/surface.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
 import { clipOf, fillIn } from '../../src/canvas/model/tour-clip.ts';
 import type { Screen } from '../../src/canvas/model/tour.ts';
-import type { Frame } from '../../src/recording/recording.ts';
-import type { Role } from '../../src/recording/views/roles.ts';
 
 /** The deck's chart is designed for a projector, so it is scaled down to the size of the legend's text. */
 const DECK_FONT_SIZE = 24;
@@ -18,9 +16,9 @@ export class TourChart {
   readonly surface = new Surface();
   readonly #axes = new Layer();
 
-  /** Returns the lines that the network's legend does not explain. */
-  paint(screen: Screen, run: Run, baseline: Run | undefined, legend: ReadonlyMap<Role | undefined, Look>): Line[] {
-    const lines = run.settings.view === 'values' ? valueLines(run, legend) : spreadLines(screen, run, baseline);
+  /** Returns its lines, for the key. */
+  paint(screen: Screen, run: Run, baseline: Run | undefined): Line[] {
+    const lines = spreadLines(screen, run, baseline);
     const rounds = Math.max(clipOf(screen, run).end, ...lines.map(({ shares }) => shares.length - 1));
     const { nodes } = run.settings;
     const isLabeled = lines.length === 1 && rounds <= MAX_LABELED_ROUNDS;
@@ -33,18 +31,8 @@ export class TourChart {
       context.scale(scale, scale);
       paintCurve(context, width / scale, height / scale, curve, this.#axes);
     });
-    return run.settings.view === 'values' ? [] : lines;
+    return lines;
   }
-}
-
-function lineOf({ word, color }: Look, frames: readonly Frame[], count: (frame: Frame) => number): Line {
-  const shares = frames.map((frame) => count(frame) / frame.cells.length);
-  return { name: word, shares, color, width: 5, dash: [], grows: true };
-}
-
-function valueLines({ film, now }: Run, legend: ReadonlyMap<Role | undefined, Look>): Line[] {
-  const frames = film!.frames.slice(0, now.round + 1);
-  return film!.values.map((_, value) => lineOf(legend.get(value)!, frames, ({ holders }) => holders[value] ?? 0));
 }
 
 function spreadLines(screen: Screen, run: Run, baseline: Run | undefined): Line[] {
@@ -60,7 +48,8 @@ function spreadLine(name: string, { source }: Run, lastRound: number): Line {
   source!.record(lastRound);
   const { recording } = source!;
   const frames = recording.frames.slice(0, lastRound + 1);
-  const look = lookOf({ label: fillIn(name, frames.at(-1)!, recording), role: 'hot' });
+  const { word, color } = lookOf({ label: fillIn(name, frames.at(-1)!, recording), role: 'hot' });
   // The first frame comes just before the write.
-  return lineOf(look, frames, ({ round, knowing }) => (round === 0 ? 1 : knowing));
+  const shares = frames.map(({ round, knowing, cells }) => (round === 0 ? 1 : knowing) / cells.length);
+  return { name: word, shares, color, width: 5, dash: [], grows: true };
 }

@@ -5,7 +5,6 @@ import { listenToTaps } from '../../src/canvas/draw/pointer.ts';
 import { Surface } from '../../src/canvas/draw/surface.ts';
 import { Ticker } from '../../src/canvas/draw/ticker.ts';
 import { NUMBERED } from '../../src/canvas/draw/viewport.ts';
-import { places } from '../../src/canvas/model/place.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
 import { clipOf, isDecided, resultOf, scriptAttack, type Clip } from '../../src/canvas/model/tour-clip.ts';
 import type { Attributes, Screen } from '../../src/canvas/model/tour.ts';
@@ -22,14 +21,10 @@ interface Subject {
   readonly figure: Attributes;
   readonly run: Run;
   readonly baseline?: Run | undefined;
-  /** A goal's label, and the share of its limit that the run used. */
-  readonly cost?: { readonly label: string; readonly share: number } | undefined;
   /** The picture stays on its first frame. */
   readonly isHeld: boolean;
   /** Called whenever the picture starts or stops. */
   readonly onChange: () => void;
-  /** Takes the taps of a screen on which the reader writes. */
-  readonly onWrite: (node: number) => void;
 }
 
 interface Shown extends Subject {
@@ -46,7 +41,6 @@ export class TourFigure {
   readonly #chart = new TourChart();
   readonly #key = el('ul', { class: 'legend lines' });
   readonly #title = el('strong');
-  readonly #cost = el('div', { class: 'cost' });
   readonly #round = el('span', { class: 'dim' });
   readonly #ticker = new Ticker((seconds) => this.#advance(seconds));
   #shown: Shown | undefined;
@@ -55,11 +49,11 @@ export class TourFigure {
     const { canvas } = this.#surface;
     const network = el('div', { class: 'network' }, canvas, this.#round);
     const chart = el('div', { class: 'spread' }, this.#chart.surface.canvas);
-    this.element = el('figure', {}, this.#title, this.#cost, network, this.#legend.list, chart, this.#key);
+    this.element = el('figure', {}, this.#title, network, this.#legend.list, chart, this.#key);
     listenToTaps(
       canvas,
-      () => (this.#shown?.picture.hasCards ? this.#shown.run.places : places(this.#shown?.run.places.length ?? 0)),
-      (node) => this.#onTap(node),
+      () => this.#shown?.run.places ?? [],
+      (node) => this.#shown?.screen.attributes.tap === 'crash' && this.crash(node),
     );
     const observer = new ResizeObserver(() => {
       this.#surface.measureAgain();
@@ -90,12 +84,10 @@ export class TourFigure {
   }
 
   show(subject: Subject): void {
-    const { screen, figure, run, cost, isHeld, onChange } = subject;
+    const { screen, figure, run, isHeld, onChange } = subject;
     const clip = clipOf(screen, run);
     this.#shown = { ...subject, clip, picture: new TourPicture(screen, run, figure, clip) };
     this.#title.textContent = figure.title ?? '';
-    const hasCost = cost !== undefined && Number.isFinite(cost.share);
-    this.#cost.replaceChildren(...(hasCost ? [cost.label, el('i', { style: `--share: ${cost.share}` })] : []));
     this.element.classList.toggle('charted', 'chart' in screen.attributes);
     this.#round.hidden = 'untimed' in screen.attributes || screen.figures.length > 1;
     this.element.classList.toggle('tappable', 'tap' in screen.attributes);
@@ -153,32 +145,6 @@ export class TourFigure {
     this.#shown = undefined;
   }
 
-  /** Shows the reader's first write, on nodes that hold nothing else. */
-  showFirstWrite(node: number): void {
-    if (this.#shown === undefined) return;
-    const { screen, run, figure, clip, onChange } = this.#shown;
-    this.#ticker.stop();
-    run.seek(0);
-    this.#shown = { ...this.#shown, isHeld: true, picture: new TourPicture(screen, run, figure, clip, node) };
-    this.#paint();
-    onChange();
-  }
-
-  #onTap(node: number): void {
-    const tap = this.#shown?.screen.attributes.tap;
-    if (tap === 'crash') this.crash(node);
-    else if (tap === 'write') this.#shown!.onWrite(node);
-    else if (tap !== undefined) this.#startAt(node);
-  }
-
-  /** All nodes are alike, so the first one simply moves to the tapped place. That also works for a recording. */
-  #startAt(node: number): void {
-    const { run } = this.#shown!;
-    const usual = places(run.places.length);
-    run.places = usual.with(0, usual[node]!).with(node, usual[0]!);
-    this.replay();
-  }
-
   #moveTo(position: number): void {
     this.#shown!.run.moveTo({ position, playing: true });
     this.#ticker.start();
@@ -208,11 +174,8 @@ export class TourFigure {
     this.#surface.paint((context, width, height) => picture.paint(context, width, height));
     const description = [`A network of ${run.places.length} nodes`, ...picture.describeCards()];
     this.#surface.canvas.ariaLabel = description.join('. ');
-    const curves = 'chart' in screen.attributes ? this.#chart.paint(screen, run, baseline, picture.legend) : [];
-    const traces = [...new Set(picture.traces().values())].map(({ word, color }) =>
-      el('li', {}, el('span', { style: `color: ${color}` }, '•'), `inner dot: overwrote “${word}”`),
-    );
-    this.#key.replaceChildren(...[...picture.lineKey(), ...curves].map(curveItem), ...traces);
+    const curves = 'chart' in screen.attributes ? this.#chart.paint(screen, run, baseline) : [];
+    this.#key.replaceChildren(...[...picture.lineKey(), ...curves].map(curveItem));
     // A state is listed only while a node is in it, so none appears before its screen.
     const states = [...picture.legend.values()];
     this.#legend.show({ all: states, rare: states }, picture.looksAt(position));

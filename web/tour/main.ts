@@ -6,7 +6,7 @@ import { byId } from '../page/dom.ts';
 import { isPageWhole } from '../page/late-parts.ts';
 import { currentRoute, linkToTour, WELCOME } from '../page/route.ts';
 import { PREFIX, VERSION } from '../page/storage-format.ts';
-import { setUpDemo } from './demo.ts';
+import { playgroundFor } from './playgrounds.ts';
 import { currentScreen, isLast, linkTo, setUpTour, showScreen } from './tour.ts';
 
 const PLACE_KEY = 'tour';
@@ -61,6 +61,6 @@ document.documentElement.classList.toggle(
 addEventListener('hashchange', openRoute);
 byId('reload').onclick = () => location.reload();
 watchDownload();
-setUpDemo();
+playgroundFor({}, byId('demo'));
 setUpTour();
 openRoute();

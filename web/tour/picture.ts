@@ -4,7 +4,6 @@ import { lookOf, type Look } from '../../src/canvas/draw/looks.ts';
 import { reachOf, type MovingFlight } from '../../src/canvas/draw/messages.ts';
 import { Picture } from '../../src/canvas/draw/picture.ts';
 import { GROUND, INK, MUTED, VERMILLION, YELLOW } from '../../src/canvas/draw/palette.ts';
-import { paintShape } from '../../src/canvas/draw/shapes.ts';
 import { toScreen, viewOf, type Viewport } from '../../src/canvas/draw/viewport.ts';
 import { RING } from '../../src/canvas/model/place.ts';
 import type { Run } from '../../src/canvas/model/run.ts';
@@ -27,8 +26,6 @@ export class TourPicture extends Picture {
   readonly tapped = new Set<number>();
   /** Each node shows its value, with the version and the writer. */
   readonly hasCards: boolean;
-  /** The node on which the reader has made the first of two writes. */
-  readonly #firstWriter: number | undefined;
   readonly #screen: Screen;
   /** The kinds of message that stay in view, with their words. */
   readonly #lines: ReadonlyMap<string | undefined, string>;
@@ -36,10 +33,9 @@ export class TourPicture extends Picture {
   readonly #clip: Clip;
   readonly #looks = new WeakMap<readonly Look[], readonly Look[]>();
 
-  constructor(screen: Screen, run: Run, figure: Attributes, clip: Clip, firstWriter?: number) {
+  constructor(screen: Screen, run: Run, figure: Attributes, clip: Clip) {
     super(run);
     this.hasCards = 'cards' in figure;
-    this.#firstWriter = firstWriter;
     if (this.hasCards) run.places = CORNERS;
     this.#screen = screen;
     this.#lines = new Map(pairsIn(screen.attributes.lines));
@@ -56,12 +52,9 @@ export class TourPicture extends Picture {
   override looksAt(position: number): readonly Look[] {
     const original = super.looksAt(position);
     if (!this.#looks.has(original)) {
-      const roles = new Map<number, Role>(this.#wronglyDeclaredDead().map((node) => [node, 'dead']));
-      for (const node of this.tapped) roles.set(node, 'down');
-      if (this.#firstWriter !== undefined) roles.set(this.#firstWriter, 0);
       this.#looks.set(
         original,
-        original.map((look, node) => this.legend.get(roles.get(node) ?? look.role) ?? look),
+        original.map((look, node) => this.legend.get(this.tapped.has(node) ? 'down' : look.role) ?? look),
       );
     }
     return this.#looks.get(original)!;
@@ -104,37 +97,10 @@ export class TourPicture extends Picture {
     return [...examples].map(([name, line]) => ({ name, color: lookOf(line).color, dash: line.reach < 1 ? [1] : [] }));
   }
 
-  /** For each node whose value was replaced, the look of its first value. */
-  traces(): Map<number, Look> {
-    const { film, frame } = this.#run;
-    const traces = new Map<number, Look>();
-    if (film!.view !== 'values' || this.hasCards) return traces;
-    const history = film!.frames.slice(0, Math.floor(this.#run.head.position) + 1);
-    for (const node of frame!.cells.keys()) {
-      const held = history.map(({ cells }) => valueIn(cells[node]!)).filter((value) => value !== -1);
-      if (held[0] !== held.at(-1)) traces.set(node, this.legend.get(held[0])!);
-    }
-    return traces;
-  }
-
   paint(context: CanvasRenderingContext2D, width: number, height: number): void {
-    const { places, head, frame } = this.#run;
+    const { places, head } = this.#run;
     const view = viewOf(width, height, places.length);
-    const mark = (node: number, look: Pick<Look, 'shape' | 'color'>, size: number): void => {
-      const { x, y } = toScreen(view, places[node]!);
-      paintShape(context, look, x, y, view.radius * size);
-    };
     this.paintNetwork(context, width, height, head.position, undefined);
-    for (const [node, look] of this.traces()) {
-      mark(node, { ...look, color: GROUND }, 0.6);
-      mark(node, look, 0.42);
-    }
-    // The few nodes that a rumor has missed would be hard to find among the others.
-    if (this.#screen.decision && frame!.removed > 0 && frame!.spreading === 0 && this.about === undefined) {
-      for (const [node, { role }] of this.looksAt(head.position).entries()) {
-        if (role === 'empty') mark(node, { shape: 'ring', color: INK }, 1.8);
-      }
-    }
     if (this.hasCards) this.#paintCards(context, view);
     if (!head.playing) this.#paintNotes(context, view);
     this.#paintCable(context, view);
@@ -169,11 +135,11 @@ export class TourPicture extends Picture {
       const width = Math.min(1.4 * view.scale, 2 * Math.min(x, context.canvas.clientWidth - x) - 8);
       context.font = `bold ${1.15 * size}px system-ui, sans-serif`;
       context.fillStyle = color;
-      const lost = this.#firstWriter === undefined ? this.#replacedValue(node, role) : undefined;
+      const lost = this.#replacedValue(node, role);
       context.fillText(lost === undefined ? word : `${word} (was ${this.legend.get(lost)!.word})`, x, top, width);
       context.font = `${size}px system-ui, sans-serif`;
       context.fillStyle = INK;
-      context.fillText(`version ${version}, writer ${this.#firstWriter ?? writer}`, x, top + 1.25 * size, width);
+      context.fillText(`version ${version}, writer ${writer}`, x, top + 1.25 * size, width);
     }
     context.restore();
   }
@@ -191,7 +157,7 @@ export class TourPicture extends Picture {
     return this.looksAt(this.#run.head.position).flatMap(({ role, word }, node) => {
       if (!this.hasCards || typeof role !== 'number') return [];
       const { version, node: writer } = this.#run.film!.scenario.writes[role]!;
-      return `Node ${node}: ${word}, version ${version}, writer ${this.#firstWriter ?? writer}`;
+      return `Node ${node}: ${word}, version ${version}, writer ${writer}`;
     });
   }
 
@@ -263,12 +229,6 @@ export class TourPicture extends Picture {
     const belief = flight.news.find(({ about }) => about === this.about)?.belief;
     if (belief === BELIEF_CODES.dead) return 'aware';
     return belief === BELIEF_CODES.suspect ? 'suspect' : 'probe';
-  }
-
-  /** They stay marked after they have refuted, so that the last picture shows every mistake. */
-  #wronglyDeclaredDead(): number[] {
-    const { film, frame } = this.#run;
-    return this.legend.has('dead') ? film!.falseDeaths.slice(0, frame!.everFalselyDead).map(({ peer }) => peer) : [];
   }
 }
 

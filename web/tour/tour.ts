@@ -1,15 +1,16 @@
 /** Shows the screen of the tour that the address names, so that reloads, links and Back all work. */
-import { decisions, markdown } from 'generated:tour';
+import { markdown } from 'generated:tour';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
-import { findScreen, parseTour, settingsOf, writesOn, type Screen } from '../../src/canvas/model/tour.ts';
-import type { Verdict } from '../../src/course/claims/decision.ts';
+import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
+import { parseScript } from '../../src/canvas/playground/script.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
 import { TourFigure } from './figure.ts';
-import { runFor, trialsOf } from './runs.ts';
+import { playgroundFor } from './playgrounds.ts';
+import { runFor } from './runs.ts';
 
-const SCREENS = parseTour(markdown, decisions);
+const SCREENS = parseTour(markdown);
 /** A clicker sends Page Up and Page Down, or arrows. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
@@ -29,8 +30,6 @@ interface Showing {
   status: 'loading' | 'loaded' | 'failed';
   /** Next has been pressed once, to get to the result. */
   isHurried?: boolean;
-  /** The node on which the reader has made the first of two writes. */
-  firstWriter?: number;
 }
 
 const figures = [new TourFigure(), new TourFigure()];
@@ -93,16 +92,7 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   if (figures[0]!.awaitsAttack) return figures[0]!.attack();
-  if (shown?.firstWriter !== undefined) return write(shown.firstWriter === 0 ? 1 : 0);
-  if (shown !== undefined && awaitsWrites(shown)) return startWrites(shown.screen.options[0]!.value);
-  const decision = shown?.screen.decision;
-  if (
-    decision &&
-    shown!.value !== decision.answer &&
-    trialsOf(decision).trials.verdict(decision.answer) === undefined
-  ) {
-    return location.replace(linkTo(shown!.screen, decision.answer));
-  }
+  if (playScript()) return;
   const { state } = byId('tour').dataset;
   if (shown === undefined || shown.screen.guesses.length > 0 || state === 'ended' || state === 'failed') return move(1);
   // A slow download or phone must not hold the reader up.
@@ -111,42 +101,20 @@ function goOn(): void {
   for (const figure of figures) figure.finish();
 }
 
-function awaitsWrites({ screen, choice, firstWriter }: Showing): boolean {
-  return screen.attributes.tap === 'write' && (choice === undefined || firstWriter !== undefined);
-}
-
-function write(node: number): void {
-  const { firstWriter } = shown!;
-  if (firstWriter !== undefined) {
-    if (node !== firstWriter) startWrites(writesOn(firstWriter, node));
-    return;
-  }
-  shown!.firstWriter = node;
-  figures[0]!.showFirstWrite(node);
-  labelWriters();
-}
-
-/** The reader may choose the same writes twice, which does not change the address. */
-function startWrites(value: string): void {
-  const { screen } = shown!;
-  choices.set(screen, value);
-  location.replace(linkTo(screen, value));
-  void play({ screen, choice: value, value, status: 'loading' });
-}
-
-function labelWriters(): void {
-  const { screen, firstWriter } = shown!;
-  if (screen.attributes.tap !== 'write') return;
-  for (const [node, control] of [...byId('tour-guesses').children].entries()) {
-    control.textContent = `${firstWriter === undefined || node === firstWriter ? 'Pizza' : 'Sushi'} on ${node}`;
-    control.ariaPressed = node === firstWriter ? 'true' : null;
-  }
+/** Meets a playground's dare for a reader who has not tried it. Returns false if there is nothing to show. */
+function playScript(): boolean {
+  const attributes = shown?.screen.playground;
+  if (attributes?.script === undefined) return false;
+  const { playground } = playgroundFor(attributes);
+  if (playground.state.isTouched) return false;
+  playground.act({ type: 'pause', isOn: false });
+  for (const action of parseScript(attributes.script).flatMap(({ actions }) => actions)) playground.act(action);
+  return true;
 }
 
 function replay(): void {
   const { screen, choice, value } = shown!;
-  if (screen.attributes.tap === 'crash' || awaitsWrites(shown!))
-    void play({ screen, choice, value, status: 'loading' });
+  if (screen.attributes.tap === 'crash') void play({ screen, choice, value, status: 'loading' });
   else figures[0]!.replay();
 }
 
@@ -174,13 +142,12 @@ export function showScreen(screen: Screen | undefined): void {
   const { choice } = currentRoute();
   if (screen === shown?.screen && choice === shown?.choice) return;
   const previous = shown?.screen;
-  if (shown?.screen.decision) trialsOf(shown.screen.decision).stop();
   shown = undefined;
   for (const figure of figures) figure.clear();
   if (screen === undefined) return;
   choices.set(screen, choice);
   showPlace(screen, choice);
-  if (screen !== previous) showText(screen, previous);
+  if (screen !== previous) showText(screen);
   void play({ screen, choice, value: showSlider(screen, choice), status: 'loading' });
 }
 
@@ -205,30 +172,25 @@ function showPlace(screen: Screen, choice: string | undefined): void {
   byId('tour-more').hidden = isLast(screen) || SCREENS[index + 1]!.chapter === chapter;
 }
 
-function showText(screen: Screen, previous: Screen | undefined): void {
-  const { text, guesses, attributes, decision, options } = screen;
-  byId('tour-figures').replaceChildren(...screen.figures.map((_, index) => figures[index]!.element));
+function showText(screen: Screen): void {
+  const { text, guesses, attributes, options, playground } = screen;
+  const pictures = playground ? [playgroundFor(playground)] : figures.slice(0, screen.figures.length);
+  byId('tour-figures').replaceChildren(...pictures.map(({ element }) => element));
+  byId('tour').classList.toggle('live', playground !== undefined);
   byId('tour-text').replaceChildren(
     ...text.split('**').map((part, index) => (index % 2 === 0 ? part : el('strong', {}, part))),
   );
-  const writers = attributes.tap === 'write' ? Number(screen.figures[0]!.nodes) : 0;
   byId('tour-guesses').replaceChildren(
-    ...Array.from({ length: writers }, (_, node) => button('', () => write(node))),
     ...guesses.map((guess, index) => button(guess.text, () => move(1, String(index)))),
     ...(attributes.tap === 'crash' ? [crashButton] : []),
   );
-  byId('tour-decision').hidden = options.length === 0 || writers > 0;
-  byId('tour-trials').replaceChildren(...(decision ? [trialsOf(decision).goals] : []));
-  byId('tour-history').replaceChildren(...(decision ? [trialsOf(decision).history] : []));
-  byId('tour-replay').hidden = screen.figures.length > 1 || guesses.length > 0;
+  byId('tour-setting').hidden = options.length === 0;
+  byId('tour-replay').hidden = screen.figures.length !== 1 || guesses.length > 0;
   const onward = guesses.length > 0 ? 'Just show me' : 'Next';
   byId('tour-next').textContent = isLast(screen) ? 'Write it yourself' : onward;
   // In a frame, focusing would take the keyboard from the page around it.
   const ownsKeyboard = window === window.top || document.hasFocus();
-  // On the way back, another press of Left must not change the reader's value.
-  const isGoingBack = previous !== undefined && previous === SCREENS[SCREENS.indexOf(screen) + 1];
-  const control = decision && !isGoingBack ? slider : byId('tour-next');
-  if (ownsKeyboard && document.activeElement !== byId('tour-back')) control.focus({ preventScroll: true });
+  if (ownsKeyboard && document.activeElement !== byId('tour-back')) byId('tour-next').focus({ preventScroll: true });
 }
 
 /** Returns the slider's value, or undefined on a screen without one. */
@@ -246,49 +208,40 @@ function showSlider({ options, attributes }: Screen, choice: string | undefined)
 }
 
 async function play(showing: Showing): Promise<void> {
-  const { screen, value } = showing;
   shown = showing;
   for (const figure of figures) figure.clear();
-  labelWriters();
   showOutcome();
-  const view = screen.decision && trialsOf(screen.decision);
   try {
-    const [isJudged] = await Promise.all([view?.run(value!), showFigures(showing)]);
-    // Which run is typical of a value is known only after all its runs.
-    if (isJudged === true) await showFigures(showing, view!.trials.examples(value!)[0]);
+    await showFigures(showing);
   } catch {
     showing.status = 'failed';
   }
   if (showing === shown) showOutcome();
 }
 
-async function showFigures(showing: Showing, seed?: number): Promise<void> {
+async function showFigures(showing: Showing): Promise<void> {
   const { screen, value } = showing;
   const [baseline, ...runs] = await Promise.all([
     screen.baseline && runFor(settingsOf(screen, screen.baseline), undefined),
-    ...screen.figures.map((figure) => runFor(settingsOf(screen, figure, value, seed), figure.code)),
+    ...screen.figures.map((figure) => runFor(settingsOf(screen, figure, value), figure.code)),
   ]);
   if (showing !== shown) return;
   showing.status = 'loaded';
-  const trials = seed === undefined ? undefined : trialsOf(screen.decision!).trials;
-  const caption = trials && { title: trials.describeRun(value!, seed!) };
-  const cost = trials && { label: trials.decision.goals.at(-1)!.label, share: trials.costOf(value!, seed!) };
-  const isHeld = screen.decision ? seed === undefined : screen.attributes.tap === 'crash' || awaitsWrites(showing);
+  const isHeld = screen.attributes.tap === 'crash';
   for (const [index, run] of runs.entries()) {
-    const figure = { ...screen.figures[index], ...caption };
-    figures[index]!.show({ screen, figure, run, baseline, cost, isHeld, onChange: showOutcome, onWrite: write });
+    figures[index]!.show({ screen, figure: screen.figures[index]!, run, baseline, isHeld, onChange: showOutcome });
     if (showing.isHurried) figures[index]!.finish();
   }
 }
 
 function showOutcome(): void {
-  const { screen, status } = shown!;
+  const { screen, status, choice } = shown!;
   const { result, isPlaying, isAttackOver } = figures[0]!;
   // Unlike `disabled`, this keeps the keyboard's focus.
   crashButton.ariaDisabled = String(isAttackOver);
-  const isCounting = screen.decision !== undefined && result === undefined;
-  const verdict = verdictOn(shown!, result !== undefined);
-  const activity = isPlaying || isCounting ? 'playing' : 'ended';
+  const question = SCREENS[SCREENS.indexOf(screen) - 1];
+  const verdict = result !== undefined && question !== undefined ? judgeGuess(question, Number(choice)) : undefined;
+  const activity = isPlaying ? 'playing' : 'ended';
   byId('tour').dataset.state = status === 'loaded' ? activity : status;
   setText(
     byId('tour-result'),
@@ -296,12 +249,4 @@ function showOutcome(): void {
   );
   setText(byId('tour-verdict'), verdict?.text ?? '');
   byId('tour-verdict').className = verdict?.isRight === true ? 'good' : 'bad';
-}
-
-/** Undefined until the reader has guessed, or moved the slider. */
-function verdictOn({ screen, choice, value }: Showing, hasResult: boolean): Verdict | undefined {
-  if (choice === undefined) return undefined;
-  if (screen.decision !== undefined) return trialsOf(screen.decision).trials.verdict(value!);
-  const question = SCREENS[SCREENS.indexOf(screen) - 1];
-  return hasResult && question !== undefined ? judgeGuess(question, Number(choice)) : undefined;
 }

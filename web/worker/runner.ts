@@ -32,6 +32,7 @@ import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../prot
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
+import { loadPlayground, playRound } from './playground.ts';
 import { compare, inspect, measure, observe, record, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
@@ -55,6 +56,8 @@ serve<RunnerApi>(
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
     explore: withFiles(explore),
+    loadPlayground: withFiles(loadPlayground),
+    playRound,
   },
   cancel,
 );

@@ -1,4 +1,4 @@
-/** The runs of a decision as marks, which appear as the runs finish. The lessons, the tour and the deck share it. */
+/** The runs of a decision as marks, which appear as the runs finish. The lessons and the deck share it. */
 import { SEEDS, Trials, type Decision, type GoalRow } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import { el } from './controls.ts';

@@ -3,6 +3,7 @@ import type { Verdict } from '../../course/claims/decision.ts';
 import { liveNodes } from '../../recording/reading.ts';
 import type { Flight, Frame, Recording } from '../../recording/recording.ts';
 import { counted, flightsIn } from '../../recording/story/moment.ts';
+import { isSync } from '../../recording/views/messages.ts';
 import { contextOf, rolesAfter } from '../../recording/views/scene.ts';
 import { warpOf } from '../../recording/warp.ts';
 import type { Run } from './run.ts';
@@ -79,10 +80,15 @@ const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => n
   messages: ({ total }) => total.sent + total.others,
   rate: ({ now }) => now.sent,
   wasted: ({ total }) => total.duplicates,
-  winner: ({ latest }, { scenario }) => scenario.writes[latest]!.node,
-  loser: ({ latest }, { scenario }) => scenario.writes[1 - latest]!.node,
+  spent: ({ round }, recording) => newsAndRepairUpTo(round, recording),
   fanout: (_, { scenario }) => scenario.fanout,
 };
+
+/** Leaves out probes, membership updates and replies, which a run sends with or without repair. */
+function newsAndRepairUpTo(last: number, recording: Recording): number {
+  const flights = Array.from({ length: last }, (_, index) => flightsIn(recording, index + 1)).flat();
+  return flights.filter((flight) => flight.depart >= 0 && (flight.value !== -1 || isSync(flight))).length;
+}
 
 /** `{missed}` becomes a figure of the frame, and `{missed node}` adds its noun. */
 export function fillIn(text: string, frame: Frame, recording: Recording): string {
@@ -92,8 +98,7 @@ export function fillIn(text: string, frame: Frame, recording: Recording): string
   });
 }
 
-export function resultOf({ results, attributes }: Screen, { frame, film }: Run, isScripted = false): string {
-  if (attributes.tap === 'write') return fillIn(results[frame!.latest]!, frame!, film!);
+export function resultOf({ results }: Screen, { frame, film }: Run, isScripted = false): string {
   const [usual = '', stopped = usual, scripted = usual] = results;
   const own = frame!.knowing === 0 ? stopped : usual;
   return fillIn(isScripted ? scripted : own, frame!, film!);

@@ -1,5 +1,5 @@
 /** Reads the tour: chapters of screens, each of which plays a part of a `<gossip-sim>`. Its file has the format. */
-import { SEEDS, type Decision, type Option } from '../../course/claims/decision.ts';
+import type { Decision, Option } from '../../course/claims/decision.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
 import type { CreateNode, NodeId } from '../../gossip/types.ts';
@@ -16,8 +16,6 @@ export const TOUR_NODES: Readonly<Record<string, CreateNode>> = {
   broadcast: createBroadcastNode,
   gossip: (setup) => createDemoNode(setup, Infinity),
 };
-
-type Decisions = Readonly<Record<number, Decision>>;
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
@@ -41,17 +39,19 @@ export interface Screen {
   readonly chapter: Chapter;
   /** Its name in links. */
   readonly name: string;
+  /** Its place in the chapter. Where screens have been cut, the later ones keep their numbers. */
+  readonly number: number;
   readonly attributes: Attributes;
   /** The attributes of its `<gossip-sim>`, or of the two that it compares. */
   readonly figures: readonly Attributes[];
+  /** The attributes of its `<gossip-playground>`, in which case it has no figures. */
+  readonly playground: Attributes | undefined;
   /** The attributes of the run that its chart draws faintly. */
   readonly baseline: Attributes | undefined;
   /** It plays from the end of one round to the end of another, or until all nodes have heard. */
   readonly from: number;
   readonly to: number | 'all';
   readonly messages: readonly FeaturedMessage[];
-  /** The lesson's decision, which supplies the run, the values of the slider, and the goals. */
-  readonly decision: Decision | undefined;
   readonly options: readonly Option[];
   readonly text: string;
   /** Shown once the run has played, with the run's figures in place of its placeholders. */
@@ -60,14 +60,11 @@ export interface Screen {
   readonly guesses: readonly { readonly text: string; readonly isRight: boolean }[];
 }
 
-export function parseTour(markdown: string, decisions: Decisions = {}): Screen[] {
-  return markdown
-    .split(/^## /m)
-    .slice(1)
-    .flatMap((chapter) => parseChapter(chapter, decisions));
+export function parseTour(markdown: string): Screen[] {
+  return markdown.split(/^## /m).slice(1).flatMap(parseChapter);
 }
 
-function parseChapter(markdown: string, decisions: Decisions): Screen[] {
+function parseChapter(markdown: string): Screen[] {
   const [heading = [], ...blocks] = markdown
     .trim()
     .split(/\n{2,}/)
@@ -76,52 +73,39 @@ function parseChapter(markdown: string, decisions: Decisions): Screen[] {
   const chapter = { id, alias, title: heading[0]!, step: Number(step) };
   const figures: Attributes[] = [];
   const screens: Screen[] = [];
+  let playground: Attributes | undefined;
   for (const [tag = '', ...lines] of blocks) {
     const attributes = attributesIn(tag);
-    if (tag.startsWith('<gossip-sim ')) {
+    if (/^<gossip-(sim|playground) /.test(tag)) {
+      playground = tag.startsWith('<gossip-sim ') ? undefined : attributes;
       figures.push(attributes);
       continue;
     }
     if (!tag.startsWith('<!-- screen ') || figures.length === 0) {
       throw new Error(`${TOUR_FILE}: expected a <gossip-sim>, or a <!-- screen --> below one, but found: ${tag}`);
     }
-    const decision = 'decision' in attributes ? decisions[chapter.step] : undefined;
-    // An instructor may have removed it from the lesson.
-    if ('decision' in attributes && decision === undefined) continue;
     const previous = screens.at(-1);
     const continues = previous?.figures.at(-1) === figures.at(-1) && Number.isFinite(previous?.to);
+    const number = Number(attributes.number ?? (previous?.number ?? 0) + 1);
     screens.push({
       chapter,
-      name: previous === undefined ? id : `${id}-${screens.length + 1}`,
+      name: previous === undefined ? id : `${id}-${number}`,
+      number,
       attributes,
-      figures: figures.slice('compare' in attributes ? -2 : -1),
+      figures: playground === undefined ? figures.slice('compare' in attributes ? -2 : -1) : [],
+      playground,
       baseline:
         'versus' in attributes ? { ...figures.at(-1), ...Object.fromEntries(pairsIn(attributes.versus)) } : undefined,
       from: Number(attributes.from ?? (continues ? previous?.to : 0)),
       to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
       messages: pairsIn(attributes.messages).map(parseMessage),
-      decision,
-      options: decision?.options ?? optionsIn(attributes, figures.at(-1)!),
+      options: pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
       text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
       results: lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2)),
       guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),
     });
   }
   return screens;
-}
-
-/** Every pair of writers is an option, so that a student edition can publish each run. */
-function optionsIn({ tap, values }: Attributes, figure: Attributes): Option[] {
-  if (tap !== 'write') return pairsIn(values).map(([value, label]) => ({ value, label }));
-  const nodes = [...Array(Number(figure.nodes)).keys()];
-  return nodes.flatMap((first) =>
-    nodes.filter((second) => second !== first).map((second) => ({ value: writesOn(first, second), label: '' })),
-  );
-}
-
-/** The `writes` of a figure in which two nodes write at once. */
-export function writesOn(first: NodeId, second: NodeId): string {
-  return `1:${first}:a 1:${second}:b`;
 }
 
 function parseMessage([path, label]: readonly [string, string]): FeaturedMessage {
@@ -147,21 +131,19 @@ export function pairsIn(attribute: string | undefined): [key: string, text: stri
   });
 }
 
-/** An unknown name leads to the step's first screen. Undefined if the tour does not visit the step. */
+/**
+ * A screen that was cut leads to the one before it, and an unknown name to the step's first. Undefined if the tour does
+ * not visit the step.
+ */
 export function findScreen(screens: readonly Screen[], step: number, name: string): Screen | undefined {
+  const [, id, wanted = 1] = /^(.*?)(?:-(\d+))?$/s.exec(name)!;
   const inStep = screens.filter(({ chapter }) => chapter.step === step);
-  return inStep.find((screen) => screen.name === name || screen.chapter.alias === name) ?? inStep[0];
+  const numbered = inStep.findLast(({ chapter, number }) => chapter.id === id && number <= Number(wanted));
+  return numbered ?? inStep.find(({ chapter }) => chapter.alias === name) ?? inStep[0];
 }
 
 /** `value` is that of the screen's slider, if it has one. */
-export function settingsOf(
-  screen: Screen,
-  figure: Attributes,
-  value = screen.options[0]?.value,
-  seed = SEEDS[0]!,
-): Settings {
-  const { attributes, decision } = screen;
-  if (decision !== undefined) return trialSettings(decision, value!, seed);
+export function settingsOf({ attributes, options }: Screen, figure: Attributes, value = options[0]?.value): Settings {
   return readSettings({
     getAttribute: (name) => (name === attributes.slider ? value : undefined) ?? figure[name] ?? null,
   });

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { gunzipSync, gzipSync } from 'node:zlib';
-import { scenarioOf, type Settings } from '../../canvas/model/settings.ts';
+import { gzipSync } from 'node:zlib';
+import { scenarioOf } from '../../canvas/model/settings.ts';
 import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/model/tour.ts';
-import { measureTrial, trialSettings } from '../../canvas/model/trial.ts';
-import { SEEDS, Trials, type Decision } from '../../course/claims/decision.ts';
+import { measureTrial } from '../../canvas/model/trial.ts';
+import { SEEDS } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
 import {
@@ -62,11 +62,16 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
   const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
   const decisions = decisionsOf(ROOT);
-  const shown = runsIn(parseTour(readText(ROOT, TOUR_FILE), decisions));
   for (const step of REQUIRED_STEPS.filter(({ number }) => number > released && number in decisions)) {
-    shown.push(...(await recordTrials(step, decisions[step.number]!, recordDemo, demos)));
+    const decision = decisions[step.number]!;
+    for (const { value } of decision.options) {
+      const figures = await recordDemo(step, [decision, value], (createNode) =>
+        Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
+      );
+      demos.set(trialsFile(decision, value), figures);
+    }
   }
-  const tourRuns = shown.map((settings) => ({
+  const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
     step: ALL_STEPS[settings.step - 1]!,
     scenario: scenarioOf(settings),
     file: tourDemoFile(settings),
@@ -89,24 +94,6 @@ function incidentQueries(): Query[] {
     ...[incident, ...incident.remedies].map((run) => queryFor(incident, run)),
     ...(incident.hasSizing ? sizingQueries() : []),
   ]);
-}
-
-/** Adds the figures of each value to `demos`. Returns the runs that the tour pictures. */
-async function recordTrials(
-  step: Step,
-  decision: Decision,
-  recordDemo: Recorder,
-  demos: Map<string, Buffer>,
-): Promise<Settings[]> {
-  const trials = new Trials(decision);
-  for (const { value } of decision.options) {
-    const packed = await recordDemo(step, [decision, value], (createNode) =>
-      Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
-    );
-    demos.set(trialsFile(decision, value), packed);
-    for (const figures of JSON.parse(gunzipSync(packed).toString())) trials.add(value, figures);
-  }
-  return decision.options.map(({ value }) => trialSettings(decision, value, trials.examples(value)[0]!));
 }
 
 /** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */

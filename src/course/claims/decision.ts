@@ -141,11 +141,6 @@ export class Trials {
     return phrases.length === 0 ? '' : `This run ${phrases.join(' and ')}.`;
   }
 
-  /** How much of the last goal's limit a run used. That goal is the cost, which no picture of the nodes shows. */
-  costOf(value: string, seed: number): number {
-    return Number(this.#run(value, seed).at(-1)) / limitOf(this.decision.goals.at(-1)!.condition);
-  }
-
   #run(value: string, seed: number): readonly Figure[] {
     return this.#figures.get(value)?.[SEEDS.indexOf(seed)] ?? [];
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Run } from '../../../src/canvas/model/run.ts';
-import { clipOf, judgeGuess, resultOf, scriptAttack } from '../../../src/canvas/model/tour-clip.ts';
+import { clipOf, fillIn, judgeGuess, resultOf, scriptAttack } from '../../../src/canvas/model/tour-clip.ts';
 import {
   findScreen,
   pairsIn,
@@ -10,16 +10,15 @@ import {
   TOUR_NODES,
   type Screen,
 } from '../../../src/canvas/model/tour.ts';
-import { scenarioOf } from '../../../src/canvas/model/settings.ts';
-import { describeRow, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
+import { describeRow, SEEDS, Trials } from '../../../src/course/claims/decision.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
-import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { contextOf, rolesAfter } from '../../../src/recording/views/scene.ts';
 import { solutionWith } from '../recording/events/load-source.ts';
 
-const screens = parseTour(readText(ROOT, TOUR_FILE), decisionsOf(ROOT));
+const screens = parseTour(readText(ROOT, TOUR_FILE));
+const recorded = screens.filter(({ playground }) => playground === undefined);
 const named = (name: string) => screens.find((screen) => screen.name === name)!;
 
 function play(screen: Screen, value?: string) {
@@ -30,7 +29,7 @@ function play(screen: Screen, value?: string) {
   return { run, clip };
 }
 
-test.each(screens)('screen $name has the messages that it names, and a word for every state', (screen) => {
+test.each(recorded)('screen $name has the messages that it names, and a word for every state', (screen) => {
   const { run, clip } = play(screen);
   const { about, legend } = screen.figures.at(-1)!;
   expect(clip.featured.size).toBe(screen.messages.length);
@@ -53,11 +52,13 @@ test.each([
   expect(resultOf(named(name), play(named(name)).run)).toContain(result);
 });
 
-test.each(['stop-5', 'slow-7'])("screen %s plays the same runs as its lesson's decision", (name) => {
-  const screen = named(name);
-  const { value } = screen.options[1]!;
-  const { request } = runForArguments(trialArguments(screen.decision!, value, 7), 'solutions');
-  expect(scenarioOf(settingsOf(screen, screen.figures[0]!, value, 7))).toEqual(request.scenario);
+test('the cost of repair is compared with that of the news alone', () => {
+  const screen = named('finale-2');
+  const [withRepair, without] = [screen.figures[0]!, screen.baseline!].map((figure) => {
+    const { frame, film } = play({ ...screen, figures: [figure] }).run;
+    return fillIn('{spent}', frame!, film!);
+  });
+  expect([withRepair, without]).toEqual(['1126', '192']);
 });
 
 test('crashing three nodes that have heard in every round does not stop the rumor', () => {
@@ -76,21 +77,8 @@ test('a reader who stops the rumor is told what that took', () => {
   expect(resultOf(screen, run)).toMatch(/^You stopped it.*14 crashes/);
 });
 
-test('whichever two nodes the reader writes on, all end on the value of the higher one', () => {
-  const screen = named('conflict-5');
-  expect(screen.options).toHaveLength(12);
-  for (const { value } of screen.options) {
-    const { run } = play(screen, value);
-    const [pizza, sushi] = run.film!.scenario.writes.map(({ node }) => node) as [number, number];
-    const roles = rolesAfter(contextOf(run.film!, run.frame!));
-    expect(roles, value).toEqual(Array(4).fill(pizza > sushi ? 0 : 1));
-    const winner = `Writer ${Math.max(pizza, sushi)} beats writer ${Math.min(pizza, sushi)}.`;
-    expect(resultOf(screen, run)).toContain(`${winner} The price: the ${pizza > sushi ? 'sushi' : 'pizza'} plan`);
-  }
-});
-
 test('a decision pictures the median run that lost, or else one that won', () => {
-  const trials = new Trials(named('stop-5').decision!);
+  const trials = new Trials(decisionsOf(ROOT)[4]!);
   for (const seed of SEEDS) {
     trials.add('3', [Math.max(0, seed - 13), 1800]);
     trials.add('4', [seed === 1 ? 5 : 0, 2200]);
@@ -106,16 +94,16 @@ test('a decision pictures the median run that lost, or else one that won', () =>
   );
 });
 
-test.each([
-  ['slow-5', { node: 2, cause: 'spreading' }, { 'suspicion-timeout': '6500' }],
-  ['slow-6', { node: 4, cause: 'cooled' }, { k: '4' }],
-])('screen %s names the cause that its control run confirms', (name, death, remedy) => {
-  const screen = named(name);
-  const deathsWith = (change: object) =>
-    play({ ...screen, to: Infinity, figures: [{ ...screen.figures[0], ...change }] }).run.film!.falseDeaths;
-  expect(play(screen).run.film!.falseDeaths).toMatchObject([death]);
-  expect(deathsWith(remedy)).toEqual([]);
-});
+test.each([['slow-5', { node: 2, cause: 'spreading' }, { 'suspicion-timeout': '6500' }]])(
+  'screen %s names the cause that its control run confirms',
+  (name, death, remedy) => {
+    const screen = named(name);
+    const deathsWith = (change: object) =>
+      play({ ...screen, to: Infinity, figures: [{ ...screen.figures[0], ...change }] }).run.film!.falseDeaths;
+    expect(play(screen).run.film!.falseDeaths).toMatchObject([death]);
+    expect(deathsWith(remedy)).toEqual([]);
+  },
+);
 
 test('a guess is judged, unless it was skipped', () => {
   expect([2, 1, NaN].map((index) => judgeGuess(named('fast-3'), index)?.isRight)).toEqual([true, false, undefined]);
@@ -128,6 +116,9 @@ test.each([
   [6, 'run', 'slow'],
   [7, 'finale', 'finale'],
   [7, 'takeaways', 'takeaways'],
+  [4, 'stop-5', 'stop-4'],
+  [6, 'slow-6', 'slow-5'],
+  [6, 'slow-7', 'slow-7'],
   [8, '', undefined],
 ])('the link #%i?watch=%s of an earlier release opens %s', (step, name, screen) => {
   expect(findScreen(screens, step, name)?.name).toBe(screen);

@@ -68,15 +68,12 @@ const screens = Number((await expectText('#tour-count', '1 of ')).split(' ').at(
 await run('matchMedia = () => ({ matches: true })');
 for (let number = 1; number <= screens; number++) {
   await expectText('#tour[data-state=ended] #tour-count', `${number} of `);
-  // The first press answers an attack, a decision or the writes that the reader has skipped.
-  const isDecision = await run('return document.querySelector("#tour .trial-goals") !== null');
+  // The first press makes an attack, or meets a dare, that the reader has skipped.
   const isAttack = await run('return document.querySelector("#tour-guesses").textContent.includes("Crash")');
-  const isWrite = await run('return document.querySelector("#tour-guesses").textContent.includes("Pizza")');
-  if (isDecision || isAttack || isWrite) {
-    await click('#tour-next');
-    const answer = isAttack ? 'still reached' : 'beats writer';
-    await expectText('#tour[data-state=ended] #tour-outcome', isDecision ? 'meets the goals' : answer);
-  }
+  const isDare = await run('return document.querySelectorAll("#tour .dares li").length === 1');
+  if (isAttack || isDare) await click('#tour-next');
+  if (isAttack) await expectText('#tour[data-state=ended] #tour-outcome', 'still reached');
+  if (isDare) await expectText('#tour .dares .met', 'Dare');
   if (number < screens) await click('#tour-next');
 }
 assert.equal(await run('return document.body.dataset.errors'), '');

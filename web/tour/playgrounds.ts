@@ -1,0 +1,37 @@
+/** The playgrounds of the first screen and the tour. They run the reference solution, unless it is withheld. */
+import { solutions } from 'generated:tour';
+import { el } from '../../src/canvas/draw/controls.ts';
+import type { Attributes } from '../../src/canvas/model/tour.ts';
+import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
+import type { Control } from '../../src/canvas/draw/playground/controls.ts';
+import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
+import type { Dare } from '../../src/canvas/playground/observations.ts';
+import type { Playground } from '../../src/canvas/playground/playground.ts';
+import { standInFor } from '../../src/canvas/playground/stand-in.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+
+interface Opened {
+  readonly element: HTMLElement;
+  readonly playground: Playground;
+}
+
+const opened = new Map<Attributes, Opened>();
+
+/** A reader who comes back to a screen finds its cluster as they left it. */
+export function playgroundFor(attributes: Attributes, element: HTMLElement = el('div')): Opened {
+  if (opened.has(attributes)) return opened.get(attributes)!;
+  const { step = 7, controls, dares, rumors = Infinity } = attributes;
+  const { number, features = [] } = ALL_STEPS[Number(step) - 1]!;
+  const cluster = new LiveCluster(solutions[number] ?? standInFor(features));
+  const offer = {
+    features,
+    controls: controls?.split(' ').filter(Boolean) as Control[] | undefined,
+    dares: dares?.split(' ') as Dare[] | undefined,
+  };
+  const { playground } = mountPlayground(element, offer, {
+    playRound: (input) => cluster.play(input),
+    rumors: Number(rumors),
+  });
+  opened.set(attributes, { element, playground });
+  return { element, playground };
+}
