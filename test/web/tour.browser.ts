@@ -14,7 +14,7 @@ const PRIMARY = '#guide .primary:not(.toggle)';
 const INTERACTIONS = [
   { name: 'attack', control: 'button:text("Crash a node")', outcome: 'still reached' },
   { name: 'race', control: '#tour .dares:not(:has(li + li)):has-text("Lose a write")', outcome: 'A node is told' },
-  { name: 'loss', control: '#tour .dares:not(:has(li + li)):has-text("declared down")', outcome: 'now loses 30%' },
+  { name: 'loss', control: '#tour .dares:not(:has(li + li)):has-text("declared down")', outcome: 'now loses 50%' },
 ];
 const url = inject('lightPage');
 const browser = await launch();

@@ -118,7 +118,7 @@ export class Observer {
       if (rival === undefined) return undefined;
       return {
         id: `race ${version}`,
-        text: `${listOf(newest.map((each) => `“${each}”`))} race: no writer knew of another.`,
+        text: `${listOf(newest.map((each) => `“${each}”`))} were written at once, and now race.`,
       };
     }
     this.#isStalled = true;

@@ -49,6 +49,8 @@ export class Playground {
 
   act(action: Action): void {
     if (restartsNodes(action)) this.#restart();
+    // Whatever a heal does not fix is worth saying again.
+    if (action.type === 'heal') this.#said.clear();
     const state = applyAction(this.state, action);
     if (action.type !== 'pause') {
       this.#shown = undefined;
@@ -140,18 +142,20 @@ export class Playground {
   }
 
   #narrate(observations: readonly Observation[]): Partial<PlaygroundState> {
-    const { met } = this.state;
+    const dares = observations.filter(({ meets }) => meets !== undefined && !this.state.met.includes(meets));
+    const met = [...this.state.met, ...dares.map(({ meets }) => meets!)];
+    const current = observations.find(({ id }) => id === this.#shown);
     this.#said = new Set(observations.map(({ id }) => id).filter((id) => this.#said.has(id)));
-    const dare = observations.find(({ meets }) => meets !== undefined && !met.includes(meets));
-    if (--this.#roundsToRead > 0 && dare === undefined) return {};
-    const current =
-      this.#shown === undefined ? undefined : (observations.find(({ id }) => id === this.#shown) ?? observations[0]);
-    const next = dare ?? observations.find(({ id }) => !this.#said.has(id)) ?? current;
-    if (next === undefined) return {};
+    const interrupts = dares.length > 0 && current?.meets === undefined;
+    if (--this.#roundsToRead > 0 && !interrupts) return { met };
+    // The sentence about an action stays until there is news, but one that is no longer true gives way.
+    const fallback = this.#shown === undefined ? undefined : (current ?? observations[0]);
+    const next = dares[0] ?? observations.find(({ id }) => !this.#said.has(id)) ?? fallback;
+    if (next === undefined) return { met };
     this.#said.add(next.id);
     this.#shown = next.id;
     if (next.text !== this.state.sentence) this.#roundsToRead = READING_ROUNDS;
-    return { sentence: next.text, met: dare === undefined ? met : [...met, dare.meets!] };
+    return { sentence: next.text, met };
   }
 
   #update(changes: Partial<PlaygroundState>): void {

@@ -59,7 +59,7 @@ const NEW_NODES = {
 
 export const INITIAL_STATE: PlaygroundState = {
   ...NEW_NODES,
-  fanout: 2,
+  fanout: 1,
   loss: 0,
   hasRepair: true,
   down: [],

@@ -51,7 +51,7 @@ describe.each([
     const said = await play('tell=40 tell=44', 12);
     const [winner] = values();
     expect(values().size).toBe(1);
-    expect(said).toMatch(new RegExp(`“pizza” and “tacos” race[^]*“${winner}” won the race`));
+    expect(said).toMatch(new RegExp(`“pizza” and “tacos” were written at once[^]*“${winner}” won the race`));
     expect(playground.state.met).toContain('lost');
   });
 
@@ -92,7 +92,7 @@ test("the deck's script does what its notes say", async () => {
   expect(said).toEqual([
     expect.stringMatching(/won the race[^]*\(1 values/),
     expect.stringMatching(/gossip has stopped[^]*\(2 values/),
-    expect.stringMatching(/\(2 values/),
+    expect.stringMatching(/whole again[^]*has missed[^]*\(2 values/),
     expect.stringMatching(/repair found[^]*\(1 values/),
     expect.stringMatching(/declared down[^]*All 62 working nodes have/),
   ]);
@@ -110,9 +110,9 @@ test('an action shows while a slow round is being played, and a restart discards
   await play('tell=3', 1);
   await play('crash=5 tell=6', 0);
   expect([shownValues(playground.state)[6], playground.state.down]).toEqual(['sushi', [5]]);
-  await play('fanout=1', 12);
+  await play('fanout=2', 12);
   expect(playground.state.history).toHaveLength(1);
-  expect(playground.state.values.filter(Boolean)).toEqual(['sushi', 'sushi']);
+  expect(playground.state.values.filter(Boolean)).toEqual(['sushi', 'sushi', 'sushi']);
 });
 
 test('it plays rumors by itself without meeting a dare, keeps a bounded history, and rests while hidden', async () => {

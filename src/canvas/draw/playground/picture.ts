@@ -20,6 +20,8 @@ const OTHER_VALUE = lookOf({ label: 'another value', role: 7 });
 const EMPTY = lookOf({ label: 'has not heard', role: 'empty' });
 const DOWN = lookOf({ label: 'crashed', role: 'down' });
 export const ACCUSED: Look = { word: 'declared down', shape: 'ring', color: VERMILLION };
+/** Translucent, so that the line of a cut stands out from the halos that it causes. */
+const HALO = { ...ACCUSED, color: `${VERMILLION}99` };
 export const LOOKS = [...VALUE_LOOKS, OTHER_VALUE, EMPTY, DOWN, ACCUSED];
 export const COST_COLORS: Readonly<Record<Purpose, string>> = { checks: GRAY, repair: COLORS.green, news: COLORS.blue };
 /** A quiet cluster's traffic must look small. */
@@ -65,7 +67,7 @@ export function paintCluster(
   for (const [node, look] of looksOf(state).entries()) {
     const { x, y } = toScreen(view, PLACES[node]!);
     const isAccused = look !== DOWN && state.accused.includes(node);
-    if (isAccused) paintShape(context, ACCUSED, x, y, 1.25 * view.radius);
+    if (isAccused) paintShape(context, HALO, x, y, 1.25 * view.radius);
     paintShape(context, look, x, y, (isAccused ? 0.65 : 0.88) * view.radius);
   }
   for (const { node } of state.writes) paintChoice(context, view, PLACES[node]!);

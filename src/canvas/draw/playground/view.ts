@@ -186,7 +186,7 @@ export class PlaygroundView {
         el('b', {}, averageCost(history, purpose)),
       ),
     );
-    this.#costs.replaceChildren('Messages a round:', ...costs);
+    this.#costs.replaceChildren('Messages a round: ', el('span', {}, ...costs));
     this.#agreement.paint((context, width, height) => paintAgreement(context, width, height, history));
     this.#cost.paint((context, width, height) => paintCost(context, width, height, history));
   }
