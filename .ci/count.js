@@ -1,13 +1,13 @@
 // Prints the end of a CI run: the slowest test files, each failure, and the closing line that CI reads.
-// Arguments: a file that lists the checks that failed, and the folder with Vitest's reports.
+// Arguments: a folder with a file for each check that has not passed, and the folder with Vitest's reports.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 
 const SLOWEST_FILES = 15;
 
-const [failedChecksFile = '', folder = ''] = process.argv.slice(2);
-const failedChecks = readFileSync(failedChecksFile, 'utf8').split('\n').filter(Boolean);
-const reports = readdirSync(folder).map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')));
+const [failedFolder = '', folder = ''] = process.argv.slice(2);
+const failedChecks = readdirSync(failedFolder);
+const reports = readdirSync(folder).flatMap(readReport);
 const files = reports.flatMap((report) => report.testResults);
 
 if (files.length > 0) console.log('\nSeconds  Slowest test files');
@@ -29,6 +29,16 @@ const failed = Math.max(total('numFailedTests'), failedChecks.length);
 const skipped = total('numPendingTests') + total('numTodoTests');
 console.log(`${total('numPassedTests')} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
 process.exitCode = failed > 0 ? 1 : 0;
+
+/** @param {string} name */
+function readReport(name) {
+  try {
+    return [JSON.parse(readFileSync(join(folder, name), 'utf8'))];
+  } catch {
+    failedChecks.push(`${name} is unreadable`);
+    return [];
+  }
+}
 
 /** @param {string} field */
 function total(field) {
