@@ -91,7 +91,7 @@ export function runJob<J extends Job>(
   const shared = isStandard && standing === undefined ? reused.get(`${program} ${code}`) : undefined;
   if (shared === undefined) return runIn(standing ?? superviseProgram(program, options), request, options, standing);
   const outcome = shared.queue.then(() => runIn(shared.supervisor, request, { ...options, isBackground: false }));
-  shared.queue = outcome;
+  shared.queue = outcome.catch(() => undefined);
   return outcome;
 }
 
