@@ -2,7 +2,7 @@ import { el } from '../../src/canvas/draw/controls.ts';
 import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
 import { Playground } from '../../src/canvas/playground/playground.ts';
 import '../../src/canvas/draw/playground/playground.css';
-import { parseScript, type Press } from '../../src/canvas/playground/script.ts';
+import { parseScript, perform, type Press } from '../../src/canvas/playground/script.ts';
 import { standInFor } from '../../src/canvas/playground/stand-in.ts';
 import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
 import { PlaygroundView } from '../../src/canvas/draw/playground/view.ts';
@@ -10,7 +10,7 @@ import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { codeWanted, loadNode } from '../model/code.ts';
 
 const { number: STEP, features: FEATURES = [] } = ALL_STEPS[6]!;
-const POSTER = { script: 'tell=40 tell=44', rounds: 3 };
+const POSTER = { script: 'tell=40 tell=44', rounds: 4 };
 
 /** The playground on a slide. Each press of its `script` is an invisible Reveal fragment. */
 export class GossipPlayground extends HTMLElement {
@@ -29,6 +29,7 @@ export class GossipPlayground extends HTMLElement {
   });
   /** How many presses have been performed. Undefined while another slide is shown. */
   #pressed: number | undefined;
+  #performed = Promise.resolve();
 
   connectedCallback(): void {
     if (this.childElementCount > 0) return;
@@ -56,7 +57,7 @@ export class GossipPlayground extends HTMLElement {
 
   /**
    * Catches up with the deck. A live cluster cannot rewind, so going back, or arriving in the middle of the script,
-   * starts over with the conditions that the script has at that point.
+   * starts over and performs the script up to that point.
    */
   follow(isShown: boolean): void {
     const before = this.#pressed;
@@ -65,15 +66,16 @@ export class GossipPlayground extends HTMLElement {
     this.#playground.setVisible(isShown && !document.hidden);
     if (!isShown || pressed === before) return;
     const startsOver = before === undefined || pressed < before;
-    if (startsOver) this.act({ type: 'reset' });
-    for (const { actions } of this.presses.slice(startsOver ? 0 : before, pressed))
-      actions.forEach((each) => this.act(each));
-    this.act({ type: 'pause', isOn: false });
+    const presses = this.presses.slice(startsOver ? 0 : before, pressed);
+    this.#performed = this.#performed.then(() => {
+      this.act(startsOver ? { type: 'reset' } : { type: 'pause', isOn: false });
+      return perform(this.#playground, presses);
+    });
   }
 
   async showPoster(): Promise<void> {
-    parseScript(POSTER.script)[0]!.actions.forEach((action) => this.act(action));
-    for (let round = 0; round < POSTER.rounds; round++) await this.#playground.skipRound();
+    await perform(this.#playground, parseScript(POSTER.script));
+    await this.#playground.skip(POSTER.rounds);
   }
 }
 

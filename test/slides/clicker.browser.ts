@@ -235,7 +235,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     const page = await open('So how do you reach them all?', { reducedMotion: 'reduce' });
     const preview = await openSpeakerView(page);
     const cutButton = (where: Page | Frame) => where.locator('section.present .inputs > button');
-    await expect.poll(() => preview.textContent('.next-press')).toBe('Next press: tell=40 tell=44');
+    await expect.poll(() => preview.textContent('.next-press')).toBe('Next press: write two values');
     for (const [key, label] of [
       ['PageDown', 'Cut'],
       ['PageDown', 'Heal'],

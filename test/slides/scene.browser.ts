@@ -16,7 +16,7 @@ describe.skipIf(SKIP)('a scene', () => {
     page = await browser.newPage();
     await openDeck(page, `${inject('deck')}?path=talk`);
     await goTo(page, await slideCalled(page, 'Gossip is eventually consistent'));
-    scene = page.locator('section.present .scene', { hasText: /push\s\{"new"/ }).first();
+    scene = page.locator('section.present .row:has-text("in the background") .scene');
   });
   afterAll(() => browser?.close());
 

@@ -43,6 +43,7 @@ test.each([
   await page.click('#demo button:text("Crash")');
   await page.click('#demo .cluster canvas');
   await expectText(page, '#demo .legend', 'crashed');
+  expect(await page.locator('#demo canvas:focus').count()).toBe(0);
   await page.mouse.down();
   await page.mouse.move(box.x + 20, box.y + 150);
   await page.mouse.up();

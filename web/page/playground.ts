@@ -1,4 +1,4 @@
-/** The Playground panel, which runs the last of the steps that the learner has finished without a break. */
+/** The Playground panel, which runs the learner's steps up to the first one that does not pass. */
 import { lessons, workers } from 'generated:page';
 import { setText } from '../../src/canvas/draw/controls.ts';
 import type { Round, RoundInput } from '../../src/canvas/playground/cluster.ts';
@@ -9,10 +9,13 @@ import { asSentence, byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
 import { currentFiles } from './store.ts';
-import { hasPassed, standingOfStep, TEST_TIMEOUT_MS, writtenSteps } from './testing.ts';
+import { hasPassed, standingOfStep, writtenSteps } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 
-const worker = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
+/** The reference's busiest round takes less than a tenth of a second. */
+const ROUND_TIMEOUT_MS = 3000;
+
+const worker = new WorkerClient<RunnerApi>(workers.runner, ROUND_TIMEOUT_MS);
 let mounted: Mounted | undefined;
 let running: { readonly step: Lesson; readonly files: Files; readonly fingerprint: string } | undefined;
 

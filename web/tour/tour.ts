@@ -3,7 +3,7 @@ import { markdown } from 'generated:tour';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
 import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
-import { parseScript } from '../../src/canvas/playground/script.ts';
+import { parseScript, perform } from '../../src/canvas/playground/script.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
 import { TourFigure } from './figure.ts';
@@ -37,6 +37,7 @@ const menu = byId<HTMLDetailsElement>('tour-menu');
 const slider = byId<HTMLInputElement>('tour-slider');
 const crashButton = button('Crash a node that has heard', () => figures[0]!.crash());
 const choices = new Map<Screen, string | undefined>();
+const scriptsPlayed = new Set<Screen>();
 let shown: Showing | undefined;
 
 export function setUpTour(): void {
@@ -101,14 +102,15 @@ function goOn(): void {
   for (const figure of figures) figure.finish();
 }
 
-/** Meets a playground's dare for a reader who has not tried it. Returns false if there is nothing to show. */
+/** Meets a playground's dare for a reader who has not met it. Returns false if there is nothing to show. */
 function playScript(): boolean {
   const attributes = shown?.screen.playground;
   if (attributes?.script === undefined) return false;
   const { playground } = playgroundFor(attributes);
-  if (playground.state.isTouched) return false;
+  if (playground.state.met.length > 0 || scriptsPlayed.has(shown!.screen)) return false;
+  scriptsPlayed.add(shown!.screen);
   playground.act({ type: 'pause', isOn: false });
-  for (const action of parseScript(attributes.script).flatMap(({ actions }) => actions)) playground.act(action);
+  void perform(playground, parseScript(attributes.script));
   return true;
 }
 

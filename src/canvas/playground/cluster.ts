@@ -44,7 +44,7 @@ export interface NodeState {
   readonly isHot: boolean;
   readonly isDown: boolean;
   /** How many live nodes consider it dead. */
-  readonly accusers: number;
+  readonly deadTo: number;
 }
 
 /** Spreading the written value, with the replies; anti-entropy; and probes with the membership updates they cause. */
@@ -187,7 +187,7 @@ export class LiveCluster {
       update: this.#read(id),
       isHot: node.isHot(DEFAULT_KEY) === true,
       isDown: !live.includes(node),
-      accusers: beliefs.filter((each) => each?.get(id) === 'dead').length,
+      deadTo: beliefs.filter((each) => each?.get(id) === 'dead').length,
     }));
   }
 }

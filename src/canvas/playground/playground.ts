@@ -1,6 +1,6 @@
 /** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
 import { NODE_IDS, type Round, type RoundInput } from './cluster.ts';
-import { Observer, type Observation } from './observations.ts';
+import { Observer, STALLED, type Observation } from './observations.ts';
 import { applyAction, INITIAL_STATE, restartsNodes, type Action, type PlaygroundState } from './state.ts';
 
 /** In each round, the messages fly, and the picture then rests. */
@@ -10,6 +10,7 @@ export const CHART_ROUNDS = 36;
 /** A sentence stays for this many rounds, unless an action or a dare replaces it. */
 const READING_ROUNDS = 3;
 const AUTOPLAY_ROUNDS = 11;
+const MAX_SKIPPED_ROUNDS = 40;
 
 export interface PlaygroundOptions {
   /** It may run the round elsewhere. If it fails, the error's message is shown. */
@@ -31,6 +32,9 @@ export class Playground {
   #isVisible = false;
   #isPlaying = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  /** Shows the result of the round whose messages are flying. */
+  #land: (() => void) | undefined;
+  #isSpreading = false;
   /** The observations that have been said since they became true, and the one on screen. */
   #said = new Set<string>();
   #shown: string | undefined;
@@ -49,8 +53,8 @@ export class Playground {
 
   act(action: Action): void {
     if (restartsNodes(action)) this.#restart();
-    // Whatever a heal does not fix is worth saying again.
-    if (action.type === 'heal') this.#said.clear();
+    // If a heal does not help, that is worth saying.
+    if (action.type === 'heal') this.#said.delete(STALLED);
     const state = applyAction(this.state, action);
     if (action.type !== 'pause') {
       this.#shown = undefined;
@@ -67,14 +71,25 @@ export class Playground {
     this.#update({ isTouched, sentence });
   }
 
-  /** Plays a round without waiting for its messages to fly, for a picture on paper. */
-  async skipRound(): Promise<void> {
-    (await this.#launch())?.();
+  /** Plays rounds without showing their messages, until no live node spreads a rumor. */
+  async skip(maxRounds = MAX_SKIPPED_ROUNDS): Promise<void> {
+    const seed = this.#seed;
+    clearTimeout(this.#timer);
+    this.#isPlaying = true;
+    this.#land?.();
+    for (let round = 0; round < maxRounds && (this.#isSpreading || this.state.writes.length > 0); round++) {
+      if (!(await this.#launch())) break;
+      this.#land?.();
+    }
+    if (seed !== this.#seed) return;
+    this.#isPlaying = false;
+    this.#resume();
   }
 
   #restart(): void {
     clearTimeout(this.#timer);
-    this.#isPlaying = false;
+    this.#isPlaying = this.#isSpreading = false;
+    this.#land = undefined;
     this.#seed++;
     this.#round = 0;
     this.#observer = new Observer();
@@ -92,28 +107,28 @@ export class Playground {
     const { isPaused, hasFailed } = this.state;
     this.#isPlaying = this.#isVisible && !isPaused && !hasFailed;
     const seed = this.#seed;
-    const land = this.#isPlaying ? await this.#launch() : undefined;
-    if (land === undefined || seed !== this.#seed) return;
+    if (!this.#isPlaying || !(await this.#launch()) || seed !== this.#seed) return;
     this.#timer = setTimeout(() => {
-      land();
+      this.#land?.();
       this.#timer = setTimeout(() => void this.#play(), ROUND_MS - FLIGHT_MS);
     }, FLIGHT_MS);
   }
 
-  /** Plays a round and shows its messages. Returns a function that shows its result. */
-  async #launch(): Promise<(() => void) | undefined> {
+  /** Plays a round and shows its messages. Returns false if it failed, or if the nodes have restarted since. */
+  async #launch(): Promise<boolean> {
     this.#autoplay();
     const { fanout, loss, hasRepair, down, cut, writes } = this.state;
     const seed = this.#seed;
     try {
       const input = { number: ++this.#round, seed, fanout, loss, hasRepair, down, cut, writes };
       const round = await this.#options.playRound(input);
-      if (seed !== this.#seed) return undefined;
+      if (seed !== this.#seed) return false;
       this.#update({ flight: { id: ++this.#flights, transfers: round.transfers, hasLanded: false } });
-      return () => this.#land(round, input);
+      this.#land = () => this.#showResult(round, input);
+      return true;
     } catch (error) {
       if (seed === this.#seed) this.#update({ hasFailed: true, flight: undefined, sentence: (error as Error).message });
-      return undefined;
+      return false;
     }
   }
 
@@ -124,7 +139,9 @@ export class Playground {
     this.state = { ...this.state, writes, lastWrite };
   }
 
-  #land(round: Round, input: RoundInput): void {
+  #showResult(round: Round, input: RoundInput): void {
+    this.#land = undefined;
+    this.#isSpreading = round.nodes.some(({ isHot, isDown }) => isHot && !isDown);
     const { flight, history, writes, isTouched } = this.state;
     const observations = this.#observer.observe(round);
     const sample = {
@@ -133,7 +150,7 @@ export class Playground {
     };
     this.#update({
       values: round.nodes.map(({ update }) => update?.value),
-      accused: this.#observer.accused,
+      falselyDead: this.#observer.falselyDead,
       writes: writes.filter((write) => !input.writes.includes(write)),
       flight: { ...flight!, hasLanded: true },
       history: [...history, sample].slice(-CHART_ROUNDS),

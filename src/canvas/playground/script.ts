@@ -1,16 +1,28 @@
-/** Actions for a clicker to perform, such as `tell=0 tell=40 | cut | heal`. Each `|` starts another press. */
+/** Actions for a clicker to perform, such as `tell=0 | wait cut: cut the network`. Each `|` starts another press. */
 import { PLACES } from './cluster.ts';
+import type { Playground } from './playground.ts';
 import { DOWN_THE_MIDDLE, MAX_FANOUT, MAX_LOSS, type Action } from './state.ts';
 
 export interface Press {
-  /** As it was written. */
+  /** What the speaker is told: the words after the colon, or else the actions as written. */
   readonly text: string;
-  readonly actions: readonly Action[];
+  /** `wait` skips ahead until the gossip has stopped, so that a quick press cannot change the story. */
+  readonly actions: readonly (Action | 'wait')[];
 }
 
 export function parseScript(script: string): Press[] {
-  const presses = script.split('|').map((text) => text.trim());
-  return presses.filter(Boolean).map((text) => ({ text, actions: text.split(/\s+/).map(parseAction) }));
+  const presses = script.split('|').filter((text) => text.trim() !== '');
+  return presses.map((press) => {
+    const [words = '', text = words] = press.trim().split(/: (.*)/s);
+    return { text, actions: words.split(/\s+/).map((word) => (word === 'wait' ? word : parseAction(word))) };
+  });
+}
+
+export async function perform(playground: Playground, presses: readonly Press[]): Promise<void> {
+  for (const action of presses.flatMap(({ actions }) => actions)) {
+    if (action === 'wait') await playground.skip();
+    else playground.act(action);
+  }
 }
 
 function parseAction(word: string): Action {
@@ -24,6 +36,6 @@ function parseAction(word: string): Action {
   if (type === 'fanout' && Number.isInteger(value) && value >= 1 && value <= MAX_FANOUT) return { type, value };
   throw new Error(
     `Cannot read “${word}”. Expected tell, crash or revive with a node from 0 to ${PLACES.length - 1}, as in tell=3; ` +
-      `fanout=1 to ${MAX_FANOUT}; loss=0 to ${MAX_LOSS}; repair=on or off; cut; or heal.`,
+      `fanout=1 to ${MAX_FANOUT}; loss=0 to ${MAX_LOSS}; repair=on or off; cut; heal; or wait.`,
   );
 }

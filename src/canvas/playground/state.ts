@@ -32,7 +32,7 @@ export interface Sample {
 export interface PlaygroundState extends Conditions {
   /** Each node's value after the last round that has landed. */
   readonly values: readonly (string | undefined)[];
-  readonly accused: readonly NodeId[];
+  readonly falselyDead: readonly NodeId[];
   /** The writes that are not part of `values` yet. */
   readonly writes: readonly ClientWrite[];
   readonly lastWrite: ClientWrite | undefined;
@@ -51,7 +51,7 @@ export interface PlaygroundState extends Conditions {
 
 const NEW_NODES = {
   values: NODE_IDS.map(() => undefined),
-  accused: [],
+  falselyDead: [],
   writes: [],
   flight: undefined,
   hasFailed: false,

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LiveCluster, type Round, type RoundInput } from '../../../src/canvas/playground/cluster.ts';
 import { CHART_ROUNDS, Playground, ROUND_MS } from '../../../src/canvas/playground/playground.ts';
-import { parseScript } from '../../../src/canvas/playground/script.ts';
+import { parseScript, perform } from '../../../src/canvas/playground/script.ts';
 import { standInFor } from '../../../src/canvas/playground/stand-in.ts';
 import { shownValues } from '../../../src/canvas/playground/state.ts';
 import { readText } from '../../../src/course/content/material.ts';
@@ -31,9 +31,9 @@ function open(createNode: CreateNode = reference, { seed = 1, rumors = 0, delay 
   /** Performs the script, lets the cluster run, and returns what was said meanwhile. */
   async function play(script: string, count: number): Promise<string> {
     sentences.length = 0;
-    for (const action of parseScript(script).flatMap(({ actions }) => actions)) playground.act(action);
+    await perform(playground, parseScript(script));
     await vi.advanceTimersByTimeAsync(count * ROUND_MS);
-    return [...new Set(sentences)].join('\n');
+    return sentences.filter((each, index) => each !== sentences[index - 1]).join('\n');
   }
   return { playground, play, rounds, values: () => new Set(playground.state.values) };
 }
@@ -51,7 +51,7 @@ describe.each([
     const said = await play('tell=40 tell=44', 12);
     const [winner] = values();
     expect(values().size).toBe(1);
-    expect(said).toMatch(new RegExp(`“pizza” and “tacos” were written at once[^]*“${winner}” won the race`));
+    expect(said).toMatch(new RegExp(`“pizza” and “tacos” now race[^]*“${winner}” won the race`));
     expect(playground.state.met).toContain('lost');
   });
 
@@ -70,7 +70,7 @@ describe.each([
     const { playground, play } = open(createNode);
     expect(await play('cut', 16)).toContain('declared down by mistake');
     expect(await play('heal', 25)).toContain('No working node is considered down anymore.');
-    expect(playground.state).toMatchObject({ met: ['accused'], accused: [] });
+    expect(playground.state).toMatchObject({ met: ['mistaken'], falselyDead: [] });
   });
 });
 
@@ -84,23 +84,34 @@ test('after a heal, a write reaches every node within ten rounds, on 20 of 20 se
   }
 });
 
-test("the deck's script does what its notes say", async () => {
+test.each([0, 5, 20])("the deck's script tells its story with a press every %i rounds", async (rounds) => {
   const [, script] = /<gossip-playground script="(.*?)"/.exec(readText(ROOT, 'slides/content/next.md'))!;
-  const { play, values } = open();
-  const said: string[] = [];
-  for (const { text } of parseScript(script!)) said.push(`${await play(text, 14)} (${values().size} values)`);
-  expect(said).toEqual([
-    expect.stringMatching(/won the race[^]*\(1 values/),
-    expect.stringMatching(/gossip has stopped[^]*\(2 values/),
-    expect.stringMatching(/whole again[^]*has missed[^]*\(2 values/),
-    expect.stringMatching(/repair found[^]*\(1 values/),
-    expect.stringMatching(/declared down[^]*All 62 working nodes have/),
-  ]);
+  const [race, cut, heal, repair, trouble] = script!.split('|') as [string, string, string, string, string];
+  const { playground, play, values } = open();
+  for (const press of [race, cut]) await play(press, rounds);
+  expect(await play(heal, 10)).toMatch(/whole again[^]*has missed (3\d|4\d) nodes/);
+  expect(await play(repair, 10)).toContain('repair found');
+  expect(values().size).toBe(1);
+  expect(await play(trouble, 20)).toContain('All 62 working nodes have');
+  expect(playground.state.met.toSorted()).toEqual(['lost', 'missed', 'mistaken']);
+});
+
+test('after many quick taps, no value is said to be gone while a node shows it', async () => {
+  for (let seed = 1; seed <= 10; seed++) {
+    const { playground, play } = open(solutionWith(3), { seed });
+    for (const node of [3, 50, 21, 44, 9]) await play(`tell=${node}`, 0.5);
+    for (let round = 0; round < 14; round++) {
+      const [, gone] = /“(\w+)”(?: lost the race\. It)? is gone/.exec(await play('', 1)) ?? [];
+      if (gone !== undefined) expect(playground.state.values).not.toContain(gone);
+    }
+    expect(playground.state.met).toEqual(['lost']);
+    playground.setVisible(false);
+  }
 });
 
 test("step 02's nodes are seen to disagree, and to ignore a write", async () => {
   const { playground, play } = open(solutionWith(2));
-  expect(await play('tell=40 tell=44', 16)).toMatch(/changes nothing: \d+ say “pizza” and \d+ say “sushi”/);
+  expect(await play('tell=40 tell=44', 20)).toMatch(/changes nothing: \d+ say “pizza” and \d+ say “sushi”/);
   expect(await play('tell=40', 5)).toContain('That node ignored “tacos”');
   expect(playground.state.met).toEqual([]);
 });

@@ -17,7 +17,7 @@ export class Controls {
   /** What a tap on a node does. */
   tool: 'tell' | 'crash' = 'tell';
   readonly element = el('div', { class: 'inputs' });
-  /** These two stand in the corners of the network. */
+  /** The view puts these two buttons in the network's corners. */
   readonly pause: HTMLElement;
   readonly reset: HTMLElement;
   readonly #parts: Readonly<Record<Control, HTMLElement>>;

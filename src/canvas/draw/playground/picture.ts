@@ -19,10 +19,10 @@ const VALUE_LOOKS = VALUES.map((label, index) => lookOf({ label, role: VALUE_ROL
 const OTHER_VALUE = lookOf({ label: 'another value', role: 7 });
 const EMPTY = lookOf({ label: 'has not heard', role: 'empty' });
 const DOWN = lookOf({ label: 'crashed', role: 'down' });
-export const ACCUSED: Look = { word: 'declared down', shape: 'ring', color: VERMILLION };
+export const FALSELY_DEAD: Look = { word: 'declared down', shape: 'ring', color: VERMILLION };
 /** Translucent, so that the line of a cut stands out from the halos that it causes. */
-const HALO = { ...ACCUSED, color: `${VERMILLION}99` };
-export const LOOKS = [...VALUE_LOOKS, OTHER_VALUE, EMPTY, DOWN, ACCUSED];
+const HALO = { ...FALSELY_DEAD, color: `${VERMILLION}99` };
+export const LOOKS = [...VALUE_LOOKS, OTHER_VALUE, EMPTY, DOWN, FALSELY_DEAD];
 export const COST_COLORS: Readonly<Record<Purpose, string>> = { checks: GRAY, repair: COLORS.green, news: COLORS.blue };
 /** A quiet cluster's traffic must look small. */
 const MIN_COST_SCALE = 500;
@@ -66,9 +66,9 @@ export function paintCluster(
   if (cut !== undefined) paintCut(context, view, extended(cut));
   for (const [node, look] of looksOf(state).entries()) {
     const { x, y } = toScreen(view, PLACES[node]!);
-    const isAccused = look !== DOWN && state.accused.includes(node);
-    if (isAccused) paintShape(context, HALO, x, y, 1.25 * view.radius);
-    paintShape(context, look, x, y, (isAccused ? 0.65 : 0.88) * view.radius);
+    const isFalselyDead = look !== DOWN && state.falselyDead.includes(node);
+    if (isFalselyDead) paintShape(context, HALO, x, y, 1.25 * view.radius);
+    paintShape(context, look, x, y, (isFalselyDead ? 0.65 : 0.88) * view.radius);
   }
   for (const { node } of state.writes) paintChoice(context, view, PLACES[node]!);
   if (cursor !== undefined) paintChoice(context, { ...view, radius: 1.3 * view.radius }, PLACES[cursor]!);
@@ -103,7 +103,7 @@ function extended([from, to]: Across): Across {
 }
 
 /** How many live nodes hold each value, in the order of `LOOKS`. */
-export function holdersIn({ values }: Sample): number[] {
+export function holdersIn({ values }: Pick<Sample, 'values'>): number[] {
   const looks = values.map(lookOfValue);
   return [...VALUE_LOOKS, OTHER_VALUE].map((look) => looks.filter((each) => each === look).length);
 }

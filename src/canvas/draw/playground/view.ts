@@ -11,7 +11,16 @@ import type { Across } from '../../model/run-state.ts';
 import { PLACES, REPAIR_EVERY, type Purpose } from '../../playground/cluster.ts';
 import { CONTROLS, Controls, type Control } from './controls.ts';
 import { DARES, type Dare } from '../../playground/observations.ts';
-import { ACCUSED, COST_COLORS, holdersIn, LOOKS, looksOf, paintAgreement, paintCluster, paintCost } from './picture.ts';
+import {
+  FALSELY_DEAD,
+  COST_COLORS,
+  holdersIn,
+  LOOKS,
+  looksOf,
+  paintAgreement,
+  paintCluster,
+  paintCost,
+} from './picture.ts';
 import { FLIGHT_MS } from '../../playground/playground.ts';
 import { INITIAL_STATE, type Action, type PlaygroundState, type Sample } from '../../playground/state.ts';
 
@@ -93,10 +102,10 @@ export class PlaygroundView {
     this.#controls.show(state);
     setText(this.#sentence, state.sentence);
     this.element.classList.toggle('failed', state.hasFailed);
-    const accused = state.accused.filter((node) => !state.down.includes(node)).map(() => ACCUSED);
-    this.#legend.show({ all: LOOKS, rare: LOOKS }, [...looksOf(state), ...accused]);
+    const falselyDead = state.falselyDead.filter((node) => !state.down.includes(node)).map(() => FALSELY_DEAD);
+    this.#legend.show({ all: LOOKS, rare: LOOKS }, [...looksOf(state), ...falselyDead]);
     if (state.met.length !== before.met.length) this.#showDares();
-    if (state.history !== before.history) this.#showCharts();
+    if (state.values !== before.values || state.down !== before.down) this.#showCharts();
     this.#paint();
   }
 
@@ -128,6 +137,8 @@ export class PlaygroundView {
     canvas.tabIndex = 0;
     canvas.setAttribute('role', 'application');
     canvas.setAttribute('aria-label', `${PLACES.length} nodes. The arrow keys choose one, and Enter taps it.`);
+    // After a click, the arrow keys must still turn the pages.
+    canvas.onmousedown = (event) => event.preventDefault();
     canvas.onfocus = canvas.onblur = () => this.#paint();
     // The tour and the deck turn their pages with the same keys.
     this.element.addEventListener('keydown', (event) => {
@@ -171,13 +182,10 @@ export class PlaygroundView {
   }
 
   #showCharts(): void {
-    const { history } = this.#state;
-    const last = history.at(-1);
-    const agreeing = last === undefined ? 0 : Math.max(...holdersIn(last));
-    this.#agreeing.replaceChildren(
-      el('b', {}, `${agreeing} of ${last?.values.length ?? PLACES.length}`),
-      ' nodes agree',
-    );
+    const { history, values, down } = this.#state;
+    const live = values.filter((_, node) => !down.includes(node));
+    const agreeing = Math.max(...holdersIn({ values: live }));
+    this.#agreeing.replaceChildren(el('b', {}, `${agreeing} of ${live.length}`), ' nodes agree');
     const costs = this.#purposes.map((purpose) =>
       el(
         'span',
