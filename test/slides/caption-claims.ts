@@ -18,7 +18,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['node 1 is picked 415 times, node 9 only 216', ({ calls }) => calls[1] === 415 && calls[9] === 216],
   ['every node is picked about 300', ({ calls }) => calls.every((count) => Math.abs(count - 300) < 50)],
   ['200 messages, none of them carrying data', ({ sent, holders }) => sent === 200 && holders.length === 0],
-  ['every node has heard', ({ knowing, nodes }) => knowing === nodes],
+  ['every node has', ({ knowing, nodes }) => knowing === nodes],
   ['57,380 messages', ({ sent }) => sent === 57_380],
   ['After four rounds, 15 nodes', ({ knowing }) => knowing === 15],
   ['After 319 messages', ({ sent }) => sent === 319],
