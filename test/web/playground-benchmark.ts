@@ -1,4 +1,7 @@
-/** Plays with the first screen's playground, and prints its delay, work and memory. Arguments: [minutes] [slowdown]. */
+/**
+ * Plays with the first screen's playground, and prints its delay, work and memory for each minute.
+ * Arguments: [minutes] [CPU slowdown] [--reduced-motion].
+ */
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +10,8 @@ import { ROUND_MS } from '../../src/canvas/playground/playground.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { buildInto, launch } from './support.ts';
 
-const [minutes = 30, slowdown = 1] = process.argv.slice(2).map(Number);
+const [minutes = 30, slowdown = 1] = process.argv.slice(2, 4).map(Number);
+const reducedMotion = process.argv.includes('--reduced-motion') ? 'reduce' : 'no-preference';
 /** Each minute is the same: a cut for half of it, and twenty taps in five seconds after the cut and after the heal. */
 const TAPS = 20;
 const TAP_MS = 250;
@@ -15,7 +19,7 @@ const TAP_MS = 250;
 const folder = mkdtempSync(join(tmpdir(), 'rumor-benchmark-'));
 const browser = await launch();
 try {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
+  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion });
   await page.goto(`${await buildInto(folder)}#home`);
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
