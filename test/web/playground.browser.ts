@@ -52,6 +52,20 @@ test.each([
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
 });
 
+test('two fingers tell two nodes at once', async () => {
+  const page = await open('#home', { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: 'reduce' });
+  await page.click('#demo .pause');
+  const { x, y, width, height } = (await page.locator('#demo .cluster canvas').boundingBox())!;
+  const fingers = (shift: number) =>
+    [-60, 60].map((dx, id) => ({ id, x: x + width / 2 + dx + shift, y: y + height / 2 }));
+  const session = await page.context().newCDPSession(page);
+  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(0) });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(1) });
+  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await page.click('#demo .pause');
+  await expectText(page, '#demo .dares .met', 'Lose a write');
+});
+
 test("the editor's playground runs the finished steps, and survives code that passes its tests but loops", async () => {
   const page = await open(
     '#3',

@@ -29,32 +29,31 @@ export interface Pointed {
 
 /** Listens to clicks and drags on the network. */
 export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): void {
-  let start: Point | undefined;
-  let line: Across | undefined;
+  /** By pointer ID, because two fingers may tap two nodes at once. */
+  const gestures = new Map<number, { readonly start: Point; line?: Across }>();
   const view = (): Viewport => viewOf(canvas.offsetWidth, canvas.offsetHeight, pointed.places().length);
   canvas.addEventListener('pointerdown', (event) => {
-    start = placeIn(canvas, event);
+    gestures.set(event.pointerId, { start: placeIn(canvas, event) });
     canvas.setPointerCapture(event.pointerId);
   });
   canvas.addEventListener('pointermove', (event) => {
-    if (start === undefined) return;
-    const now = placeIn(canvas, event);
-    if (Math.hypot(now.x - start.x, now.y - start.y) < DRAG) return;
-    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') start = undefined;
-    if (start === undefined || !pointed.cuts) return;
-    line = [fromScreen(view(), start), fromScreen(view(), now)];
-    pointed.drag(line);
+    const gesture = gestures.get(event.pointerId);
+    const now = gesture && placeIn(canvas, event);
+    if (gesture === undefined || now === undefined || distance(now, gesture.start) < DRAG) return;
+    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') return void gestures.delete(event.pointerId);
+    if (!pointed.cuts) return;
+    gesture.line = [fromScreen(view(), gesture.start), fromScreen(view(), now)];
+    pointed.drag(gesture.line);
   });
   canvas.addEventListener('pointerup', (event) => {
-    const drawn = line;
-    const clicked = start;
-    start = line = undefined;
+    const gesture = gestures.get(event.pointerId);
+    gestures.delete(event.pointerId);
     pointed.drag(undefined);
-    if (drawn !== undefined) pointed.cut(drawn);
-    else if (clicked !== undefined) click(view(), placeIn(canvas, event), pointed);
+    if (gesture?.line !== undefined) pointed.cut(gesture.line);
+    else if (gesture !== undefined) click(view(), placeIn(canvas, event), pointed);
   });
-  canvas.addEventListener('pointercancel', () => {
-    start = line = undefined;
+  canvas.addEventListener('pointercancel', (event) => {
+    gestures.delete(event.pointerId);
     pointed.drag(undefined);
   });
 }

@@ -5,7 +5,7 @@ import { isSameWrite, type NodeState, type Round } from './cluster.ts';
 
 export const DARES = {
   lost: { needs: 'merge', text: 'Lose a write.', hint: 'Tell two nodes at once.' },
-  missed: { needs: 'decay', text: 'Make a rumor miss a node.', hint: 'What could be in its way?' },
+  missed: { needs: 'decay', text: 'Make a rumor miss a node.', hint: 'Drag to cut the network.' },
   mistaken: { needs: 'probes', text: 'Get a working node declared down.', hint: 'No crashing it: try loss.' },
 } as const satisfies Record<string, { needs: Feature; text: string; hint: string }>;
 

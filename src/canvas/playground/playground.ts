@@ -1,5 +1,5 @@
 /** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
-import { NODE_IDS, type Round, type RoundInput } from './cluster.ts';
+import { isSameWrite, NODE_IDS, type Round, type RoundInput } from './cluster.ts';
 import { Observer, STALLED, type Observation } from './observations.ts';
 import { applyAction, INITIAL_STATE, restartsNodes, type Action, type PlaygroundState } from './state.ts';
 
@@ -11,6 +11,7 @@ export const CHART_ROUNDS = 36;
 const READING_ROUNDS = 3;
 const AUTOPLAY_ROUNDS = 11;
 const MAX_SKIPPED_ROUNDS = 40;
+const GOES_ON: Observation = { id: 'goes on', text: 'The news is still spreading.' };
 
 export interface PlaygroundOptions {
   /** It may run the round elsewhere. If it fails, the error's message is shown. */
@@ -34,7 +35,7 @@ export class Playground {
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Shows the result of the round whose messages are flying. */
   #land: (() => void) | undefined;
-  #isSpreading = false;
+  #nodes: Round['nodes'] = [];
   /** The observations that have been said since they became true, and the one on screen. */
   #said = new Set<string>();
   #shown: string | undefined;
@@ -71,13 +72,13 @@ export class Playground {
     this.#update({ isTouched, sentence });
   }
 
-  /** Plays rounds without showing their messages, until no live node spreads a rumor. */
+  /** Plays rounds without showing their messages, until neither rumors nor repair have anything left to do. */
   async skip(maxRounds = MAX_SKIPPED_ROUNDS): Promise<void> {
     const seed = this.#seed;
     clearTimeout(this.#timer);
     this.#isPlaying = true;
     this.#land?.();
-    for (let round = 0; round < maxRounds && (this.#isSpreading || this.state.writes.length > 0); round++) {
+    for (let round = 0; round < maxRounds && isUnsettled(this.#nodes, this.state); round++) {
       if (!(await this.#launch())) break;
       this.#land?.();
     }
@@ -88,7 +89,8 @@ export class Playground {
 
   #restart(): void {
     clearTimeout(this.#timer);
-    this.#isPlaying = this.#isSpreading = false;
+    this.#isPlaying = false;
+    this.#nodes = [];
     this.#land = undefined;
     this.#seed++;
     this.#round = 0;
@@ -141,7 +143,7 @@ export class Playground {
 
   #showResult(round: Round, input: RoundInput): void {
     this.#land = undefined;
-    this.#isSpreading = round.nodes.some(({ isHot, isDown }) => isHot && !isDown);
+    this.#nodes = round.nodes;
     const { flight, history, writes, isTouched } = this.state;
     const observations = this.#observer.observe(round);
     const sample = {
@@ -164,9 +166,10 @@ export class Playground {
     const current = observations.find(({ id }) => id === this.#shown);
     this.#said = new Set(observations.map(({ id }) => id).filter((id) => this.#said.has(id)));
     const interrupts = dares.length > 0 && current?.meets === undefined;
-    if (--this.#roundsToRead > 0 && !interrupts) return { met };
+    const hasResumed = this.#shown === STALLED && current === undefined;
+    if (--this.#roundsToRead > 0 && !interrupts && !hasResumed) return { met };
     // The sentence about an action stays until there is news, but one that is no longer true gives way.
-    const fallback = this.#shown === undefined ? undefined : (current ?? observations[0]);
+    const fallback = this.#shown === undefined ? undefined : (current ?? observations[0] ?? GOES_ON);
     const next = dares[0] ?? observations.find(({ id }) => !this.#said.has(id)) ?? fallback;
     if (next === undefined) return { met };
     this.#said.add(next.id);
@@ -179,4 +182,12 @@ export class Playground {
     this.state = { ...this.state, ...changes };
     this.#options.onChange(this.state);
   }
+}
+
+function isUnsettled(nodes: Round['nodes'], { writes, hasRepair, cut, loss }: PlaygroundState): boolean {
+  const live = nodes.filter(({ isDown }) => !isDown);
+  if (writes.length > 0 || live.some(({ isHot }) => isHot)) return true;
+  if (!hasRepair || cut !== undefined) return false;
+  // Under loss, some live node is always considered dead.
+  return live.some(({ update, deadTo }) => !isSameWrite(update, live[0]!.update) || (deadTo > 0 && loss === 0));
 }

@@ -6,7 +6,7 @@ import { DOWN_THE_MIDDLE, MAX_FANOUT, MAX_LOSS, type Action } from './state.ts';
 export interface Press {
   /** What the speaker is told: the words after the colon, or else the actions as written. */
   readonly text: string;
-  /** `wait` skips ahead until the gossip has stopped, so that a quick press cannot change the story. */
+  /** `wait` skips ahead until the cluster has settled, so that a quick press cannot change the story. */
   readonly actions: readonly (Action | 'wait')[];
 }
 

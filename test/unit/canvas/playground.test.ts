@@ -96,6 +96,34 @@ test.each([0, 5, 20])("the deck's script tells its story with a press every %i r
   expect(playground.state.met.toSorted()).toEqual(['lost', 'missed', 'mistaken']);
 });
 
+test("the deck's script ends on its last write when all presses come at once, as after going back", async () => {
+  const [, script] = /<gossip-playground script="(.*?)"/.exec(readText(ROOT, 'slides/content/next.md'))!;
+  for (let seed = 1; seed <= 3; seed++) {
+    const { playground, play } = open(reference, { seed });
+    await play(script!, 0);
+    expect(playground.state.falselyDead).toEqual([]);
+    expect(await play('', 20)).toContain(`All 62 working nodes have “${playground.state.lastWrite!.value}”`);
+    playground.setVisible(false);
+  }
+});
+
+test('under heavy loss, a rumor is not called stuck once it spreads again', async () => {
+  let stalls = 0;
+  for (let seed = 1; seed <= 10; seed++) {
+    const { playground, play } = open(solutionWith(3), { seed });
+    await play('loss=0.8 tell=0', 0);
+    for (let round = 0; round < 30; round++) {
+      await play('', 1);
+      const [, missed] = /has missed (\d+)/.exec(playground.state.sentence) ?? [];
+      if (missed === undefined) continue;
+      stalls++;
+      expect(playground.state.values.filter((value) => value === undefined)).toHaveLength(Number(missed));
+    }
+    playground.setVisible(false);
+  }
+  expect(stalls).toBeGreaterThan(0);
+});
+
 test('after many quick taps, no value is said to be gone while a node shows it', async () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { playground, play } = open(solutionWith(3), { seed });
