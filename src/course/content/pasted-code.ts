@@ -115,13 +115,15 @@ function describeSecond(name: string, line: number): string {
 }
 
 /** Undefined if the second function may be a helper with the same name. */
-function kindOf({ code, gap, original, copy, markers }: Duplicate): PastedCode['kind'] | undefined {
+function kindOf(duplicate: Duplicate): PastedCode['kind'] | undefined {
+  const { code, gap, original, copy, markers } = duplicate;
   const uses = [...code.matchAll(new RegExp(String.raw`(?<![\w$]|[^.]\.)${gap.name}\b`, 'g'))]
     .map(({ index }) => index)
     .filter((at) => (at < copy.header || at > copy.end) && (at < original.header || at > original.start));
   if (copy.header >= original.start && copy.header < gap.end) {
     const isCalledAt = (at: number): boolean => at < gap.end && bodyAround(code, at)?.header === original.header;
-    return uses.slice(0, MAX_USES_TRIED).some(isCalledAt) ? undefined : 'in-gap';
+    const isCalled = uses.slice(0, MAX_USES_TRIED).some(isCalledAt);
+    return isCalled && usesArguments(duplicate) ? undefined : 'in-gap';
   }
   const scope = startOfBlock(code, copy.header);
   if (scope === startOfBlock(code, original.header)) return 'conflicting';
@@ -133,6 +135,23 @@ function kindOf({ code, gap, original, copy, markers }: Duplicate): PastedCode['
   // Outside its class, a method is a syntax error.
   if (!/\b(?:function|const)\b/.test(code.slice(copy.header, copy.start))) return 'conflicting';
   return gap.todo === undefined || uses.length > 0 ? undefined : 'unused';
+}
+
+function parameterNames(code: string, body: Body): string[] {
+  return parametersOf(code, body).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g) ?? [];
+}
+
+/** The code in the gap before and after a copy that is inside it. */
+function besideCopy({ code, gap, copy }: Duplicate): string {
+  return `${code.slice(gap.start, copy.header)}\n${code.slice(copy.end, gap.end)}`;
+}
+
+/** A helper is called with the gap's own arguments. An example call brings its own, and may declare them again. */
+function usesArguments(duplicate: Duplicate): boolean {
+  const rest = besideCopy(duplicate);
+  const isPassed = (name: string): boolean =>
+    mentions(rest, name) > 0 && !new RegExp(String.raw`\b(?:const|let|var) ${name}\b`).test(rest);
+  return /\breturn\b/.test(rest) || ['this', ...parameterNames(duplicate.code, duplicate.original)].some(isPassed);
 }
 
 function describeCopy(duplicate: Duplicate): PastedCode | undefined {
@@ -153,11 +172,13 @@ function describeCopy(duplicate: Duplicate): PastedCode | undefined {
   const body = code.slice(copy.start, copy.end).split('\n');
   const hasOwnLines = body.length > 1 && (body[0]! + body.at(-1)!).trim() === '';
   const extra = [...fences, ...(hasOwnLines ? wrapper : []), ...(todo ? [todo.line] : [])];
-  const parameters = (each: Body): string => String(parametersOf(code, each).match(/(?<=[(,]\s*)\w+(?=\s*[:,)?=])/g));
+  const parameters = (each: Body): string => String(parameterNames(code, each));
+  const hasExample = kind === 'in-gap' && mentions(besideCopy(duplicate), name) > 0;
   const sentences = [
     describeSecond(name, line),
     hasOwnLines ? [] : 'Keep only the code between its braces.',
     extra.length === 0 ? [] : `Delete ${nameLines(extra)}.`,
+    hasExample ? 'Delete the example that calls it, too.' : [],
     kind === 'in-gap' ? [] : `Then move the body into the gap of the other ${name}.`,
     parameters(copy) === parameters(original) ? [] : `Use the parameter names of line ${originalLine}.`,
   ];

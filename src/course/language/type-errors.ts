@@ -118,6 +118,12 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     (name) => `a class needs \`new\`; write \`new ${name}()\``,
   ],
   [
+    'mistake',
+    /Type 'Random' has no call signatures/,
+    () => '`random` is not a function; use `random.int(n)` for 0 to n - 1, or `random.next()` for a fraction',
+  ],
+  ['mistake', /Type '(.+)' has no call signatures/, describeCall],
+  [
     'type',
     /^Variable '(\w+)' is used before being assigned/,
     (name) =>
@@ -178,6 +184,13 @@ function describeWidenedTag(text: string, code: string): string {
   if (expected && variable)
     return `\`${variable}\` needs a type; declare it as \`const ${variable}: ${expected} = ...\``;
   return "`type` was inferred as any string; where you build this object, write `type: '...' as const`";
+}
+
+function describeCall(type: string): string {
+  const category = categoryOf(type);
+  if (category === 'array') return 'an array cannot be called; index it with square brackets: `list[i]`';
+  if (category === 'Map') return 'a Map cannot be called; use `map.get(key)`';
+  return `${abbreviate(`\`${type}\``)} is not a function; remove the parentheses after it`;
 }
 
 function describeForeignName(name: string): string | undefined {

@@ -111,6 +111,8 @@ const WORDING_CASES = [
   'if let Some(size) = sizes.get(key) { return; }',
   'for (let i = n; i-->0; ) ids.push(i;',
   'return world.random.below(n);',
+  'return world.random();',
+  'return ids(0) + sizes(key) + ids.length();',
   'return ids.last_index_of(n);',
   'return ids.zzz;',
   'return ids.Count;',

@@ -41,6 +41,19 @@ test('a helper with the name of an open gap is not taken for a pasted answer', (
 });
 
 test.each([
+  ['console.log(merge(new Map(), []));', true],
+  ['const known = new Map();\nmerge(known, []);', true],
+  ['return merge(known, incoming);', false],
+  ['const news = merge(known, incoming);', false],
+])('a second merge in its gap, followed by %j, is pasted code: %s', (call, isPasted) => {
+  const given = solutionOf(ROOT, ALL_STEPS[2]!);
+  const pasted = `const merge: Merge = (known, incoming) => {\nreturn [];\n};\n${call}`.split('\n');
+  const advice = expect.stringMatching(/second time.*Delete the example that calls it/);
+  const source = fillGaps(given, (_, gap) => (gap === 1 ? pasted : undefined));
+  expect(findPastedCode(source, given)?.message).toEqual(isPasted ? advice : undefined);
+});
+
+test.each([
   '```ts\nexport function isNewer(\nupdate, current,\n) {\nreturn true;\n}\n```',
   '    function isNewer(update, current) {\nreturn true;\n}',
   'function isNewer(update, current) {\nreturn true;',
