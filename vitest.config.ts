@@ -60,7 +60,7 @@ const EXHAUSTIVE = [
   'explore/hunt/{hunt,record-events}',
   'learner/take-home/{application-recipes,protocol,store-contract}',
   'learner/watch/{close-up,draw,experiment,keys,layout,ordering}',
-  'recording/{cards/cards,clients,ending,events/event-recorder,events/faithful,scene,story/story,summaries}',
+  'recording/{cards/cards,clients,ending,events/event-recorder,events/faithful,scene,story/{harm,story},summaries}',
   'sim/theory',
   'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
   'view/{counts,events/page,film,frame,layout,network,playback,printed-picture}',

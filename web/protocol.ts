@@ -140,7 +140,8 @@ export interface RunnerApi {
   testAsWritten: (files: Files, step: number, trial: Trial) => Promise<StepOutcome>;
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
   locate: (files: Files, outcome: StepOutcome) => Promise<GapHints>;
-  play: (files: Files, args: string, view?: ViewName) => Promise<PageRecording>;
+  /** For `seeksHarm`, see `RunRequest`. */
+  play: (files: Files, args: string, view?: ViewName, seeksHarm?: boolean) => Promise<PageRecording>;
   observe: (files: Files, query: Query, isReference: boolean) => Promise<Observation | undefined>;
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;

@@ -17,7 +17,7 @@ export interface Row {
   readonly isProblem?: boolean | undefined;
   readonly round: number;
   readonly caption: string;
-  /** The functions whose work this row shows. It is the picture for their gaps. */
+  /** The functions whose work this row shows. It is part of the example for their gaps. */
   readonly gaps?: readonly string[] | undefined;
   /** Set if the row jumps in time: ahead to its first event or to the end of its round, or to the start of a run. */
   readonly skipsTo?: 'event' | 'end' | 'start' | undefined;
@@ -105,6 +105,20 @@ export function frameAt(row: Row, time = Infinity): Frame {
 export function crowdAt(crowd: Crowd, previous: Row | undefined, time = Infinity): Crowd {
   const start = previous?.crowd?.fanout ?? 1;
   return { ...crowd, fanout: Math.round(start + (crowd.fanout - start) * Math.min(1, time / CROWD_DURATION)) };
+}
+
+/** What a step opens with: the rows that show its problem, or else the first one. */
+export function openingOf({ nodes, rows }: Walkthrough): Walkthrough {
+  const problem = rows.filter(({ isProblem }) => isProblem === true);
+  return { nodes, rows: problem.length > 0 ? problem : rows.slice(0, 1) };
+}
+
+/** The rows that explain a gap. Its task shows the first one, so that caption defines the terms that the task uses. */
+export function exampleOf(walkthrough: Walkthrough | undefined, gap: string | undefined): Walkthrough | undefined {
+  const rows = walkthrough?.rows.filter(({ gaps }) => gap !== undefined && gaps?.includes(gap)) ?? [];
+  // By itself, an example follows no other run.
+  const own = rows.map((row) => (row.skipsTo === 'start' ? { ...row, skipsTo: undefined } : row));
+  return own.length === 0 ? undefined : { ...walkthrough!, rows: own };
 }
 
 /** The rows of the same run that lead up to a row, including it. */

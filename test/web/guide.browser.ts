@@ -1,6 +1,6 @@
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
-import { styledSolution } from '../../src/course/content/variants.ts';
+import { mistakesOf, styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
@@ -27,8 +27,11 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await replaceCode(page, source);
   await page.waitForSelector('#tests .success');
   expect(await page.innerText('body')).not.toMatch(/Now break it|Continue to step|replicas converge\./);
+  const network = page.locator('#guide .network');
+  const { height } = (await network.boundingBox())!;
   await page.click('#tests button:text("Skip to the takeaway")');
-  await expectText(page, '#guide .takeaway', 'Eventual consistency: once writes stop');
+  await expectText(page, '#tests .takeaway', 'Eventual consistency: once writes stop');
+  expect((await network.boundingBox())!.height).toBeGreaterThan(0.75 * height);
   await page.click('#tests button:has-text("Now break it")');
   expect(await page.innerText('#guide')).not.toContain(ANSWER);
 
@@ -94,7 +97,7 @@ test("each of the lesson's questions has its own options", async () => {
 const PUSH = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
 const SILENT = fillGaps(PUSH, (_, index) => (index === 1 ? ['return [];'] : undefined));
 
-test('the guide goes from the walkthrough to the example, the failing event and the run', async () => {
+test('the guide goes from the walkthrough to the example, the harmed run and the passing run', async () => {
   await replaceCode(page, starterOf(PUSH, 2));
   await page.click('[data-panel=guide]');
   await page.click('#guide :text("How it works")');
@@ -104,15 +107,17 @@ test('the guide goes from the walkthrough to the example, the failing event and 
   }
   await page.click('#guide .primary');
   await expectText(page, '#guide', 'An example of push');
+  const above = (selector: string) => page.locator(selector).evaluate((each) => each.getBoundingClientRect().top);
+  expect(await above('.cm-line:has-text("Send `updates`")')).toBeGreaterThan(await above('.cm-scroller'));
   await page.keyboard.press('Enter');
   expect(await page.innerText('.cm-activeLine')).toContain('TODO');
   await replaceCode(page, SILENT);
-  await expectText(page, '#guide .failed', 'sent nothing');
-  expect(await hiddenPixels('#guide .failed')).toBe(0);
+  await expectText(page, '#guide .spread', 'The rumor is missing on 39 nodes.');
+  expect(await hiddenPixels('#guide .spread')).toBe(0);
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
   await replaceCode(page, PUSH);
-  await expectText(page, '#guide .author', 'Your code');
+  await expectText(page, '#guide .run:not(.spread) .author', 'Your code');
   expect(await hiddenPixels('#guide')).toBe(0);
   expect(await page.isVisible('.cm-content:focus')).toBe(true);
 });
@@ -163,7 +168,7 @@ test('the lesson stays in front during a failure, keeps its place, and opens at 
   await page.click('[data-panel=lesson]');
   expect(await topOf('Your task')).toBe(top);
   await replaceCode(page, PUSH);
-  await page.waitForSelector('#guide .stage');
+  await page.waitForSelector('#guide .run:not(.spread)');
   await page.click('#tests :text("Skip to the takeaway")');
   await page.click('text=Finish the lesson');
   await expect.poll(() => topOf('What you should see')).toBe(top);
@@ -174,19 +179,33 @@ test('a pass leaves the lesson alone if the step passed before, or the learner h
   await page.waitForSelector('#status.good');
   await page.mouse.move(1000, 200);
   await replaceCode(page, SILENT);
-  await page.waitForSelector('#guide .failed', { state: 'attached' });
+  await page.waitForSelector('#guide .spread', { state: 'attached' });
   await replaceCode(page, PUSH);
-  await page.waitForSelector('#guide .stage', { state: 'attached' });
+  await page.waitForSelector('#guide .run:not(.spread)', { state: 'attached' });
   expect(await page.isVisible('#lesson')).toBe(true);
 
   await replaceCode(page, SILENT);
   await page.reload();
   await page.click('[data-panel=guide]');
-  await page.waitForSelector('#guide .failed');
+  await page.waitForSelector('#guide .spread');
   await replaceCode(page, PUSH);
   await page.click('[data-panel=lesson]');
-  await page.waitForSelector('#guide .stage', { state: 'attached' });
+  await page.waitForSelector('#guide .run:not(.spread)', { state: 'attached' });
   expect(await page.isVisible('#lesson')).toBe(true);
+});
+
+test("below a failure in step 05, a stress run comes with the node's card, and opens in the simulation", async () => {
+  const own = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  onTestFinished(() => own.close());
+  const { source } = mistakesOf(ROOT, ALL_STEPS[4]!).find(({ title }) => title.startsWith('Ignores acks relayed'))!;
+  await own.goto(`${inject('lightPage')}#5`);
+  await choose(own, '#catch-up');
+  await own.click('text=Use the solutions');
+  await replaceCode(own, source!);
+  await expectText(own, '#guide .spread', 'Here, one link is bad. 2 live nodes are declared dead.');
+  await expectText(own, '#guide .failed', 'probing');
+  await own.click('#guide .spread button:text("Explore")');
+  await expectText(own, '#run .conditions', '100% loss: 0 ↔ 1');
 });
 
 test('step 10 leads from the lost likes, through a failure and moves by hand, to the cart', async () => {
@@ -216,7 +235,7 @@ test('step 10 leads from the lost likes, through a failure and moves by hand, to
   await replaceCode(own, starter.replace(/throw new Error.*/, counter('store.process')));
   await expectText(own, '#guide .history', 'agree on the right answer');
   await press('Skip to the takeaway');
-  await expectText(own, '#guide .takeaway', 'Your counter stores 8 keys (32 bytes). The standard design, a G-counter');
+  await expectText(own, '#tests .takeaway', 'Your counter stores 8 keys (32 bytes). The standard design, a G-counter');
   await press('Now break it: crash before gossip');
   await press('a) all 200');
   await press('Skip to the result');

@@ -99,7 +99,7 @@ test('direct manipulation edits a command that the terminal and a link reproduce
   await choose(page, 'nav [href="#5"]');
   await page.click('[data-panel=lesson]');
   await page.click('#lesson .walkthrough .next');
-  await expectText(page, '#lesson .walkthrough', '2 of 17');
+  await expectText(page, '#lesson .walkthrough', '2 of 16');
   await page.click('[data-panel=simulation]');
   await run('5 --round 2');
   await page.click('#more');

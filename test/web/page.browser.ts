@@ -80,7 +80,8 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     await page.click(step.endsCore ? '#tests :text("Summary of the core course")' : '#tests :text("Continue to step")');
   }
   await expectText(page, '#guide .summary', 'nothing repairs a node that a rumor missed');
-  await page.click('text=On to step 06');
+  await expectText(page, '#guide .summary .primary', 'step 09');
+  await page.click('text=Or step 06');
   await page.click('[data-panel=hints]');
   await expectText(page, '#hints', 'statement');
   await replaceCode(page, '// my attempt');

@@ -25,7 +25,7 @@ import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
-import { standingOfStep, surveySteps } from './testing.ts';
+import { shownStanding, surveySteps } from './testing.ts';
 import { download, importFiles } from './transfer.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
 import { setUpUpdates } from './update.ts';
@@ -162,7 +162,7 @@ function openTour(route: Route): void {
 function showProgress(): void {
   for (const [index, each] of lessons.entries()) {
     const link = links[index]!;
-    const standing = standingOfStep(each);
+    const standing = shownStanding(each);
     link.className = standing.replace(' ', '-');
     link.title = `${each.title} (${standing === 'unknown' ? 'not tested yet' : standing})`;
     link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');

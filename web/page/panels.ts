@@ -22,11 +22,11 @@ import { load, workOn } from './store.ts';
 import { foldToFit, renderResult, renderWarnings } from './test-result.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
-import { nextPartOf, type NextActions } from '../../src/learner/model/phase.ts';
+import { nextPartOf, type NextActions, type Phase } from '../../src/learner/model/phase.ts';
 import { currentPhase, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
-import { actionsAfter, type Action } from './guide/ending.ts';
-import { renderWaiting } from './guide/parts.ts';
+import { actionsAfter, renderTakeaway, type Action } from './guide/ending.ts';
+import { renderWaiting, takeawayOf } from './guide/parts.ts';
 
 let latestReport: TestReport;
 
@@ -142,11 +142,13 @@ function renderAction(action: Action, style: string): HTMLElement {
   return button(label, open, style);
 }
 
-function renderSuccess(lesson: Lesson, actions: NextActions): HTMLElement {
+function renderSuccess(lesson: Lesson, actions: Phase & NextActions): HTMLElement {
   const mainStyle = actions.isWatching ? 'link' : 'primary';
   const links = actionsAfter(lesson, actions).map((each, index) => renderAction(each, index === 0 ? mainStyle : ''));
   const row = el('p', { class: 'row wrap' }, ...links);
-  if (nextPartOf(actions) !== undefined) return el('div', { class: 'success' }, row);
+  const idea = takeawayOf(actions, lesson);
+  const takeaway = idea === undefined ? '' : renderTakeaway(idea);
+  if (nextPartOf(actions) !== undefined) return el('div', { class: 'success' }, takeaway, row);
   const guess = load<string>(`guess:${lesson.number}`, '');
   const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
   if (!actions.isWatching) {
@@ -156,6 +158,7 @@ function renderSuccess(lesson: Lesson, actions: NextActions): HTMLElement {
     'div',
     { class: 'success' },
     el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`),
+    takeaway,
     row,
     guess &&
       el(

@@ -12,6 +12,7 @@ import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/te
 import type { Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { on } from './events.ts';
+import { isServedByRoom } from './route.ts';
 import { savePage } from './saved-page.ts';
 import { isStarter, load, save, workOn } from './store.ts';
 import { hasPassed, standingOfStep } from './testing.ts';
@@ -28,7 +29,7 @@ const helpButton = button('I need help', () => setHelp(!device.badge.help));
 const panel = new NewsPanel((guess) => device.update({ guess }), { canHide: true });
 
 export function setUpRoom(openLesson: () => Lesson | undefined): void {
-  if (location.pathname !== '/workshop') return;
+  if (!isServedByRoom()) return;
   byId('room').classList.add('served');
   device = new Device({ load, save });
   on('resultsChanged', (lesson, outcome, gap) => {

@@ -84,3 +84,7 @@ function writeHistory(): void {
   recentChanges++;
   setTimeout(() => recentChanges--, BURST.milliseconds);
 }
+
+export function isServedByRoom(): boolean {
+  return location.pathname === '/workshop';
+}

@@ -4,6 +4,7 @@ import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import {
   classifyFile,
   isFinished,
+  lastKnownStanding,
   standingOf,
   type Results,
   type Standing,
@@ -74,6 +75,10 @@ export function stopSurvey(): void {
 
 export function standingOfStep({ number }: Step): Standing {
   return standingOf(writtenSteps()[number - 1]!, testResults()[number]);
+}
+
+export function shownStanding({ number }: Step): Standing {
+  return lastKnownStanding(writtenSteps()[number - 1]!, testResults()[number]);
 }
 
 export function hasPassed(step: Step): boolean {

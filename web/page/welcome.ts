@@ -4,7 +4,7 @@ import { el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
-import { standingOfStep } from './testing.ts';
+import { shownStanding } from './testing.ts';
 
 const STANDINGS = { done: '✓ done', 'caught up': '» caught up', open: '', unknown: '' };
 
@@ -22,7 +22,7 @@ export function showWelcome(resume: Lesson | undefined): void {
 
 export function showStepCards(): void {
   const cards = lessons.map((lesson) => {
-    const note = STANDINGS[standingOfStep(lesson)] || (lesson.optional ? 'optional' : '');
+    const note = STANDINGS[shownStanding(lesson)] || (lesson.optional ? 'optional' : '');
     return card(String(lesson.number), lesson.title, lesson.markdown, labelOf(lesson.number), note);
   });
   byId('step-cards').replaceChildren(...cards);

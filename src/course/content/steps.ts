@@ -4,6 +4,7 @@ import type { Feature, Metric, ViewName } from '../../recording/recording.ts';
 import type { NodeKnobs } from '../../sim/knobs.ts';
 import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import { STEP_KINDS, type StepKind } from './step-kinds.ts';
+import { STRESS_RUNS, type StressRun } from './stress-runs.ts';
 
 /** A node setting that a step's code reads. */
 export type Setting = keyof NodeKnobs;
@@ -36,6 +37,8 @@ export interface Step {
   readonly featuredSeed?: number;
   /** A write that this run adds to the scenario. The run then ends on how many nodes the write has reached. */
   readonly featuredWrite?: Write;
+  /** Below a failing test, the first of these that the code harms replaces an unharmed standard run. */
+  readonly stressRuns?: readonly StressRun[];
   /** The kind of step, which says what the file exports and how that is run. Read it with {@link kindOf}. */
   readonly entry: keyof typeof STEP_KINDS;
   /** The node settings that have an effect in this step. Network settings always do. */
@@ -103,6 +106,7 @@ export const ALL_STEPS: readonly Step[] = [
     card: ['update'],
     scenario: { rounds: 30 },
     featuredSeed: 18,
+    stressRuns: STRESS_RUNS.push,
     entry: 'node',
     settings: PUSH,
     improves: 'reach',
@@ -118,6 +122,7 @@ export const ALL_STEPS: readonly Step[] = [
     card: ['update'],
     scenario: { rounds: 30, writes: TWO_WRITERS },
     featuredSeed: 9,
+    stressRuns: STRESS_RUNS.merge,
     entry: 'node',
     settings: PUSH,
     improves: 'values',
@@ -134,6 +139,7 @@ export const ALL_STEPS: readonly Step[] = [
     card: ['update', 'heat'],
     scenario: { rounds: 100, k: 2 },
     featuredSeed: 10,
+    stressRuns: STRESS_RUNS.decay,
     entry: 'node',
     settings: DECAY,
     improves: 'messages',
@@ -151,6 +157,7 @@ export const ALL_STEPS: readonly Step[] = [
     card: ['update', 'probe', 'belief'],
     scenario: { rounds: 20, fanout: 2, k: 3, writes: [], faults: [{ type: 'crash', node: 17, at: 5 }] },
     featuredSeed: 2,
+    stressRuns: STRESS_RUNS.probes,
     entry: 'node',
     settings: PROBING,
     membership: true,
@@ -264,6 +271,11 @@ export const STORE_STEP: Step = ALL_STEPS.find(({ features }) => features?.inclu
 
 export function kindOf({ entry }: Step): StepKind {
   return STEP_KINDS[entry];
+}
+
+/** Whether a failure gets the node's card. A card with a single field only repeats what the message quotes. */
+export function hasFailureCard({ card = [] }: Step): boolean {
+  return card.length > 1;
 }
 
 /** The functions that a step's file must export. */

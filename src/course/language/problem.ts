@@ -66,13 +66,20 @@ export interface Symptom {
   readonly place?: Place | undefined;
 }
 
+export function isAtCrash({ file, line }: Problem, symptom: Symptom | undefined): boolean {
+  return [symptom?.place, symptom?.place?.caller].some((each) => each?.file === file && each.line === line);
+}
+
+/** Whether a problem has no effect at run time, and is outside the gap that the learner is working on. */
+export function isDistraction(problem: Problem, focus: Focus): boolean {
+  return problem.kind === 'annotation' && !inGap(focus)(problem);
+}
+
 /** The one problem to lead with: a language mistake, or else a type error that explains a crash. */
 export function findLanguageCause(problems: readonly Problem[], focus: Focus, symptom?: Symptom): Problem | undefined {
   if (problems.length === 0) return undefined;
   const own = byRelevance(problems, focus).filter((problem) => isInStep(problem, focus));
-  const crashed = [symptom?.place, symptom?.place?.caller];
-  const hasCrashed = ({ file, line }: Problem): boolean =>
-    crashed.some((each) => each?.file === file && each.line === line);
+  const hasCrashed = (problem: Problem): boolean => isAtCrash(problem, symptom);
   const mistakes = own.filter(({ kind }) => kind === 'mistake');
   const errors = own.filter(({ kind }) => kind === 'type');
   const inFaultyGap =

@@ -33,6 +33,8 @@ export interface RunRequest {
   readonly hidesCauses?: boolean;
   /** The step's tests do not pass yet, so the run is not compared with the previous step's. */
   readonly isUnfinished?: boolean;
+  /** A test fails, so one of the step's stress runs takes this run's place if only that shows any harm. */
+  readonly seeksHarm?: boolean;
   /** The reference solution runs because the learner has not begun the step. Every frame says so. */
   readonly isPreview?: boolean;
   /** Also record the events of one node. */

@@ -15,6 +15,7 @@ const API_TIMEOUT_MS = 30_000;
 
 /** Reuses one process, because starting it takes longer than a check. That process never runs step code. */
 export class LanguageChecker {
+  hasStarted = false;
   readonly #root: string;
   readonly #supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: [] });
   #lastCheck: Promise<Problem[]> = Promise.resolve([]);
@@ -28,6 +29,7 @@ export class LanguageChecker {
    * command line still supplies the type errors. This never rejects: the tests can do without either.
    */
   check(step: Step, signal?: AbortSignal): Promise<Problem[]> {
+    this.hasStarted = true;
     // A check fails if it is aborted, or if security software blocks the compiler.
     this.#lastCheck = this.#lastCheck.then(() => this.#run(step, signal)).catch(() => []);
     return this.#lastCheck;

@@ -4,6 +4,8 @@ import { fileOf, type Step } from '../../course/content/steps.ts';
 import {
   byRelevance,
   findLanguageCause,
+  isAtCrash,
+  isDistraction,
   isInStep,
   isPartOf,
   placeOf,
@@ -27,7 +29,9 @@ export interface ProblemLines {
   readonly advice: Line[];
   /** This step's other language mistakes and type errors. */
   readonly errors: Line[];
-  /** The problems of earlier steps. */
+  /** Missing annotations outside the current gap, which only the list of tests shows. */
+  readonly harmless: Line[];
+  /** Problems of earlier steps on the line that threw. Their other problems are those steps' own business. */
   readonly earlier: Line[];
   /** Whether the first of `errors` could be the cause of a failure. */
   readonly isErrorSuspect: boolean;
@@ -48,8 +52,9 @@ export function problemLines(problems: readonly Problem[], focus: Focus, symptom
   return {
     cause,
     advice: cause === undefined ? [] : [render(cause)],
-    errors: others.map(render),
-    earlier: sorted.slice(own.length).map(render),
+    errors: others.filter((problem) => !isDistraction(problem, focus)).map(render),
+    harmless: others.filter((problem) => isDistraction(problem, focus)).map(render),
+    earlier: sorted.filter((problem) => !own.includes(problem) && isAtCrash(problem, symptom)).map(render),
     isErrorSuspect: cause === undefined && others[0]?.kind === 'type',
     summary: own.length === 0 ? undefined : summarize(own),
   };

@@ -12,6 +12,7 @@ export interface Summary {
   readonly ideas: readonly string[];
   /** What the protocol still cannot do. */
   readonly limit: string;
+  /** After the core course, the first one fixes `limit`. */
   readonly offers: readonly Offer[];
 }
 
@@ -19,27 +20,36 @@ export interface Offer {
   readonly step: Step;
   /** What the learner will do there, such as `add suspicion`. */
   readonly goal: string;
+  /** The same in a word or two. */
+  readonly topic: string;
 }
 
 export function hasSummary(step: Step): boolean {
   return step.endsCore === true || nextStep(step) === undefined;
 }
 
-/** `standings` and `takeaways` have one entry for each step. */
+/** `standings` and `takeaways` have one entry for each step. A class stays together, and goes on in order. */
 export function summaryAfter(
   step: Step,
   standings: readonly Standing[],
   takeaways: readonly (Takeaway | undefined)[],
+  isInClass = false,
 ): Summary {
   const ideaOf = ({ number, builds, title }: Step): string => takeaways[number - 1]?.headline ?? builds ?? title;
   const next = nextStep(step);
-  const offers = openOptionalSteps(standings).map((each) => ({ step: each, goal: goalOf(each) }));
+  const offers = openOptionalSteps(standings).map(offerOf);
   if (next !== undefined) {
+    const inOrder = offerOf(next);
+    const wholeNode = isInClass ? undefined : offers.find((offer) => offer.step === CHALLENGE);
+    const [limit, first] =
+      wholeNode === undefined
+        ? ['Still broken: a node that is only slow is declared dead.', inOrder]
+        : ['Still broken: nothing repairs a node that a rumor missed, as in a partition.', wholeNode];
     return {
       title: 'The core course is complete. Together, these ideas make a gossip protocol:',
       ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
-      limit: 'Still broken: nothing repairs a node that a rumor missed. Step 07 fixes that.',
-      offers: [{ step: next, goal: `add ${next.title.toLowerCase()}` }, ...offers],
+      limit,
+      offers: [...new Set([first, inOrder, ...offers])],
     };
   }
   // A step that was caught up is not the learner's work.
@@ -58,9 +68,11 @@ function openOptionalSteps(standings: readonly Standing[]): Step[] {
   return open.sort((a, b) => Number(b === APPLICATIONS_STEP) - Number(a === APPLICATIONS_STEP));
 }
 
-function goalOf(step: Step): string {
-  if (step === APPLICATIONS_STEP) return 'count likes without losing any';
-  return step === CHALLENGE ? 'write a whole node from an empty file' : `try "${step.title}"`;
+function offerOf(step: Step): Offer {
+  if (step === APPLICATIONS_STEP) return { step, goal: 'count likes without losing any', topic: 'counting likes' };
+  if (step === CHALLENGE) return { step, goal: 'write a whole node, in a dozen lines', topic: 'a whole node' };
+  const topic = step.title.toLowerCase();
+  return { step, goal: step.optional === true ? `try "${step.title}"` : `add ${topic}`, topic };
 }
 
 export function describeOffer({ step, goal }: Offer): string {

@@ -3,7 +3,6 @@ import { applicationIn, APPLICATIONS, COUNTER, type Application } from '../../co
 import type { Experiment } from '../../course/content/experiments.ts';
 import { ALL_STEPS, dependenciesOf, kindOf, nextStep, WHOLE_NODE, type Step } from '../../course/content/steps.ts';
 import type { OpenGap } from '../../course/source/partial-step.ts';
-import type { Walkthrough } from '../../recording/walkthrough.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import type { Written } from './standing.ts';
@@ -47,7 +46,7 @@ export interface NextActions {
 }
 
 export type Phase =
-  /** Shows the problem and the walkthrough. */
+  /** Shows the step's problem. */
   | { readonly kind: 'opening' }
   /** An earlier step is not written, which is no failure. Offers to watch this step, or to catch up. */
   | { readonly kind: 'waiting'; readonly awaited: Step }
@@ -155,10 +154,4 @@ export function awaitedStep(step: Step, files: readonly Written[], outcome?: Ste
   const withOpenGap = earlier.find(({ number }) => failure?.kind === 'todo' && failure.step === number);
   if (withOpenGap === undefined && !isEmpty(step)) return undefined;
   return earlier.find((each) => isEmpty(each) || each === withOpenGap);
-}
-
-/** The index of the walkthrough's row that shows a gap at work. */
-export function exampleOf(walkthrough: Walkthrough | undefined, gap: string | undefined): number | undefined {
-  const index = walkthrough?.rows.findIndex(({ gaps }) => gap !== undefined && gaps?.includes(gap));
-  return index === -1 ? undefined : index;
 }

@@ -46,11 +46,17 @@ export function standingsOf(
   files: readonly Written[],
   tested: Results,
   steps: readonly Step[] = REQUIRED_STEPS,
+  judge = standingOf,
 ): Standing[] {
   return steps.map(({ number }) => {
     const written = files[number - 1];
-    return written === undefined ? 'unknown' : standingOf(written, tested[number]);
+    return written === undefined ? 'unknown' : judge(written, tested[number]);
   });
+}
+
+/** For display: a step that has passed stays finished until it is tested again, as after an earlier step's edit. */
+export function lastKnownStanding(written: Written, tested: Tested | undefined): Standing {
+  return standingOf(written, tested?.passed === true ? { ...tested, of: written.fingerprint } : tested);
 }
 
 export function isFinished(standing: Standing): boolean {

@@ -22,10 +22,11 @@ export interface Exchange {
   readonly text: string;
 }
 
-/** Undefined if the failure is about no single event. */
+/** Undefined if the failure is about no single event, or if the node has no state to add to its message. */
 export function failingEventIn(history: NodeHistory, index = history.focus ?? -1): FailingEvent | undefined {
   const { node, events, isCall, isSummary } = history;
   const { title, received, details, card = [] } = events.at(index)!;
+  if (card.length === 0) return undefined;
   // The first event is the node's creation.
   const earlier = events.slice(1, index).slice(-MAX_EARLIER);
   if (isSummary === true && !details.some(({ kind }) => kind === 'problem')) return undefined;

@@ -1,37 +1,81 @@
-/** Tells whether a step's standard run went visibly wrong. Under a failing test, only such a run is evidence. */
-import { knownByAll, liveNodes, sharesOf } from '../reading.ts';
+/** Says what went visibly wrong in a run below a failing test. Each sentence fits in one row beside 40 nodes. */
+import { latestHolders, sharesOf } from '../reading.ts';
 import type { Frame, Metric, Recording } from '../recording.ts';
 import { describeFlood } from './endings.ts';
 import { factsOf } from './facts.ts';
+import { counted } from './moment.ts';
+
+/** Takes the place of an unharmed run's ending, which would read as success. */
+export const NO_HARM = 'The bug does not show in this run.';
 
 /** Correct code stays well within these shares of the nodes, on any seed. */
 const MAX_RESIDUE = 0.3;
 const MAX_FALSE_DEATHS = 0.45;
 const MAX_LEFT_BEHIND = 0.2;
 
-const IS_HARMED: Readonly<Partial<Record<Metric, (recording: Recording, last: Frame) => boolean>>> = {
-  picks(_, last) {
-    const { neglected, favoured } = sharesOf(last);
-    return last.total.sent === 0 || neglected + favoured > 0;
-  },
-  reach: (recording) => knownByAll(recording) === undefined,
-  values: ({ scenario }, { holders }) => Math.max(0, ...holders) < scenario.nodes,
-  messages: ({ scenario }, { spreading, susceptible }) => spreading > 0 || susceptible > MAX_RESIDUE * scenario.nodes,
-  awareness(recording, last) {
-    const aware = Math.max(0, ...last.opinions.map(({ dead }) => dead));
-    return last.everFalselyDead > 0 || aware < (1 - MAX_LEFT_BEHIND) * liveNodes(recording, last);
-  },
-  accused: ({ scenario }, { everFalselyDead }) => everFalselyDead > MAX_FALSE_DEATHS * scenario.nodes,
-  falsePositives(recording) {
-    const { reachedAllIn, stillDead, live } = factsOf(recording);
-    return reachedAllIn === undefined || stillDead > MAX_LEFT_BEHIND * live;
-  },
+type FindHarm = (recording: Recording, last: Frame) => string | undefined;
+
+const HARMS: Readonly<Partial<Record<Metric, readonly FindHarm[]>>> = {
+  picks: [unfairPicks],
+  reach: [missedNodes(0)],
+  values: [missedNodes(0)],
+  messages: [missedNodes(MAX_RESIDUE), endlessRumor],
+  awareness: [falseDeaths(0), unnoticedCrash],
+  accused: [falseDeaths(MAX_FALSE_DEATHS)],
+  falsePositives: [lastingSplit],
 };
 
 /** `metric` is what the step improves. The recording must be complete. */
-export function isHarmed(recording: Recording, metric: Metric | undefined): boolean {
-  if (describeFlood(recording) !== undefined) return true;
-  // An error that stops the run only repeats the failure.
-  if (recording.fault !== undefined) return false;
-  return (metric && IS_HARMED[metric]?.(recording, recording.frames.at(-1)!)) ?? false;
+export function harmIn(recording: Recording, metric: Metric | undefined): string | undefined {
+  if (describeFlood(recording) !== undefined) return 'The code floods the network.';
+  if (recording.fault !== undefined) return `An error stops the run in round ${recording.fault.round}.`;
+  const checks = (metric && HARMS[metric]) ?? [];
+  return checks.map((find) => find(recording, recording.frames.at(-1)!)).find((harm) => harm !== undefined);
+}
+
+/** The heading of a run of unfinished code. */
+export function headingOfRun({ usesReference, condition }: Recording): string {
+  if (condition !== undefined)
+    return `Your code${usesReference === true ? ' and the reference' : ''}, when ${condition}`;
+  return usesReference === true ? 'Your code, with the reference in open gaps' : 'Your code in a whole cluster';
+}
+
+function unfairPicks(_: Recording, last: Frame): string | undefined {
+  if (last.total.sent === 0) return 'No node picks a peer.';
+  const { neglected, favoured } = sharesOf(last);
+  return neglected + favoured > 0 ? 'The picks are unfair.' : undefined;
+}
+
+function missedNodes(allowedShare: number): FindHarm {
+  return (recording, last) => {
+    const { live, held } = factsOf(recording);
+    const missed = live - latestHolders(last);
+    if (missed <= allowedShare * live) return undefined;
+    if (recording.values.length === 1) return `The rumor is missing on ${counted(missed, 'node')}.`;
+    if (held[0]?.count === live) return 'The nodes agree on the wrong value.';
+    return `${counted(missed, 'node lacks', 'nodes lack')} the right value.`;
+  };
+}
+
+function endlessRumor(_: Recording, { fresh, infective }: Frame): string | undefined {
+  return fresh + infective > 0 ? 'The rumor never cools.' : undefined;
+}
+
+function falseDeaths(allowedShare: number): FindHarm {
+  return ({ scenario }, { everFalselyDead }) =>
+    everFalselyDead > allowedShare * scenario.nodes
+      ? `${counted(everFalselyDead, 'live node is', 'live nodes are')} declared dead.`
+      : undefined;
+}
+
+function unnoticedCrash(recording: Recording): string | undefined {
+  const { live, crashes } = factsOf(recording);
+  const unaware = live - (crashes[0]?.aware ?? live);
+  return unaware > MAX_LEFT_BEHIND * live ? `${counted(unaware, 'node misses', 'nodes miss')} a crash.` : undefined;
+}
+
+function lastingSplit(recording: Recording): string | undefined {
+  const { reachedAllIn, stillDead, live } = factsOf(recording);
+  if (stillDead > MAX_LEFT_BEHIND * live) return `${counted(stillDead, 'live node')} stay declared dead.`;
+  return reachedAllIn === undefined ? 'The write never reaches every node.' : undefined;
 }

@@ -15,6 +15,7 @@ import { loadDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { packRecording, type Packed } from '../../recording/packed-motion.ts';
 import { drawsNetwork } from '../../view/panels/network/geometry.ts';
+import { recordHarm } from './record-harm.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { measureAll, type ClaimJob } from '../claims/measure.ts';
 import { warmUp } from './warm-up.ts';
@@ -43,9 +44,10 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
   let sentFrames = 0;
   const isDemo = needsDemo(request.code, step);
   const isCompared = hasGain(request) && !isDemo;
-  const recording = await recordRun(request, {
+  const hasChoice = request.seeksHarm === true && step.stressRuns !== undefined;
+  const recordOne = (run: RunRequest): Promise<RunRecording> => recordRun(run, {
     listener: request.trace ? tracePrinter() : undefined,
-    motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
+    motion: !request.trace && drawsNetwork(step.topic, run.scenario.nodes) ? 'outline' : undefined,
     hasReport: !request.trace,
     loadDemo: isDemo ? () => loadDemo(step, request.scenario) : undefined,
     async onRound(session, round) {
@@ -53,7 +55,7 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
       if (session.isOver && !isCompared) return;
       let soFar: Packed<RunRecording> | undefined;
       const elapsed = performance.now() - start;
-      if (request.streams === true && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
+      if (request.streams === true && !hasChoice && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
         soFar = packRecording({ ...session.recording, report: undefined, isGrowing: true }, sentFrames);
         sentFrames = round + 1;
         due = elapsed * INTERVAL_FACTOR;
@@ -66,6 +68,7 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
       if (sentFrames > 0) await nextTurn();
     },
   });
+  const recording = await (hasChoice ? recordHarm(request, recordOne) : recordOne(request));
   const gain = isCompared && recording.fault === undefined ? await measureGain(request, () => undefined) : undefined;
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };

@@ -252,7 +252,7 @@ function drawLabelBeside(sketch: Sketch, event: RowEvent, start: number, end: nu
   drawLabel(sketch, event.label, left > sketch.columns - right ? left - half : right + 1 + half, 1, labelStyle(event));
 }
 
-/** For a very small area: the row's main event and the card that it changed, and the caption if that fits too. */
+/** For a very small area: the caption, below the row's main event and the card that it changed if they fit too. */
 function drawInRows(row: Row, caption: readonly Line[], { columns, rows, unicode }: WalkthroughOptions): Line[] {
   const { across, right } = strokesOf(unicode);
   const event = visibleEvents(row).at(-1);
@@ -270,6 +270,6 @@ function drawInRows(row: Row, caption: readonly Line[], { columns, rows, unicode
     };
     return flow([...draw(from), ...arrow, ...draw(node)], columns, ' ');
   }) as [Line[], Line[]];
-  const choices = [[...present, ...caption], present, [...names, ...caption], names, [...caption]];
+  const choices = [[...present, ...caption], [...names, ...caption], [...caption], present, names];
   return choices.find((lines) => lines.length > 0 && fitsIn(lines, { columns, rows })) ?? [];
 }

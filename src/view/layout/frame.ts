@@ -21,10 +21,11 @@ const ROWS_FOR_LONG_CAPTIONS = 12;
 /** A period inside a quoted value does not end a sentence. */
 const SENTENCE = /(?:"(?:\\.|[^"\\])*"|.)+?(?:\.(?= )|$)/g;
 
-/** What a player shows now. */
+/** What a player shows now. A caption in `options` replaces the story's. */
 export function drawPlayer(player: Player, size: Size, options: FrameOptions): Line[] {
   const { position, ...cue } = cueOf(player);
-  return drawFrame(player.recording, position, size, { ...options, ...cue, playing: player.isPlaying });
+  const { caption = cue.caption } = options;
+  return drawFrame(player.recording, position, size, { ...options, ...cue, caption, playing: player.isPlaying });
 }
 
 /**

@@ -36,13 +36,13 @@ const CLAIMS: readonly [section: string, caption: string, node: number, card: st
   ['why-gossip', 'still answers pizza', 2, 'pizza'],
   ['push', 'No node ever learns', 1, 'no value'],
   ['push', 'a read here is stale', 3, 'no value'],
-  ['merge', 'keeps that and ignores', 1, '"a" v1 by 0'],
+  ['merge', 'keeps the first value', 1, '"a" v1 by 0'],
   ['merge', 'the higher writer ID wins', 1, '"b" v1 by 3'],
   ['merge', 'does not store it', 2, '"b" v1 by 3'],
   ['merge', 'A higher version wins', 3, '"c" v2 by 1'],
   ['rumor-decay', 'Each sender counts that', 0, 'redundant: 1 of 2'],
   ['rumor-decay', 'News resets the count', 0, 'redundant: 0 of 2'],
-  ['rumor-decay', 'the rumor cools', 0, 'cooled'],
+  ['rumor-decay', 'a rumor cools', 0, 'cooled'],
   ['rumor-decay', 'never reached node 3', 3, 'no value'],
   ['failure-detection', 'the probe is over', 0, 'no open probe'],
   ['failure-detection', 'starts a new probe', 0, '3 is dead, hot'],
@@ -64,10 +64,10 @@ test.each(CLAIMS)('in the %s walkthrough, “%s” shows on the card of node %i'
 test.each(ALL_STEPS.slice(0, 7))('step $number shows its problem, and then every gap', async (step) => {
   const { rows } = await inSection(step.folder.slice('01-'.length));
   const parts = rows.map(({ isProblem }) => (isProblem === true ? 'p' : 's')).join('');
-  expect(parts).toMatch(/^p{2,}s+$/);
+  expect(parts).toMatch(/^p{2,3}s+$/);
   expect(timeOf(rows[parts.indexOf('s')]!)).toBe('the run starts over: round 1');
   const solution = solutionOf(ROOT, step);
-  expect(rows.flatMap(({ gaps = [] }) => gaps).sort()).toEqual(parsePartialStep(solution, solution)!.gaps.toSorted());
+  expect(new Set(rows.flatMap(({ gaps = [] }) => gaps))).toEqual(new Set(parsePartialStep(solution, solution)!.gaps));
 });
 
 test('a script without a problem, and with every older kind of line, still works', async () => {

@@ -1,7 +1,7 @@
 import { acceptCompletion, closeCompletion, selectedCompletion } from '@codemirror/autocomplete';
 import { indentWithTab } from '@codemirror/commands';
 import { syntaxHighlighting } from '@codemirror/language';
-import { EditorState, Prec } from '@codemirror/state';
+import { EditorSelection, EditorState, Prec, type SelectionRange } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { classHighlighter } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
@@ -151,11 +151,20 @@ function moveToLine(number: number, { selectsTodo = false } = {}): void {
   scrollToCursor();
 }
 
+/** In a gap, the range starts at the comment that states its task. If that does not fit, the cursor stays in view. */
+function withTask(cursor: number): SelectionRange {
+  const { doc } = view.state;
+  const { number } = doc.lineAt(cursor);
+  const gap = gapsIn(editorText()).find(({ from, lines }) => number >= from && number < from + lines.length);
+  const comment = gap === undefined ? -1 : doc.sliceString(0, doc.line(gap.from).from).lastIndexOf('/**');
+  return EditorSelection.range(comment === -1 ? cursor : comment, cursor);
+}
+
 function scrollToCursor(): void {
   const { doc, selection } = view.state;
   const effects =
     revealed === undefined
-      ? EditorView.scrollIntoView(selection.main.head, { y: 'center' })
+      ? EditorView.scrollIntoView(withTask(selection.main.head), { y: 'center' })
       : EditorView.scrollIntoView(doc.line(Math.min(revealed, doc.lines)).from, { y: 'start', yMargin: 45 });
   view.dispatch({ effects });
 }

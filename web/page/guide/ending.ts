@@ -7,7 +7,8 @@ import { announce, nextPartOf, type NextActions } from '../../../src/learner/mod
 import type { Lesson } from '../../protocol.ts';
 import { withInlineCode } from '../dom.ts';
 import { showDocument } from '../lesson/markdown.ts';
-import { standingOfStep } from '../testing.ts';
+import { isServedByRoom } from '../route.ts';
+import { shownStanding } from '../testing.ts';
 import { moveOn } from './visit.ts';
 
 const LIBRARY = 'To run real processes, or to export a library with `node rumor take-home`, download your work.';
@@ -46,11 +47,13 @@ export function renderTakeaway({ headline, points }: Takeaway): HTMLElement {
 
 export function renderSummary(lesson: Lesson): HTMLElement {
   const takeaways = lessons.map(({ takeaway }) => takeaway);
-  const { title, ideas, limit, offers } = summaryAfter(lesson, lessons.map(standingOfStep), takeaways);
-  const links = offers.map((offer) =>
-    el('a', { href: `#${offer.step.number}`, class: 'button' }, `On to ${describeOffer(offer)}`),
-  );
+  const { title, ideas, limit, offers } = summaryAfter(lesson, lessons.map(shownStanding), takeaways, isServedByRoom());
   const isEnd = lesson.endsCore !== true;
+  const links = offers.map((offer, index) => {
+    const href = `#${offer.step.number}`;
+    if (!isEnd && index > 0) return el('a', { href }, `Or ${describeOffer(offer)}`);
+    return el('a', { href, class: 'button' }, `${isEnd ? 'On to' : 'Fix that in'} ${describeOffer(offer)}`);
+  });
   if (isEnd && articles[0] !== undefined) {
     links.push(el('a', { href: `#${articles[0].id}`, class: 'button' }, 'Diagnose an incident'));
   }

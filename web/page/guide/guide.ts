@@ -1,4 +1,5 @@
 /** Keeps the Guide panel up to date, without changing it under a learner who is typing or using it. */
+import { hasFailureCard } from '../../../src/course/content/steps.ts';
 import { failingEventIn } from '../../../src/recording/events/failing-event.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
@@ -78,7 +79,8 @@ export async function followResult(
   isCurrent: () => boolean,
 ): Promise<void> {
   const phase = currentPhase({ isOpening: false });
-  const isRecorded = phase.kind === 'failing' && phase.evidence === 'event' && !replayOfFailure(phase.test);
+  const hasCard = hasFailureCard(material!.lesson);
+  const isRecorded = phase.kind === 'failing' && phase.evidence === 'event' && hasCard && !replayOfFailure(phase.test);
   // The failure's text stands without the picture, and "Show events" reports what went wrong.
   const histories = isRecorded ? await inspect(phase.test.input!.inspect!).catch(() => []) : [];
   if (!isCurrent()) return;

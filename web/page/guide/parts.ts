@@ -12,12 +12,16 @@ import {
   WHOLE_NODE,
   type Step,
 } from '../../../src/course/content/steps.ts';
-import { applicationOf, exampleOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
+import type { Takeaway } from '../../../src/course/content/takeaways.ts';
+import { applicationOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
 import { takeawayFor } from '../../../src/learner/model/takeaway.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
 import { exchangesIn, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
+import { harmIn, NO_HARM } from '../../../src/recording/story/harm.ts';
+import { exampleOf, openingOf } from '../../../src/recording/walkthrough.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
-import type { Lesson, TestReport } from '../../protocol.ts';
+import type { TestOutcome } from '../../../src/runner/tests/outcome.ts';
+import type { Lesson, PageRecording, TestReport } from '../../protocol.ts';
 import { focusEditor } from '../editor/editor.ts';
 import { replayRun } from '../lesson/commands.ts';
 import { renderExperiment, renderFinale } from '../lesson/experiment.ts';
@@ -25,7 +29,7 @@ import { addFigure, renderFigure, type Figure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
 import { actionsAfter, renderSummary, renderTakeaway } from './ending.ts';
-import { currentPhase, endFirstRun, finishExperiment, moveOn, showsSummary, triedByHand } from './visit.ts';
+import { currentPhase, endFirstRun, finishExperiment, moveOn, showsAll, showsSummary, triedByHand } from './visit.ts';
 import { renderApplicationOpening, renderByHand, renderFrames } from './replicas.ts';
 import { renderTraffic } from './traffic.ts';
 import { catchUp } from '../actions.ts';
@@ -60,7 +64,7 @@ export function partsOf(phase: Phase, material: Material): Part[] {
   if (showsSummary() && phase.kind === 'passed') return [{ key: 'summary', render: () => renderSummary(lesson) }];
   switch (phase.kind) {
     case 'opening':
-      return [{ key: 'opening', render: () => renderOpening(lesson) }];
+      return [{ key: `opening ${showsAll()}`, render: () => renderOpening(lesson) }];
     case 'waiting':
       return [
         heading(titleOf(lesson)),
@@ -90,7 +94,8 @@ function taskPart(lesson: Lesson): Part {
   return { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
 }
 
-function evidenceParts(phase: Phase, { lesson, report, event }: Material): Part[] {
+function evidenceParts(phase: Phase, material: Material): Part[] {
+  const { lesson, report, event } = material;
   const picture = phase.kind === 'failing' ? phase.test.input?.picture : undefined;
   if (picture !== undefined) {
     const key = JSON.stringify(picture);
@@ -105,11 +110,32 @@ function evidenceParts(phase: Phase, { lesson, report, event }: Material): Part[
     return [subheading('The run in which the test failed'), { key: replay, render }];
   }
   const gap = phase.kind === 'writing' ? phase.gap?.name : report?.gap;
-  const index = exampleOf(lesson.walkthrough, gap);
-  const failure = phase.kind === 'failing' && event !== undefined ? [eventPart(event)] : [];
-  if (index === undefined) return failure;
-  const example = { key: `example ${index}`, render: () => renderExample(lesson.walkthrough!, index) };
-  return [...failure, subheading('An example of ', gap), example];
+  const example = exampleOf(lesson.walkthrough, gap);
+  const failure = phase.kind === 'failing' ? [...spreadParts(phase.test, material), ...eventParts(event)] : [];
+  if (example === undefined) return failure;
+  return [
+    ...failure,
+    subheading('An example of ', gap),
+    { key: `example ${gap}`, render: () => renderExample(example) },
+  ];
+}
+
+/** A new failure plays the run from its start. After other edits, the figure shows the new result. */
+function spreadParts({ title, hasThrown }: TestOutcome, { lesson, report }: Material): Part[] {
+  // Such a run would stop at the same error, or at a TODO, or would not run this step's code at all.
+  const hasEmptyGap = report?.outcome.gaps?.open[0]?.isWithheld === true;
+  if (hasThrown === true || hasEmptyGap || lesson.simulates !== undefined || kindOf(lesson).hasLevels) return [];
+  function describeHarm(recording: PageRecording): string {
+    if (currentPhase({ isOpening: false }).kind !== 'failing') return '';
+    const condition = recording.condition === undefined ? '' : `Here, ${recording.condition}. `;
+    return condition + (harmIn(recording, lesson.improves) ?? NO_HARM);
+  }
+  function render(): HTMLElement {
+    const { element } = addFigure({ args: featuredArguments(lesson) }, '', { describeHarm });
+    element.classList.add('spread', 'concluded');
+    return element;
+  }
+  return [{ key: `spread ${title}`, render }];
 }
 
 function subheading(text: string, code?: string): Part {
@@ -117,7 +143,7 @@ function subheading(text: string, code?: string): Part {
 }
 
 function heading(text: string): Part {
-  const reopen = (): void => moveOn({ isOpening: true });
+  const reopen = (): void => moveOn({ isOpening: true, showsAll: true });
   const render = (): HTMLElement => titleRow(el('h2', {}, text), button('How it works', reopen, 'link'));
   return { key: text, render };
 }
@@ -191,7 +217,8 @@ function renderOpening(lesson: Lesson): HTMLElement {
   }
   const href = tourLink(lesson);
   const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
-  const scene = renderWalkthrough(walkthrough, { onward: { label: 'Your turn', run: goToTask }, alternative });
+  const shown = showsAll() ? walkthrough : openingOf(walkthrough);
+  const scene = renderWalkthrough(shown, { onward: { label: 'Your turn', run: goToTask }, alternative });
   return el('div', { class: 'opening' }, titleRow(name, skip), problem, scene);
 }
 
@@ -209,14 +236,15 @@ export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
   return el('div', { class: 'waiting' }, el('p', {}, reason, remedy), el('p', { class: 'row wrap' }, ...choices));
 }
 
-function eventPart(event: FailingEvent): Part {
-  function render(): HTMLElement {
+function eventParts(event: FailingEvent | undefined): Part[] {
+  if (event === undefined) return [];
+  const render = (): HTMLElement => {
     const card = renderCard({ ...event.card, entries: withPast(event.card.entries) }, event.owner);
     const exchanges = exchangesIn(event).map(({ kind, text }) => el('li', { class: kind }, text));
     const picture = el('div', { class: 'failing-event' }, card, el('ul', {}, ...exchanges));
     return el('figure', { class: 'close-up failed' }, el('figcaption', {}, 'Where the test failed:'), picture);
-  }
-  return { key: JSON.stringify(event), render };
+  };
+  return [{ key: JSON.stringify(event), render }];
 }
 
 /** The page cannot start real processes, so the cluster's step ends on the finale. */
@@ -238,14 +266,25 @@ function rewardRun(phase: Phase, lesson: Lesson): string {
   return phase.kind === 'milestone' ? WHOLE_NODE.run : featuredArguments(lesson);
 }
 
-function takeawayParts(phase: Phase & NextActions, lesson: Lesson): Part[] {
+function rewardFigure(phase: Phase, lesson: Lesson): Figure | undefined {
+  return reward?.args === rewardRun(phase, lesson) ? reward.figure : undefined;
+}
+
+/** A laptop shows it with the test result, so that the run keeps its size. A small screen shows it below the run. */
+export function takeawayOf(phase: Phase & NextActions, lesson: Lesson): Takeaway | undefined {
+  if (phase.isWatching) return undefined;
   const application = kindOf(lesson).hasApplications ? currentApplication() : undefined;
-  const figure = reward?.args === rewardRun(phase, lesson) ? reward.figure : undefined;
+  const figure = rewardFigure(phase, lesson);
   const isRepeated = application !== undefined || SMALL_SCREEN.matches;
   const recording = isRepeated && figure?.isChanged === false ? figure.stage.recording : undefined;
-  const takeaway = takeawayFor({ phase: phase.kind, ofLesson: lesson.takeaway, application, recording });
-  if (phase.isWatching || takeaway === undefined) return [];
+  return takeawayFor({ phase: phase.kind, ofLesson: lesson.takeaway, application, recording });
+}
+
+function takeawayParts(phase: Phase & NextActions, lesson: Lesson): Part[] {
+  const takeaway = takeawayOf(phase, lesson);
+  if (takeaway === undefined) return [];
   const render = (): HTMLElement => {
+    const figure = rewardFigure(phase, lesson);
     // The run may have been skipped. Its end renders the guide again, so that must wait for this render.
     if (figure?.stage.isAtEnd === false) queueMicrotask(() => figure.skipToEnd());
     return renderTakeaway(takeaway);

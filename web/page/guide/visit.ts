@@ -7,8 +7,13 @@ import { emit } from '../events.ts';
 import { isStarter, load, save, workOn } from '../store.ts';
 import { hasPassed, writtenSteps } from '../testing.ts';
 
-/** Whatever the phase, the guide may show one of step 10's applications to try by hand, or the course's summary. */
-type PageVisit = Visit & { readonly byHand?: Application | undefined; readonly showsSummary?: boolean };
+interface PageVisit extends Visit {
+  /** Whatever the phase, the guide may show one of step 10's applications to try by hand, or the course's summary. */
+  readonly byHand?: Application | undefined;
+  readonly showsSummary?: boolean;
+  /** The opening has the whole walkthrough, and not only the problem. */
+  readonly showsAll?: boolean;
+}
 
 let visit: PageVisit = {};
 
@@ -18,6 +23,10 @@ export function triedByHand(): Application | undefined {
 
 export function showsSummary(): boolean {
   return visit.showsSummary === true;
+}
+
+export function showsAll(): boolean {
+  return visit.showsAll === true;
 }
 
 export function beginVisit(lesson: Lesson): void {
@@ -64,6 +73,6 @@ function endRun(change: Visit): void {
 
 /** For a change that the learner asked for, which the guide shows at once. */
 export function moveOn(change: PageVisit): void {
-  visit = { ...visit, byHand: undefined, showsSummary: false, ...change };
+  visit = { ...visit, byHand: undefined, showsSummary: false, showsAll: false, ...change };
   emit('movedOn');
 }

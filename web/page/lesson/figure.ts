@@ -1,6 +1,7 @@
 /** A run that a lesson quotes, drawn in place. It is recorded when it scrolls into view, and again after an edit. */
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { flagValue, withFlag, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
+import { flagValue, withFlag, withScenario, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
+import { ALL_STEPS, featuredScenario } from '../../../src/course/content/steps.ts';
 import { isCutIn, toggleCut, toggleNode } from '../../../src/sim/changes.ts';
 import { byId, prefersStillness } from '../dom.ts';
 import { on } from '../events.ts';
@@ -68,6 +69,8 @@ export interface FigureOptions {
   readonly allowsChanges?: boolean;
   /** Until `release`, it shows the network just before the first fault, and gives nothing else away. */
   readonly isHeld?: boolean;
+  /** For a run below a failing test, which prefers one that the code harms. Returns each recording's caption. */
+  readonly describeHarm?: (recording: PageRecording) => string;
 }
 
 export function addFigure({ view, ...command }: LinkedRun, caption: string, options: FigureOptions = {}): Figure {
@@ -96,6 +99,7 @@ export class Figure {
   #isSkipped = false;
   #isOpen = false;
   #isHeld: boolean;
+  readonly #describeHarm: FigureOptions['describeHarm'];
   #resultRound: number | undefined;
   /** The inputs of the run on screen. */
   #recorded = '';
@@ -113,6 +117,7 @@ export class Figure {
     this.#quoted = command;
     this.#view = firstView as ViewName | undefined;
     this.#isHeld = isHeld;
+    this.#describeHarm = options.describeHarm;
     this.stage = new Stage({
       node: (node) => {
         if (this.#isLive) this.#change((each, round) => toggleNode(each, node, round));
@@ -216,12 +221,14 @@ export class Figure {
     this.#recorded = inputs;
     this.stage.element.ariaBusy = 'true';
     try {
-      const recording = await recorder.call('play', files, this.#command.args, this.#view);
+      const seeksHarm = this.#describeHarm !== undefined;
+      const recording = await recorder.call('play', files, this.#command.args, this.#view, seeksHarm);
       if (inputs !== this.#recorded) return;
+      if (seeksHarm) setText(this.caption, this.#describeHarm(recording));
       this.files = files;
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
-      this.stage.show({ ...recording, author }, this.#startOf(recording, from));
+      this.stage.show({ ...recording, author }, this.#startOf(recording, from), { isQuick: seeksHarm });
       if (this.#isOpen && !this.isChanged) this.openToChanges();
       void addGain(this.stage, recorder, files, this.#command.args);
     } catch (error) {
@@ -253,8 +260,16 @@ export class Figure {
   explore(node?: number): void {
     const round = this.stage.run?.now.round ?? 0;
     this.stage.pause();
-    const command =
-      node === undefined ? this.#command : withFlag(withFlag(this.#command, 'round', round), 'node', node);
+    const shown = this.#shownCommand();
+    const command = node === undefined ? shown : withFlag(withFlag(shown, 'round', round), 'node', node);
     play({ ...command, view: this.#view });
+  }
+
+  /** A stress run may have taken the place of the one that was asked for. */
+  #shownCommand(): PlayCommand {
+    const { recording } = this.stage;
+    if (recording?.condition === undefined) return this.#command;
+    const step = ALL_STEPS[recording.step - 1]!;
+    return withScenario(this.#command, step, featuredScenario(step), recording.scenario);
   }
 }

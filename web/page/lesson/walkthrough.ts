@@ -1,4 +1,4 @@
-/** A walkthrough's scene with its caption and controls, and a single row of it as a gap's example. */
+/** A walkthrough's scene with its caption and controls, and a few rows of it as a gap's example. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { Scene } from '../../../src/canvas/draw/scene.ts';
 import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
@@ -63,16 +63,25 @@ export function renderWalkthrough(walkthrough: Walkthrough, options: Walkthrough
   return figure;
 }
 
-export function renderExample(walkthrough: Walkthrough, index: number): HTMLElement {
-  const scene = new Scene(walkthrough, EXAMPLE_SIZE).show(index);
-  const caption = el('p', {}, walkthrough.rows[index]!.caption);
-  const replay = button('Play', () => scene.play(index), '', 'Play the example');
+/** It rests on its first row, because motion beside the editor would distract. */
+export function renderExample(example: Walkthrough): HTMLElement {
+  const { rows } = example;
+  const scene = new Scene(example, EXAMPLE_SIZE).show(0);
+  const caption = el('p', { role: 'status' }, rows[0]!.caption);
+  const labelAt = (index: number): string => (rows.length === 1 ? 'Play' : `Next (${index + 1}/${rows.length})`);
+  let current = 0;
+  const next = button(labelAt(0), () => {
+    current = (current + 1) % rows.length;
+    scene.play(current);
+    caption.textContent = rows[current]!.caption;
+    next.textContent = labelAt(current);
+  });
   return el(
     'figure',
     { class: 'walkthrough example screen' },
-    notationOf(walkthrough),
+    notationOf(example),
     scene.element,
-    el('figcaption', {}, caption, replay),
+    el('figcaption', {}, caption, next),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Opens the events that led to a failure. They are recorded only when the learner asks for them. */
+import { hasFailureCard } from '../../../course/content/steps.ts';
 import { argumentsOf } from '../../../course/scenario/replay.ts';
 import { runForArguments } from '../../../course/scenario/wanted-run.ts';
 import { MAX_STATES } from '../../../explore/hunt/find-counterexample.ts';
@@ -13,7 +14,7 @@ import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 import { showFailingHistory } from '../pages/replicas.ts';
 import { search } from '../work/search.ts';
-import { isPassing, phaseIn, shownFailure, shownOwnFailure, type WatchState } from '../session/state.ts';
+import { isPassing, phaseIn, shownFailure, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
 import { failingEventIn, type FailingEvent } from '../../../recording/events/failing-event.ts';
 
 interface FailureEvents extends RecordedEvents {
@@ -88,7 +89,7 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
 
 export function hasFailingEvent(state: WatchState): boolean {
   const phase = phaseIn(state);
-  return phase.kind === 'failing' && phase.evidence === 'event';
+  return phase.kind === 'failing' && phase.evidence === 'event' && hasFailureCard(stepOf(state));
 }
 
 /** The event on which `e` opens. A test brings its own, and a simulation is repeated for it. */

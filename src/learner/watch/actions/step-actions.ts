@@ -2,7 +2,7 @@
 import { ALL_STEPS, fileOf, type Step } from '../../../course/content/steps.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Prompt, Session, Shortcut } from '../session/page.ts';
-import { hasHarmedRun, isPassing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import { harmBelowFailure, isPassing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
 import { awaitedStep } from '../../model/phase.ts';
 import { runToView, viewRun } from './view-run.ts';
 
@@ -13,7 +13,7 @@ export const view: Shortcut = {
   keys: ['v'],
   help: 'open the run in the viewer',
   plainHelp: 'print the failing run, or the standard run, round by round',
-  label: (state) => (replayOf(shownFailure(state)) !== undefined || hasHarmedRun(state) ? 'view' : undefined),
+  label: (state) => ((replayOf(shownFailure(state)) ?? harmBelowFailure(state)) !== undefined ? 'view' : undefined),
   run: (session) => viewRun(session, () => runToView(session.state)),
 };
 

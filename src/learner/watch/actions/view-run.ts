@@ -44,13 +44,16 @@ export function viewRun(
 }
 
 /**
- * The run in which the failure on the screen happened. If that failure has none, it is the standard run, because a
+ * The run in which the failure on the screen happened. If that failure has none, it is the run below it, because a
  * later test's run would show a different mistake.
  */
 export function runToView(state: WatchState): RunToView {
   const replay = shownOwnFailure(state)?.run?.replay ?? replayOf(shownFailure(state));
   if (replay !== undefined) return failingRun(replay, state);
-  return { request: standardRun(state), spot: {}, which: 'standard run' };
+  const request = standardRun(state);
+  const shown = state.findings.simulation?.recording;
+  if (shown?.condition === undefined) return { request, spot: {}, which: 'standard run' };
+  return { request: { ...request, scenario: shown.scenario }, spot: {}, which: 'failing run' };
 }
 
 /** The run that a `play` command describes. */

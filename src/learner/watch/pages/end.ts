@@ -1,8 +1,8 @@
 /** The summary after the core course, and after the last step: what the learner has built, and what to try next. */
-import { ALL_STEPS, APPLICATIONS_STEP, nextStep } from '../../../course/content/steps.ts';
+import { ALL_STEPS, APPLICATIONS_STEP, labelOf, nextStep } from '../../../course/content/steps.ts';
 import { inline, join, line, type Line } from '../../../terminal/line.ts';
 import { describeOffer, hasSummary, summaryAfter, type Offer, type Summary } from '../../model/finish.ts';
-import { standingsOf } from '../../model/standing.ts';
+import { lastKnownStanding, standingsOf } from '../../model/standing.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import { isLastStep, isPassing, stepOf, type WatchState } from '../session/state.ts';
@@ -27,41 +27,56 @@ export const applicationsShortcut: Shortcut = {
 
 export function showSummary(session: Session): void {
   const next = nextStep(stepOf(session.state));
+  const summaryNow = (): Summary => summaryIn(session.state, session.host.nameInClass() !== undefined);
+  const { title, offers } = summaryNow();
   const onward =
     next === undefined
-      ? pageKey(['i'], 'incidents', (_, key) => incidentsShortcut.run(session, key))
-      : { ...pageKey(['n'], 'next step', ({ host }) => host.goTo(next)), isHighlighted: true };
+      ? [pageKey(['i'], 'incidents', (_, key) => incidentsShortcut.run(session, key))]
+      : [
+          { ...pageKey(['return'], 'fix it', ({ host }) => host.goTo(offers[0]!.step)), isHighlighted: true },
+          pageKey(['n'], undefined, ({ host }) => host.goTo(next)),
+        ];
   const page: Page = {
     key: 'n',
-    title: summaryIn(session.state).title,
+    title,
     isModal: true,
-    bindings: [onward, jumpToStep, pageKey(['q'], undefined, () => session.show(undefined))],
-    content: summaryBlocks,
+    bindings: [...onward, jumpToStep, pageKey(['q'], undefined, () => session.show(undefined))],
+    content: (state, viewport) => summaryBlocks(summaryNow(), state, viewport),
   };
   session.show(page);
 }
 
-function summaryIn(state: WatchState): Summary {
-  const { saved, progress, lesson } = state;
-  return summaryAfter(stepOf(state), standingsOf(saved.files, progress.tested, ALL_STEPS), lesson.takeaways ?? []);
+function summaryIn(state: WatchState, hasJoined = false): Summary {
+  const { saved, progress, lesson, room } = state;
+  const standings = standingsOf(saved.files, progress.tested, ALL_STEPS, lastKnownStanding);
+  return summaryAfter(stepOf(state), standings, lesson.takeaways ?? [], hasJoined || room !== undefined);
 }
 
-function summaryBlocks(state: WatchState, { compact, plain }: Viewport): Block[] {
-  const { title, ideas, limit, offers } = summaryIn(state);
+function summaryBlocks({ title, ideas, limit, offers }: Summary, state: WatchState, viewport: Viewport): Block[] {
+  const { compact, plain } = viewport;
   const gap: Line[] = compact ? [] : [[]];
-  const keys = offers.map((offer) => `Press ${keyOf(offer)} for ${describeOffer(offer)}.`);
-  if (isLastStep(state)) {
-    if (stepOf(state).reward === 'scorecard') keys.push("Press g for your protocol's scorecard.");
-    keys.push('Press i to diagnose incidents.');
-  }
   return [
     textBlock(plain ? [line(title, 'bold')] : []),
     { priority: 'high', lines: ideas.map(ideaLine), minRows: MIN_IDEAS },
     textBlock([...gap, line(` ${limit}`, 'suspect'), ...gap]),
-    textBlock((compact ? [keys.join(' ')] : keys).map((text) => line(` ${text}`, 'good'))),
-    textBlock(isLastStep(state) ? [LIBRARY] : []),
+    textBlock(isLastStep(state) ? finalLines(offers, state, compact) : nextStepLines(offers)),
     { priority: 'low', lines: compact && !isLastStep(state) ? [] : [...gap, READING] },
   ];
+}
+
+function nextStepLines([first, ...others]: readonly Offer[]): Line[] {
+  const keys = others.map((offer) => `${keyOf(offer)} for step ${labelOf(offer.step.number)} (${offer.topic})`);
+  return [
+    line(` Press enter to fix that in ${describeOffer(first!)}.`, 'good'),
+    ...(keys.length === 0 ? [] : [line(` Or press ${keys.join(', or ')}.`, 'dim')]),
+  ];
+}
+
+function finalLines(offers: readonly Offer[], state: WatchState, compact: boolean): Line[] {
+  const keys = offers.map((offer) => `Press ${keyOf(offer)} for ${describeOffer(offer)}.`);
+  if (stepOf(state).reward === 'scorecard') keys.push("Press g for your protocol's scorecard.");
+  keys.push('Press i to diagnose incidents.');
+  return [...(compact ? [keys.join(' ')] : keys).map((text) => line(` ${text}`, 'good')), LIBRARY];
 }
 
 function ideaLine(idea: string): Line {

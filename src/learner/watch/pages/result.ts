@@ -23,6 +23,7 @@ import { ownTestBlocks } from './own-tests.ts';
 import { nextActionLine, replayFromTakeaway, showTakeaway, takeawayLines } from './takeaway.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
 import type { NextActions } from '../../model/phase.ts';
+import { exampleShortcut } from './walkthrough.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -30,7 +31,7 @@ const WATCH_THE_RUN = line('  It works. Watch your code run in a cluster.', 'goo
 const CLUSTER_AHEAD = line('  Once the tests pass, this code runs as a cluster of real processes.', 'dim');
 
 export const resultPage: Page = {
-  bindings: [showTakeaway, replayFromTakeaway],
+  bindings: [showTakeaway, replayFromTakeaway, exampleShortcut],
   content(state, viewport) {
     const { isRunning, early } = state.tests;
     const phase = phaseIn(state);

@@ -8,6 +8,8 @@ import { textBlock } from '../screen/layout.ts';
 import type { Shortcut } from '../session/page.ts';
 import { problemsOf, untilSolved } from '../session/state.ts';
 
+const STILL_RUNNING = line('  The other tests are still running …', 'dim');
+
 export const testsShortcut: Shortcut = {
   keys: ['t'],
   help: 'list tests and bonus tasks',
@@ -16,12 +18,18 @@ export const testsShortcut: Shortcut = {
       key: 't',
       staysOpen: untilSolved(session.state),
       content(state, { columns }) {
-        const { outcome, isRunning } = state.tests;
-        const { advice, errors, earlier } = problemsOf(state);
+        const { outcome, early, isRunning } = state.tests;
+        const { advice, errors, harmless, earlier } = problemsOf(state);
+        // The header already describes the latest save, and `outcome` is that of the previous one.
+        if (early !== undefined) {
+          const soFar = { step: state.progress.current, tests: [early], printed: '' };
+          return [textBlock([...advice, ...linesOf(early, soFar, columns), STILL_RUNNING])];
+        }
         if (outcome === undefined) return [textBlock([line('  The tests have not been run yet.')])];
         const lines = [
           ...advice,
           ...errors,
+          ...harmless,
           ...testLines(outcome, columns),
           ...earlier,
           ...tellPrinted(printedFor(outcome), Infinity),

@@ -1,7 +1,14 @@
-/** A step's problem and then its mechanism, one event per key press. An untouched step opens with it. */
+/** A step's walkthrough, one event per key press: the problem as its opening, a gap's example, or all of it. */
 import { kindOf } from '../../../course/content/steps.ts';
-import { describeRow, durationOf, partOf, timeOf, type Walkthrough } from '../../../recording/walkthrough.ts';
-import { inline, join, line } from '../../../terminal/line.ts';
+import {
+  describeRow,
+  durationOf,
+  openingOf,
+  partOf,
+  timeOf,
+  type Walkthrough,
+} from '../../../recording/walkthrough.ts';
+import { inline, join, line, type Line } from '../../../terminal/line.ts';
 import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
 import { FLIGHT_MS } from '../../../view/playing/pace.ts';
 import { directionsBlock, withLesson } from '../screen/header.ts';
@@ -9,6 +16,7 @@ import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import {
   currentApplication,
+  currentExample,
   isFailing,
   isRewarded,
   isUntouched,
@@ -27,21 +35,43 @@ export const walkthroughShortcut: Shortcut = {
   help: 'see how this step works',
   isAvailable: (state) => state.lesson.walkthrough !== undefined || kindOf(stepOf(state)).hasApplications,
   label: (state) => (isRewarded(state) || isFailing(state) ? undefined : 'how it works'),
-  run: (session) => session.show(firstPage(session.state, session, (page) => session.show(page))),
+  run(session) {
+    // It ends on the task, also if it was opened from the step's opening.
+    const show: Show = (page) => (page === undefined ? session.setHome(page) : session.show({ ...page, key: KEY }));
+    show(firstPage(session.state, session, show));
+  },
+};
+
+/** Below a task, it takes these keys from the run. */
+export const exampleShortcut: Shortcut = {
+  ...pageKey(['space'], 'play the example', (session) =>
+    session.show(rowPage(currentExample(session.state)!, 0, (page) => session.show(page))),
+  ),
+  aliases: ['right'],
+  isHighlighted: true,
+  isAvailable: (state) => currentExample(state) !== undefined,
 };
 
 /** It takes the place of the test result until the learner saves, or has seen enough. */
 export function openingPage(state: WatchState, session: Session): Page | undefined {
   const { kind } = phaseIn(state, { isOpening: isUntouched(state) });
-  return kind === 'opening' ? firstPage(state, session, (page) => session.setHome(page)) : undefined;
+  return kind === 'opening' ? firstPage(state, session, (page) => session.setHome(page), openingOf) : undefined;
 }
 
-function firstPage(state: WatchState, session: Session, show: Show): Page | undefined {
-  const { walkthrough, problem } = state.lesson;
+function firstPage(
+  state: WatchState,
+  session: Session,
+  show: Show,
+  excerpt = (whole: Walkthrough): Walkthrough => whole,
+): Page | undefined {
+  const { problem } = state.lesson;
+  const walkthrough = state.lesson.walkthrough && excerpt(state.lesson.walkthrough);
   const { host } = session;
   if (kindOf(stepOf(state)).hasApplications) return applicationOpening(currentApplication(state), session, state, show);
-  if (walkthrough !== undefined) return host.plain ? printedPage(walkthrough) : rowPage(walkthrough, 0, show);
-  return problem === undefined ? undefined : problemPage(problem, host.plain ? undefined : show);
+  if (walkthrough === undefined) {
+    return problem === undefined ? undefined : problemPage(problem, host.plain ? undefined : show);
+  }
+  return host.plain ? { content: () => [textBlock(walkthroughLines(walkthrough))] } : rowPage(walkthrough, 0, show);
 }
 
 /** For a step without a walkthrough. */
@@ -56,13 +86,13 @@ function problemPage(problem: string, show: Show | undefined): Page {
   };
 }
 
-function printedPage({ rows }: Walkthrough): Page {
-  const lines = rows.flatMap((row, index) => {
+/** For plain mode. */
+export function walkthroughLines({ rows }: Walkthrough): Line[] {
+  return rows.flatMap((row, index) => {
     const heading = index > 0 && row.isProblem === rows[index - 1]!.isProblem ? [] : [line(`${partOf(row)}:`, 'bold')];
     const details = describeRow(row);
     return [...heading, line(`  ${index + 1}. ${inline(row.caption)}${details === '' ? '' : ` (${details})`}`)];
   });
-  return { key: KEY, content: () => [textBlock(lines)] };
 }
 
 function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
@@ -77,7 +107,6 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
   );
   let elapsed = 0;
   return {
-    key: KEY,
     bindings: [
       {
         ...pageKey(['space'], isLast ? 'your turn' : 'next', () => goTo(index + 1)),
@@ -85,7 +114,7 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
         isHighlighted: true,
       },
       pageKey(['left'], index === 0 ? undefined : 'back', () => goTo(index - 1)),
-      { ...pageKey(['return'], isLast ? undefined : 'skip to the task', () => goTo(count)), aliases: ['escape', KEY] },
+      { ...pageKey(['return'], isLast ? undefined : 'skip to the task', () => goTo(count)), aliases: ['escape'] },
     ],
     content(state, { columns, unicode, compact }): Block[] {
       const isPlaying = state.playback.hasMotion && elapsed < durationOf(row) * FLIGHT_MS;

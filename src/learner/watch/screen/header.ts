@@ -2,7 +2,7 @@ import { fileOf, REQUIRED_STEPS } from '../../../course/content/steps.ts';
 import { describeWritten, isDone, required } from '../../../runner/tests/outcome.ts';
 import { join, line, widthOf, type Line } from '../../../terminal/line.ts';
 import { BUSY } from '../../../terminal/progress.ts';
-import { standingsOf, type Standing } from '../../model/standing.ts';
+import { lastKnownStanding, standingsOf, type Standing } from '../../model/standing.ts';
 import type { TextBlock } from './layout.ts';
 import type { Viewport } from '../session/page.ts';
 import {
@@ -36,8 +36,13 @@ export function headerLines(state: WatchState, columns: number, compact: boolean
 /** A compact header has no room for the lesson and the file, so pages name them. */
 export function directionsBlock(state: WatchState, { compact }: Viewport): TextBlock {
   const read = join(line('  Read the lesson  '), line(lessonPath(state), 'place'));
-  const edit = join(line('  Then edit        '), line(placeOf(state), 'place'));
-  return { priority: 'essential', lines: compact ? [read, edit] : [] };
+  const edit = join(
+    line(state.lesson.walkthrough === undefined ? '  Then edit        ' : '  Edit '),
+    line(placeOf(state), 'place'),
+  );
+  // A walkthrough's pages name the lesson, and its example needs the row.
+  const lines = state.lesson.walkthrough === undefined ? [read, edit] : [edit];
+  return { priority: 'essential', lines: compact ? lines : [] };
 }
 
 /**
@@ -59,7 +64,7 @@ export function placeOf(state: WatchState): string {
 
 /** `[#=>..] 1 done, 1 caught up`, followed by shorter forms. */
 function progressForms({ progress, saved }: WatchState): string[] {
-  const standings = standingsOf(saved.files, progress.tested);
+  const standings = standingsOf(saved.files, progress.tested, REQUIRED_STEPS, lastKnownStanding);
   const symbols = standings.map((standing, i) => {
     const isCurrent = REQUIRED_STEPS[i]!.number === progress.current;
     return isCurrent && standing !== 'done' && standing !== 'caught up' ? '>' : SYMBOLS[standing];

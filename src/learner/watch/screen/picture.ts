@@ -51,11 +51,14 @@ export function pictureBlock(
   return { priority, minRows: MIN_NETWORK_ROWS, wantedRows: WANTED_ROWS, run: player && run, draw, fallback };
 }
 
-export function drawRun(state: WatchState, run: RunName, { columns, unicode }: Viewport, rows: number): Line[] {
+/** `verdict` replaces the story's caption. */
+export function drawRun(state: WatchState, run: RunName, viewport: Viewport, rows: number, verdict?: string): Line[] {
+  const { columns, unicode } = viewport;
   const player = state.findings.players?.[run];
   if (player === undefined)
     return [line(`  simulating your code …${state.tests.isBusy === true ? ` ${BUSY}` : ''}`, 'dim')];
-  const options = { unicode, brief: true, isInset: true, timeline: state.showsTimeline };
+  const caption = verdict === undefined ? undefined : { text: verdict, isCurrent: true };
+  const options = { unicode, brief: true, isInset: true, timeline: state.showsTimeline, caption };
   // A frame leaves its last row empty.
   return drawPlayer(player, { columns, rows: rows + 1 }, options);
 }

@@ -18,9 +18,11 @@ import { ownTestBlocks } from '../pages/own-tests.ts';
 import { guessLines } from '../pages/question.ts';
 import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
 import { nextActionLine, takeawayLines } from '../pages/takeaway.ts';
+import { walkthroughLines } from '../pages/walkthrough.ts';
+import { NO_HARM } from '../../../recording/story/harm.ts';
 import type { View } from '../session/session.ts';
 import { shortcutsOn } from '../actions/shortcuts.ts';
-import { isLastStep, isPassing, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
 import { available, menuOf } from '../../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
@@ -39,6 +41,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (tests.isBusy === true && earlier?.tests.isBusy !== true) lines.push(line(BUSY_LINE));
   const hasLeftMilestone = kindOf(stepOf(state)).hasLevels && state.isPastMilestone === true && earlier?.isPastMilestone !== true;
   if (tests.outcome !== earlier?.tests.outcome || hasLeftMilestone) lines.push(...resultLines(state, columns));
+  addIfChanged((of) => walkthroughLines(currentExample(of) ?? { nodes: 0, rows: [] }));
   addIfChanged(brokenEarlierLines);
   addIfChanged((of) => (isPassing(of) ? problemSummaryLines(of) : allLines(problemsOf(of))));
   addIfChanged(faultLines);
@@ -47,6 +50,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
     // An application's run is long, and would push its reward off the screen.
     const story = isApplication(recording.view) ? plainSummary(recording) : plainStory(recording);
     lines.push(...story.map((text) => line(text)));
+    if (isFailing(state)) lines.push(line(harmBelowFailure(state) ?? NO_HARM));
   }
   if (findings.simulation !== undefined && findings.simulation !== earlier?.findings.simulation) lines.push(...closingLines(state, columns));
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));

@@ -7,18 +7,29 @@ import { line, type Line } from '../../../terminal/line.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { drawEvent } from '../../../view/close-up/event.ts';
 import { drawWalkthrough } from '../../../view/close-up/walkthrough.ts';
-import { drawCounts, drawStrip } from '../../../view/panels/strip.ts';
+import { drawStrip } from '../../../view/panels/strip.ts';
 import type { PictureBlock } from './layout.ts';
 import type { Viewport } from '../session/page.ts';
 import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
 import { hasFailingEvent } from '../actions/show-events.ts';
-import { currentGap, hasHarmedRun, isFailing, shownFailure, stepOf, type WatchState } from '../session/state.ts';
-import { exampleOf } from '../../model/phase.ts';
+import {
+  currentExample,
+  currentGap,
+  harmBelowFailure,
+  isFailing,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
+import { headingOfRun, NO_HARM } from '../../../recording/story/harm.ts';
+import { isAtEnd } from '../../../view/playing/player.ts';
 
 /** With their headings. */
 const EVENT_ROWS = 13;
 const GAP_ROWS = 9;
-const HARMED_RUN_ROWS = 12;
+const SPREAD_ROWS = MIN_NETWORK_ROWS + 1;
+/** A message and a long caption. */
+const MIN_GAP_ROWS = 3;
 const TRAFFIC_ROWS = { least: 7, wanted: 16 };
 
 interface CloseUp {
@@ -39,16 +50,16 @@ export function unfinishedPicture(state: WatchState, viewport: Viewport): Pictur
   const hasSpread = players?.standard !== undefined || (simulation === undefined && shownFailure(state) !== undefined);
   if (closeUp === undefined && !hasSpread) return undefined;
   const draw = (rows: number): Line[] => {
-    // A single row goes to the spread under a failure, and to the close-up under a task.
-    let reserved = hasSpread && (rows > 1 || isFailing(state)) ? 1 : 0;
-    if (hasHarmedRun(state) && rows > MIN_NETWORK_ROWS) reserved = Math.min(rows, HARMED_RUN_ROWS);
+    // The spread comes first under a failure, and the example under a task.
+    let reserved = hasSpread && (rows > MIN_GAP_ROWS || isFailing(state)) ? 1 : 0;
+    if (hasSpread && isFailing(state) && rows >= SPREAD_ROWS) reserved = SPREAD_ROWS;
     const gap = viewport.compact || rows <= GAP_ROWS + reserved ? [] : [[]];
     const height = Math.min(closeUp?.wantedRows ?? 0, rows - reserved - gap.length);
     const top = closeUp === undefined || height === 0 ? gap : [...gap, ...drawCloseUp(closeUp, height)];
     if (closeUp !== undefined && rows > top.length + reserved + 1) top.push([]);
     return hasSpread && rows > top.length ? [...top, ...drawSpread(state, viewport, rows - top.length)] : top;
   };
-  const wantedRows = (closeUp?.wantedRows ?? MIN_NETWORK_ROWS) + 1;
+  const wantedRows = (closeUp?.wantedRows ?? 0) + (isFailing(state) || closeUp === undefined ? SPREAD_ROWS : 1);
   return { priority: 'picture', minRows: 1, wantedRows, run: players?.standard && 'standard', draw };
 }
 
@@ -88,30 +99,31 @@ function eventCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseU
 }
 
 function gapCloseUp(state: WatchState, { columns, unicode }: Viewport): CloseUp | undefined {
-  const { walkthrough } = state.lesson;
-  const gap = currentGap(state);
-  const index = exampleOf(walkthrough, gap);
-  if (walkthrough === undefined || index === undefined) return undefined;
+  const example = currentExample(state);
+  if (example === undefined) return undefined;
+  const count = example.rows.length > 1 ? `, 1 of ${example.rows.length}` : '';
   return {
-    heading: `An example of ${gap} at work:`,
+    heading: `An example of ${currentGap(state)} at work${count}:`,
     wantedRows: GAP_ROWS,
-    draw: (rows) => drawWalkthrough(walkthrough, index, { columns, rows, unicode, isAlone: true }),
+    draw: (rows) => drawWalkthrough(example, 0, { columns, rows, unicode, isAlone: true }),
   };
 }
 
-/** The network if it fits, and otherwise one row. A run that a failure leaves unharmed only gets its counts. */
+/** The network if it fits, and otherwise the nodes in one row. */
 function drawSpread(state: WatchState, viewport: Viewport, rows: number): Line[] {
   const { columns, unicode } = viewport;
   const player = state.findings.players?.standard;
   if (player === undefined) return drawRun(state, 'standard', viewport, rows);
   const { recording, round } = player;
-  if (isFailing(state) && !hasHarmedRun(state)) return [drawCounts(recording, round, columns)];
-  const { usesReference = false } = recording;
-  const author = usesReference ? 'Your code, with the reference in open gaps' : 'Your code in a whole cluster';
-  const heading = wrap(`  ${author}:`, columns).map((text) => line(text, 'dim'));
+  const harm = harmBelowFailure(state);
+  const isJudged = isFailing(state) && state.findings.simulation !== undefined;
+  // An unharmed run must not look like success at any point.
+  const verdict = isJudged && (harm === undefined || isAtEnd(player)) ? (harm ?? NO_HARM) : undefined;
+  const heading = wrap(`  ${headingOfRun(recording)}:`, columns).map((text) => line(text, 'dim'));
   if (rows >= heading.length + MIN_NETWORK_ROWS)
-    return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length)];
+    return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length, verdict)];
   const hasHeading = rows > heading.length;
-  const note = usesReference && !hasHeading ? 'partly reference' : 'v to enlarge';
-  return [...(hasHeading ? heading : []), drawStrip(recording, round, { columns, unicode, note })];
+  const note = recording.usesReference === true && !hasHeading ? 'partly reference' : 'v to enlarge';
+  const strip = drawStrip(recording, round, { columns, unicode, verdict, note: isJudged ? undefined : note });
+  return [...(hasHeading ? heading : []), strip];
 }

@@ -9,7 +9,7 @@ import type { Takeaway } from '../../../course/content/takeaways.ts';
 import type { Problem } from '../../../course/language/problem.ts';
 import type { Counterexample } from '../../../explore/hunt/sequence-diagram.ts';
 import type { Recording } from '../../../recording/recording.ts';
-import { isHarmed } from '../../../recording/story/harm.ts';
+import { harmIn } from '../../../recording/story/harm.ts';
 import type { RunFault } from '../../../runner/jobs/job.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-choice.ts';
 import { type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
@@ -20,7 +20,7 @@ import type { Progress } from '../../progress/store.ts';
 import type { RoomNews } from '../room/news-file.ts';
 import type { RoomLink } from '../room/help-request.ts';
 import { isAtEnd, type Player } from '../../../view/playing/player.ts';
-import type { Walkthrough } from '../../../recording/walkthrough.ts';
+import { exampleOf, type Walkthrough } from '../../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../../recording/events/failing-event.ts';
 import { applicationOf, phaseOf, type Phase, type Visit } from '../../model/phase.ts';
 
@@ -181,10 +181,10 @@ export function isFailing(state: WatchState): boolean {
   return kind === 'failing' || kind === 'broken';
 }
 
-/** Whether the standard run below a failure went visibly wrong. */
-export function hasHarmedRun(state: WatchState): boolean {
+/** What went visibly wrong in the run below a failure, if anything did. */
+export function harmBelowFailure(state: WatchState): string | undefined {
   const recording = state.findings.simulation?.recording;
-  return recording !== undefined && isFailing(state) && isHarmed(recording, stepOf(state).improves);
+  return recording !== undefined && isFailing(state) ? harmIn(recording, stepOf(state).improves) : undefined;
 }
 
 export function isLastStep(state: WatchState): boolean {
@@ -233,6 +233,11 @@ export function hintedTest({ tests: { outcome, early } }: WatchState): string | 
 /** The gap that the learner is working on. Undefined once all are written. */
 export function currentGap(state: WatchState): string | undefined {
   return state.tests.outcome?.gaps?.open.length ? hintGap(state) : undefined;
+}
+
+/** The part of the walkthrough that explains the task on the screen. */
+export function currentExample(state: WatchState): Walkthrough | undefined {
+  return phaseIn(state).kind === 'writing' ? exampleOf(state.lesson.walkthrough, currentGap(state)) : undefined;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The work that follows a save, in the order that the learner needs it. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ALL_STEPS, kindOf, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS, hasFailureCard, kindOf, type Step } from '../../../course/content/steps.ts';
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../../course/source/test-names.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
@@ -21,7 +21,7 @@ import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from '../session/reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
-import { isFailing, isPassing, shownFailure, stepOf } from '../session/state.ts';
+import { isFailing, isPassing, phaseIn, shownFailure, stepOf } from '../session/state.ts';
 import { showsRun, standardRun } from '../actions/view-run.ts';
 import { hasOwnTests } from '../../../course/source/own-test-files.ts';
 import { hasFailingEvent, recordFailingEvent } from '../actions/show-events.ts';
@@ -68,9 +68,10 @@ export class BackgroundWork {
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
     this.#scheduler.schedule('foreground', (signal) => this.#simulate(signal));
     this.#scheduler.schedule('foreground', (signal) => this.#recordFailingEvent(signal));
-    // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture.
+    // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture, except that
+    // the first check starts the checker's process, which would hold up the advice on the first save.
     this.#scheduler.schedule('foreground', async (signal) => {
-      if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
+      if (isFailing(this.#session.state) || !this.#language.hasStarted) await this.#checkLanguage(step, signal);
     });
     this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
     // The learner's tests need a new Vitest process, so they go after the quicker tasks unless one was just saved.
@@ -139,7 +140,7 @@ export class BackgroundWork {
             onFailure: (test) => show({ type: 'failing', test }),
             onPass: showOutcome,
             onTodo: showOutcome,
-            env: { [FAILING_EVENT_VARIABLE]: JSON.stringify(step.card ?? []) },
+            env: hasFailureCard(step) ? { [FAILING_EVENT_VARIABLE]: JSON.stringify(step.card) } : {},
           };
       const finished = this.#runTests(step, { ...early, onBusy }, signal).then((outcome) => {
         showOutcome(outcome);
@@ -188,7 +189,9 @@ export class BackgroundWork {
       await this.#testsFinished;
       return this.#runner.prepare();
     }
-    const request = standardRun(this.#session.state);
+    const { state, host } = this.#session;
+    const seeksHarm = phaseIn(state).kind === 'failing' && !host.plain;
+    const request = { ...standardRun(state), ...(seeksHarm && { seeksHarm }) };
     const onGrowth: GrowthListener = (recording) =>
       this.#dispatch({ type: 'recorded', run: 'standard', recording }, signal);
     const recorded = this.record(request, onGrowth, () => this.#dispatch({ type: 'busy' }, signal));

@@ -17,11 +17,18 @@ const problems = [
 ] as const;
 
 test.each([
-  ['merge', ['advice', 'merge', 'isNewer', 'earlier']],
-  ['isNewer', ['advice', 'isNewer', 'merge', 'earlier']],
+  ['merge', ['advice', 'merge', 'isNewer']],
+  ['isNewer', ['advice', 'isNewer', 'merge']],
 ])('in the gap %s, the order is %j', (gap, order) => {
   const lines = problemLines(problems, { file, source, gap });
   expect(allLines(lines).map((line) => textOf(line).split(' ').at(-1))).toEqual(order);
+});
+
+test("an earlier step's problem shows only if its line threw, and a missing annotation only in its gap", () => {
+  const all = [problems[0], { ...problems[1], kind: 'annotation' }] as const;
+  const shown = (gap: string, place?: { file: string; line: number }) =>
+    allLines(problemLines(all, { file, source, gap }, { place })).map((line) => textOf(line).split(' ').at(-1));
+  expect([shown('isNewer'), shown('merge'), shown('merge', problems[0])]).toEqual([['isNewer'], [], ['earlier']]);
 });
 
 test("a passing step does not mention an earlier step's problems", () => {

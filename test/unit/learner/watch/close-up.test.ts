@@ -6,7 +6,7 @@ import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { readProblem, readWalkthrough, walkthroughFile } from '../../../../src/course/content/walkthroughs.ts';
 import { showWelcome, welcomeLines } from '../../../../src/learner/watch/pages/welcome.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { timeOf } from '../../../../src/recording/walkthrough.ts';
+import { exampleOf, timeOf } from '../../../../src/recording/walkthrough.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
 import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
@@ -30,7 +30,7 @@ test.each(['x', 'c', 'space', 'down'])('%s skips the welcome, and does nothing e
   expect(watch.screen()).toContain('This is gossip');
   watch.draw().layout.animate!(15_000);
   expect(watch.screen()).toMatch(/has the rumor: 40[^]*You will build/);
-  expect(watch.after(key).screen()).toMatch(/The problem +1\/5[^]*q quit/);
+  expect(watch.after(key).screen()).toMatch(/The problem +1\/2[^]*q quit/);
 });
 
 test('without a terminal, the welcome is a few rows of the spread', () => {
@@ -42,9 +42,9 @@ test.each(
     { step, columns: 81, rows: 10 },
     { step, columns: 80, rows: 24 },
   ]),
-)('at $columns x $rows, step $step.number opens with whole cards, labels and captions', ({ step, columns, rows }) => {
+)("at $columns x $rows, step $step.number's walkthrough has whole cards and labels", ({ step, columns, rows }) => {
   const watch = untouched(step.number);
-  watch.resize(columns, rows);
+  watch.resize(columns, rows).after('i');
   for (const row of watch.walkthrough.rows) {
     const start = watch.screen();
     watch.draw().layout.animate!(10_000);
@@ -56,14 +56,14 @@ test.each(
     expect(watch.words()).toContain(row.crowd === undefined ? ' node 3' : 'messages a round');
     watch.after('space');
   }
-  expect(watch.screen()).not.toContain('How it works');
+  expect(watch.screen()).not.toMatch(/How it works|The problem/);
   expect(watch.after('i', 'right', 'right', 'left').screen()).toMatch(/The problem +2\//);
   expect(watch.save().screen()).not.toContain('The problem');
 });
 
 test('a tall window keeps the earlier messages of the same run in view', () => {
-  const watch = untouched(5).resize(100, 30);
-  for (let i = 0; i < 8; i++) watch.after('space');
+  const watch = untouched(5).resize(100, 30).after('i');
+  for (let i = 0; i < 7; i++) watch.after('space');
   expect(watch.screen()).toMatch(/lost[^]*timer fires[^]*ping-req \{seq: 2, target: 3\}[^]*ping \{seq: 2, origin: 0\}/);
   expect(watch.screen()).not.toContain('push {');
 });
@@ -102,21 +102,27 @@ test('a walkthrough that an earlier release generated still opens', () => {
   expect(watch.resize(81, 10).words()).toMatch(/node 0.*node 1.*a v1.*push: a v1.*It arrives/);
 });
 
+test.each(ALL_STEPS.slice(0, 8))('step $number reaches its task within three presses', ({ number }) => {
+  const watch = untouched(number);
+  expect(watch.screen()).toContain('The problem');
+  expect(watch.after('space', 'space', 'space').screen()).not.toContain('The problem');
+});
+
+const PROBES = starterOf(solutionOf(ROOT, ALL_STEPS[4]!), 5);
+
 test.each([
   [81, 10],
-  [100, 30],
-])('at %ix%i, the gap in askOthers rests on the ping-req', (columns, rows) => {
-  const step = ALL_STEPS[4]!;
-  const source = fillGaps(starterOf(solutionOf(ROOT, step), 5), (_, index) => (index < 3 ? ['return [];'] : undefined));
-  const watch = openSession({
-    step: 5,
-    source,
-    files: ALL_STEPS.map(() => 'own'),
-    lesson: { walkthrough: readWalkthrough(ROOT, step) },
-  });
+  [120, 30],
+])('at %ix%i, the task of answer defines a proxy, and space plays the rest of its example', (columns, rows) => {
+  const source = fillGaps(PROBES, (_, index) => (index < 2 ? ['return [];'] : undefined));
+  const walkthrough = readWalkthrough(ROOT, ALL_STEPS[4]!);
+  const watch = openSession({ step: 5, source, files: ALL_STEPS.map(() => 'own'), lesson: { walkthrough } });
   watch.resize(columns, rows).after(tested({ ...GREEN, step: 5, gaps: gapsOf(source) }));
   watch.after(found({ simulation: { recording: { ...spread, usesReference: true } } }));
-  expect(watch.screen()).toMatch(/askOthers[^]*ping-req \{seq: 2, target: 3\}[^]*reference/);
+  expect(watch.words()).toMatch(/Next: answer.*ping-req \{seq: 2, target: 3\}.*a proxy, to ping.*indirect probe/);
+  for (const { caption } of exampleOf(walkthrough, 'answer')!.rows)
+    expect(watch.after('space').words()).toContain(caption);
+  expect(watch.after('space').words()).toContain('Next: answer');
 });
 
 const failingEvent = {
@@ -127,16 +133,42 @@ const failingEvent = {
   card: { node: 0, entries: [{ name: 'probe', text: 'no open probe', was: 'probing 1' }] },
 };
 
-test('a failure comes whole, then its event, and then the spread', () => {
-  const failure = { ...FAILURE, input: { printed: [], printedCount: 0, inspect: '{}' } };
-  const watch = openSession()
-    .resize(81, 10)
-    .after(tested({ ...RED, tests: [failure] }), found({ failingEvent, simulation: { recording: spread } }));
-  watch.session.play('standard', 1000);
-  expect(watch.words()).toMatch(/to need two.*no open probe.*ack \{seq: 2\} from node 3.*by round: 2 4 /);
-  expect(watch.resize(100, 30).words()).toMatch(/your node 0.*node 3.*was probing 1.*◂─+ ack \{seq: 2\} ─+.*by round/);
-  expect(watch.words()).not.toContain('not reached');
+const EVENT_FAILURE = { ...FAILURE, place: undefined, input: { printed: [], printedCount: 0, inspect: '{}' } };
+
+function failingIn(step: number, recording = spread) {
+  const watch = openSession({ step, files: ALL_STEPS.map(() => 'own') }).resize(81, 10);
+  return watch.after(
+    tested({ ...RED, step, tests: [EVENT_FAILURE] }),
+    found({ failingEvent, simulation: { recording } }),
+  );
+}
+
+test('a failure comes whole, then its event, and then the nodes', () => {
+  const watch = failingIn(5);
+  expect(watch.words()).toMatch(/to need two.*no open probe.*ack \{seq: 2\} from node 3.* \S{40} /);
+  expect(watch.resize(100, 30).words()).toMatch(
+    /your node 0.*node 3.*was probing 1.*◂─+ ack \{seq: 2\} ─+.*whole cluster/,
+  );
   expect(watch.resize(81, 8).words()).toContain('to need two');
+  expect(failingIn(2).resize(100, 30).words()).not.toContain('no open probe');
+});
+
+test.each([
+  [81, 10],
+  [80, 24],
+])('at %ix%i, a run below a failure ends on its harm, and never on success', async (columns, rows) => {
+  const harmed = failingIn(2, { ...spread, condition: 'time is short' }).resize(columns, rows);
+  expect(harmed.words()).not.toContain('missing');
+  harmed.session.play('standard', 10_000);
+  expect(harmed.words()).toMatch(/when time is short:.*The rumor is missing on 36 nodes/);
+  harmed.after('v');
+  await expect.poll(() => harmed.host.record.mock.calls[0]?.[0].scenario).toBe(spread.scenario);
+
+  const unharmed = failingIn(2, await runOf(2)).resize(columns, rows);
+  expect(unharmed.words()).toContain('The bug does not show in this run.');
+  unharmed.session.play('standard', 10_000);
+  expect(unharmed.words()).toContain('The bug does not show in this run.');
+  expect(unharmed.words()).not.toMatch(/40 of 40|All 40/);
 });
 
 test.each([1, 2, 4])('in %i rows, an event shows its change and its input whole', (rows) => {

@@ -35,7 +35,7 @@ test.each(ALL_STEPS)('no page of step $number gives a key two meanings, or lists
         .after(...path.split(''));
       const { state, page, home, prompt } = watch.session.view;
       expect(collisionsIn(available(shortcutsOn(watch.draw().layout), state))).toEqual([]);
-      expect(collisionsIn((page ?? home).bindings ?? [])).toEqual([]);
+      expect(collisionsIn(available((page ?? home).bindings ?? [], state))).toEqual([]);
       const menu = prompt === undefined ? watch.screen().split('\n').at(-1)!.trim().split('  ') : [];
       expect(collisionsIn(menu.map((entry) => ({ keys: entry.split(' ')[0]!.split('/') })))).toEqual([]);
     }

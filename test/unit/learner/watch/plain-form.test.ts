@@ -4,6 +4,9 @@ import { describeChanges } from '../../../../src/learner/watch/screen/plain-form
 import { textOf } from '../../../../src/terminal/line.ts';
 import { found, GREEN, openSession, RED, tested, type Setup } from './fake-session.ts';
 import type { WatchEvent } from '../../../../src/learner/watch/session/reduce.ts';
+import { starterOf } from '../../../../src/course/content/gaps.ts';
+import { solutionOf } from '../../../../src/course/content/material.ts';
+import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { readWalkthrough } from '../../../../src/course/content/walkthroughs.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -56,11 +59,14 @@ test('a page is printed each time that its key is pressed', () => {
   expect(again).toBe(list);
 });
 
-test('an untouched step prints its walkthrough once, before the first result', () => {
+test('an untouched step prints its problem once, and its task prints an example', () => {
   const walkthrough = readWalkthrough(ROOT, ALL_STEPS[0]!);
-  const [start, result] = printed({ files: [], lesson: { walkthrough } }, tested(RED));
-  expect(start).toMatch(/The problem:\n {2}1\. A node is[^]*How it works:\n {2}3\. Take a .*the run starts over/);
-  expect(result).not.toContain('How it works');
+  const source = starterOf(solutionOf(ROOT, ALL_STEPS[0]!), 1);
+  const task = tested({ step: 1, printed: '', tests: [], gaps: gapsOf(source) });
+  const [start, result] = printed({ files: [], source, lesson: { walkthrough } }, task);
+  expect(start).toMatch(/The problem:\n {2}1\. A node is/);
+  expect(start).not.toContain('How it works:');
+  expect(result).toMatch(/Implement selectPeers[^]*How it works:\n {2}1\. This cluster has four/);
 });
 
 test('help describes only keys that work in plain mode', () => {

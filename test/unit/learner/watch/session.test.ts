@@ -10,7 +10,9 @@ import { gapsOf } from '../../../../src/runner/tests/hint-choice.ts';
 import { ROOT } from '../../support/cli.ts';
 import { BROKEN, failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 
-const TYPES = found({ problems: [{ kind: 'type', file: 'a.ts', line: 1, message: 'Type mismatch.' }] });
+const TYPES = found({
+  problems: [{ kind: 'type', file: 'steps/01-peer-selection/select-peers.ts', line: 1, message: 'Type mismatch.' }],
+});
 const SIMULATED = found({ simulation: { recording: recording() } });
 const COUNTEREXAMPLE = found({ counterexample: { failure: { kind: 'todo', text: 'the counterexample' } } as never });
 
@@ -32,7 +34,7 @@ describe('results', () => {
 
   test.each([failing(), tested(GREEN)])('the first result of a save ($type) removes older findings', (event) => {
     const watch = openSession().after(tested(RED), SIMULATED, TYPES).save();
-    expect(watch.screen()).toMatch(/Type mismatch[^]*round by round/);
+    expect(watch.screen()).toMatch(/Type mismatch[^]*in a whole cluster/);
     expect(watch.after(event).screen()).toContain('simulating your code');
     expect(watch.screen()).not.toContain('Type mismatch');
   });
@@ -40,9 +42,21 @@ describe('results', () => {
   test.each([failing(), tested(GREEN)])(
     'the full result keeps a picture that followed an early one ($type)',
     (early) => {
-      expect(openSession().after(early, SIMULATED, tested(RED)).screen()).toContain('round by round');
+      expect(openSession().after(early, SIMULATED, tested(RED)).screen()).toContain('does not show in this run');
     },
   );
+
+  test("finished steps stay counted while an earlier step's edit is being tested", () => {
+    const before = { of: 'older files', passed: true };
+    const watch = openSession({
+      step: 3,
+      files: ['own', 'own', 'own'],
+      progress: { tested: { 1: before, 2: before } },
+    });
+    expect(watch.screen()).toContain('[##>.....] 2 done');
+    watch.after({ type: 'surveyed', fingerprint: 'step 2', outcome: { ...RED, step: 2 } });
+    expect(watch.screen()).toContain('[#.>.....] 1 done');
+  });
 
   test('progress records which files have passed', () => {
     const watch = openSession().after(tested(GREEN), SIMULATED);

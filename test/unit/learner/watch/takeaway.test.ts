@@ -96,12 +96,19 @@ test('an experiment that was finished before a restart is not offered again', ()
 });
 
 describe('the summary', () => {
-  test('after step 05 has the five ideas, what is missing, and three ways on', () => {
+  test('after step 05 has the five ideas, what is missing, and one step that fixes it', () => {
     const watch = justPassed(5).after('return', 'n');
     for (const takeaway of takeaways.slice(0, 5)) expect(watch.words()).toContain(takeaway!.headline);
-    expect(watch.words()).toMatch(/Still broken.*n for step 06.*a for step 10.*9 for step 09: write a whole node/);
+    expect(watch.words()).toMatch(/rumor missed.*enter to fix that in step 09.*n for step 06.*a for step 10/);
     expect(watch.screen()).not.toContain('more line');
-    expect(watch.after('9', 'a', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([9, 10, 6]);
+    expect(watch.after('return', 'a', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([9, 10, 6]);
+  });
+
+  test('leads a class to step 06', () => {
+    const watch = justPassed(5);
+    watch.host.nameInClass.mockReturnValue('ann');
+    expect(watch.after('return', 'n').words()).toMatch(/only slow.*enter to fix that in step 06.*9 for step 09/);
+    expect(watch.after('return', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6, 6]);
   });
 
   test("after the last step has only the ideas of the learner's own steps", () => {
@@ -126,6 +133,13 @@ describe("step 09's milestone", () => {
     watch.after(tested({ ...RED, step: 9, tests: [inLevel(4)] }), 'return');
     expect(watch.words()).toMatch(/A whole node.*Press n for level 4/);
     expect(watch.after('n').screen()).toContain('x level 4: fails');
+  });
+
+  test("leaves the previous save's failure out of the list of tests", () => {
+    const watch = open().after(tested({ ...RED, step: 9, tests: [inLevel(2)] }));
+    watch.save().after(failing(inLevel(4)), 't');
+    expect(watch.words()).toMatch(/3 levels pass.*level 4: fails/);
+    expect(watch.words()).not.toContain('level 2');
   });
 
   test('needs the first three levels to have run and passed', () => {

@@ -3,7 +3,6 @@ import { APPLICATIONS, describeCost, runOf } from '../../../../src/course/conten
 import { ALL_STEPS, featuredArguments } from '../../../../src/course/content/steps.ts';
 import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
 import { describeGrowth } from '../../../../src/recording/story/gain.ts';
-import { isHarmed } from '../../../../src/recording/story/harm.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
 import { record } from '../../../../src/runner/playback/record.ts';
 
@@ -20,19 +19,6 @@ test("step 02's featured run also measures larger clusters, and no other run pay
 test.each(APPLICATIONS)("the stated cost of the standard $name is the reference solution's", async (application) => {
   const cost = describeCost(application, await play(runOf(application)));
   expect(cost).toMatch(/^Your \w+ stores (.+)\. The standard design, .+, stores \1\.$/);
-});
-
-test.each([
-  [2, '--loss 1'],
-  [3, '--partition 20@1-40'],
-  [4, '--k 100'],
-  [5, '--slow all@5:600'],
-  [6, '--suspicion-timeout 1'],
-  [7, '--repair-every 1000'],
-])("step %i's run is unharmed, but not with %s", async (number, flags) => {
-  const step = ALL_STEPS[number - 1]!;
-  expect(isHarmed(await play(featuredArguments(step)), step.improves)).toBe(false);
-  expect(isHarmed(await play(`${featuredArguments(step)} ${flags}`), step.improves)).toBe(true);
 });
 
 test('a rumor that never cools ends on that, and not on how many nodes it reached', async () => {
