@@ -148,7 +148,7 @@ function renderSuccess(lesson: Lesson, actions: Phase & NextActions): HTMLElemen
   const row = el('p', { class: 'row wrap' }, ...links);
   const idea = takeawayOf(actions, lesson);
   const takeaway = idea === undefined ? '' : renderTakeaway(idea);
-  if (nextPartOf(actions) !== undefined) return el('div', { class: 'success' }, takeaway, row);
+  if (nextPartOf(actions) !== undefined) return el('div', { class: 'success' }, row, takeaway);
   const guess = load<string>(`guess:${lesson.number}`, '');
   const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
   if (!actions.isWatching) {
@@ -158,8 +158,8 @@ function renderSuccess(lesson: Lesson, actions: Phase & NextActions): HTMLElemen
     'div',
     { class: 'success' },
     el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`),
-    takeaway,
     row,
+    takeaway,
     guess &&
       el(
         'p',

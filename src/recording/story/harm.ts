@@ -5,8 +5,8 @@ import { describeFlood } from './endings.ts';
 import { factsOf } from './facts.ts';
 import { counted } from './moment.ts';
 
-/** Takes the place of an unharmed run's ending, which would read as success. */
-export const NO_HARM = 'The bug does not show in this run.';
+/** Replaces an unharmed run's ending, which would read as success. The bug may still have had a small effect. */
+export const NO_HARM = 'A run like this can hide the bug.';
 
 /** Correct code stays well within these shares of the nodes, on any seed. */
 const MAX_RESIDUE = 0.3;

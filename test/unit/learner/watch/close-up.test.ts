@@ -165,9 +165,9 @@ test.each([
   await expect.poll(() => harmed.host.record.mock.calls[0]?.[0].scenario).toBe(spread.scenario);
 
   const unharmed = failingIn(2, await runOf(2)).resize(columns, rows);
-  expect(unharmed.words()).toContain('The bug does not show in this run.');
+  expect(unharmed.words()).toContain('A run like this can hide the bug.');
   unharmed.session.play('standard', 10_000);
-  expect(unharmed.words()).toContain('The bug does not show in this run.');
+  expect(unharmed.words()).toContain('A run like this can hide the bug.');
   expect(unharmed.words()).not.toMatch(/40 of 40|All 40/);
 });
 

@@ -42,7 +42,7 @@ describe('results', () => {
   test.each([failing(), tested(GREEN)])(
     'the full result keeps a picture that followed an early one ($type)',
     (early) => {
-      expect(openSession().after(early, SIMULATED, tested(RED)).screen()).toContain('does not show in this run');
+      expect(openSession().after(early, SIMULATED, tested(RED)).screen()).toContain('can hide the bug');
     },
   );
 
