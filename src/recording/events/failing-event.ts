@@ -22,11 +22,10 @@ export interface Exchange {
   readonly text: string;
 }
 
-/** Undefined if the failure is about no single event, or if the node has no state to add to its message. */
+/** Undefined if the failure is about no single event. */
 export function failingEventIn(history: NodeHistory, index = history.focus ?? -1): FailingEvent | undefined {
   const { node, events, isCall, isSummary } = history;
   const { title, received, details, card = [] } = events.at(index)!;
-  if (card.length === 0) return undefined;
   // The first event is the node's creation.
   const earlier = events.slice(1, index).slice(-MAX_EARLIER);
   if (isSummary === true && !details.some(({ kind }) => kind === 'problem')) return undefined;
@@ -38,6 +37,11 @@ export function failingEventIn(history: NodeHistory, index = history.focus ?? -1
     card: { node, entries: card },
     earlier: earlier.map((event) => ({ title: event.title, received: event.received, details: event.details })),
   };
+}
+
+/** With an empty card, a close-up would only repeat the failure's message. */
+export function hasState(event: FailingEvent | undefined): event is FailingEvent {
+  return event !== undefined && event.card.entries.length > 0;
 }
 
 /** The input comes first. */

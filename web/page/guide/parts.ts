@@ -16,7 +16,7 @@ import type { Takeaway } from '../../../src/course/content/takeaways.ts';
 import { applicationOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
 import { takeawayFor } from '../../../src/learner/model/takeaway.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
-import { exchangesIn, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
+import { exchangesIn, hasState, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
 import { harmIn, NO_HARM } from '../../../src/recording/story/harm.ts';
 import { exampleOf, openingOf } from '../../../src/recording/walkthrough.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
@@ -237,7 +237,7 @@ export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
 }
 
 function eventParts(event: FailingEvent | undefined): Part[] {
-  if (event === undefined) return [];
+  if (!hasState(event)) return [];
   const render = (): HTMLElement => {
     const card = renderCard({ ...event.card, entries: withPast(event.card.entries) }, event.owner);
     const exchanges = exchangesIn(event).map(({ kind, text }) => el('li', { class: kind }, text));

@@ -106,7 +106,7 @@ export interface Findings {
   /** Language mistakes and type errors. Undefined until the code has been checked. */
   readonly problems?: readonly Problem[];
   readonly counterexample?: Counterexample;
-  /** Null if no single event shows the failure, or it could not be recorded. */
+  /** Null if no single event adds to the failure, or it could not be recorded. */
   readonly failingEvent?: FailingEvent | null;
   readonly ownTests?: OwnResults;
 }

@@ -6,6 +6,7 @@ import { isOwnTest } from '../../../course/source/test-names.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { Refusal } from '../../../platform/refusal.ts';
+import { hasState } from '../../../recording/events/failing-event.ts';
 import type { GrowthListener, RecordedRun } from '../../../runner/playback/record.ts';
 import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { keepSpareRecorder } from '../../../runner/playback/spare-recorder.ts';
@@ -209,7 +210,7 @@ export class BackgroundWork {
     if (signal.aborted || host.plain || !hasFailingEvent(state)) return;
     // The failure's text stands without the picture, and e reports what went wrong.
     const event = await recordFailingEvent(this.#session, signal).catch(() => undefined);
-    this.#dispatch({ type: 'found', findings: { failingEvent: event ?? null } }, signal);
+    this.#dispatch({ type: 'found', findings: { failingEvent: hasState(event) ? event : null } }, signal);
   }
 
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {

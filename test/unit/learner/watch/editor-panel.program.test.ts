@@ -35,7 +35,7 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
       const watch = drive(root, ['start', '3', '--no-open'], '', size);
       expect(await watch.shows(/0 of \d written/)).toMatch(/README\.md[^]*node 2/);
       watch.press('\r');
-      expect(await watch.shows('Implement isNewer')).toContain('README.md');
+      expect(await watch.shows('Implement isNewer')).toContain('merge.ts:');
       fillFirstGap(3, README_EXAMPLE);
       const failure = (await watch.shows(/written, failing[^]*x breaks ties/)).replaceAll(/\s+/g, ' ');
       expect(failure).toMatch(
