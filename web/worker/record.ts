@@ -23,7 +23,7 @@ import { chooseCode } from './choose-code.ts';
 import { hasDemo, loadDemo, readDemo } from './demos.ts';
 import { captureConsole } from './learner-code.ts';
 import { loadRun, recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
-import { recordHarm } from '../../src/runner/playback/record-harm.ts';
+import { chooseHarmedRun } from '../../src/runner/playback/choose-run.ts';
 import { hasGain, measureGain } from '../../src/runner/playback/measure-gain.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
@@ -41,13 +41,10 @@ interface Plan extends Pick<RecordOptions, 'loadDemo'> {
 }
 
 export async function record(text: string, view?: ViewName, seeksHarm = false): Promise<PageRecording> {
-  const plan = planOf(text);
-  const recordOne = (request: RunRequest): Promise<PageRecording> => recordForPage({ ...plan, request }, view);
-  return seeksHarm ? recordHarm(plan.request, recordOne) : recordOne(plan.request);
-}
-
-async function recordForPage(plan: Plan, view: ViewName | undefined): Promise<PageRecording> {
+  const wanted = planOf(text);
+  const tryRun = (request: RunRequest): Promise<RunRecording> => recordWithinLimits({ ...wanted, request }, {});
   const printer = captureConsole();
+  const plan = seeksHarm ? { ...wanted, request: await chooseHarmedRun(wanted.request, tryRun) } : wanted;
   const { step, author, spot } = plan;
   const sample = new FlightSample();
   const recording = await recordWithinLimits(plan, {

@@ -35,6 +35,8 @@ export interface RunRequest {
   readonly isUnfinished?: boolean;
   /** A test fails, so one of the step's stress runs takes this run's place if only that shows any harm. */
   readonly seeksHarm?: boolean;
+  /** That of the stress run which was chosen. */
+  readonly condition?: string;
   /** The reference solution runs because the learner has not begun the step. Every frame says so. */
   readonly isPreview?: boolean;
   /** Also record the events of one node. */

@@ -15,7 +15,7 @@ import { loadDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { packRecording, type Packed } from '../../recording/packed-motion.ts';
 import { drawsNetwork } from '../../view/panels/network/geometry.ts';
-import { recordHarm } from './record-harm.ts';
+import { chooseHarmedRun } from './choose-run.ts';
 import { recordRun, type RunRecording } from './record-run.ts';
 import { measureAll, type ClaimJob } from '../claims/measure.ts';
 import { warmUp } from './warm-up.ts';
@@ -37,17 +37,21 @@ const INTERVAL_FACTOR = 1.5;
 // Measurements share this program, so that they can take its spare process.
 serveJob<RecordJob | ClaimJob>((request) => ('runs' in request ? measureAll(request) : play(request)), { warmUp });
 
-async function play(request: RecordJob['request']): Promise<RecordJob['result']> {
+function tryRun(request: RunRequest): Promise<RunRecording> {
+  return recordRun(request, { onRound: () => undefined });
+}
+
+async function play(wanted: RecordJob['request']): Promise<RecordJob['result']> {
+  const request: RecordJob['request'] = wanted.seeksHarm === true ? await chooseHarmedRun(wanted, tryRun) : wanted;
   const step = ALL_STEPS[request.step - 1]!;
   const start = performance.now();
   let due = FIRST_PIECE_MS;
   let sentFrames = 0;
   const isDemo = needsDemo(request.code, step);
   const isCompared = hasGain(request) && !isDemo;
-  const hasChoice = request.seeksHarm === true && step.stressRuns !== undefined;
-  const recordOne = (run: RunRequest): Promise<RunRecording> => recordRun(run, {
+  const recording = await recordRun(request, {
     listener: request.trace ? tracePrinter() : undefined,
-    motion: !request.trace && drawsNetwork(step.topic, run.scenario.nodes) ? 'outline' : undefined,
+    motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
     hasReport: !request.trace,
     loadDemo: isDemo ? () => loadDemo(step, request.scenario) : undefined,
     async onRound(session, round) {
@@ -55,8 +59,8 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
       if (session.isOver && !isCompared) return;
       let soFar: Packed<RunRecording> | undefined;
       const elapsed = performance.now() - start;
-      if (request.streams === true && !hasChoice && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
-        soFar = packRecording({ ...session.recording, report: undefined, isGrowing: true }, sentFrames);
+      if (request.streams === true && round > LOOKAHEAD_ROUNDS && (elapsed >= due || session.isOver)) {
+        soFar = packRecording({ ...session.recording, report: undefined, isGrowing: true, condition: request.condition }, sentFrames);
         sentFrames = round + 1;
         due = elapsed * INTERVAL_FACTOR;
       }
@@ -68,7 +72,6 @@ async function play(request: RecordJob['request']): Promise<RecordJob['result']>
       if (sentFrames > 0) await nextTurn();
     },
   });
-  const recording = await (hasChoice ? recordHarm(request, recordOne) : recordOne(request));
   const gain = isCompared && recording.fault === undefined ? await measureGain(request, () => undefined) : undefined;
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };

@@ -4,7 +4,7 @@ import { ALL_STEPS, featuredScenario, type Step } from '../../../../src/course/c
 import { mistakesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { harmIn } from '../../../../src/recording/story/harm.ts';
-import { recordHarm } from '../../../../src/runner/playback/record-harm.ts';
+import { chooseHarmedRun } from '../../../../src/runner/playback/choose-run.ts';
 import { recordRun } from '../../../../src/runner/playback/record-run.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { compileStep } from '../events/load-source.ts';
@@ -19,7 +19,8 @@ function judge(step: Step, source: string) {
       scenario: { ...featuredScenario(step), ...changes },
       trace: false,
     };
-    const recording = await recordHarm(request, (each) => recordRun(each, { loadDemo, onRound() {} }));
+    const record = (each: typeof request) => recordRun(each, { loadDemo, onRound() {} });
+    const recording = await record(await chooseHarmedRun(request, record));
     return [recording.condition, harmIn(recording, step.improves)];
   };
 }
