@@ -146,8 +146,9 @@ function besideCopy({ code, gap, copy }: Duplicate): string {
   return `${code.slice(gap.start, copy.header)}\n${code.slice(copy.end, gap.end)}`;
 }
 
-/** A helper is called with the gap's own arguments. An example call brings its own, and may declare them again. */
+/** A helper gets the gap's arguments, or closes over them. An example call has its own, and may declare them again. */
 function usesArguments(duplicate: Duplicate): boolean {
+  if (parameterNames(duplicate.code, duplicate.copy).length === 0) return true;
   const rest = besideCopy(duplicate);
   const isPassed = (name: string): boolean =>
     mentions(rest, name) > 0 && !new RegExp(String.raw`\b(?:const|let|var) ${name}\b`).test(rest);

@@ -38,6 +38,9 @@ test('a helper with the name of an open gap is not taken for a pasted answer', (
   const source = `${starterOf(given, 4, 2)}function judge() {\n}\n`;
   expect(findPastedCode(source, given)?.kind).toBe('unused');
   expect(findPastedCode(source.replace('return effects', 'return judge()'), given)).toBeUndefined();
+  const closure = ['const judge = () => {', '  this.rumorAbout(feedback);', '};', 'judge();'];
+  const withClosure = fillGaps(given, (_, gap) => (gap === 2 ? closure : undefined));
+  expect(findPastedCode(withClosure, given)).toBeUndefined();
 });
 
 test.each([
