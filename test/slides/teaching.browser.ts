@@ -33,7 +33,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
   test('a clicker steps through a walkthrough in both directions, then leaves the slide', async () => {
     await show(PROBE);
     expect(await visible('.label')).toEqual([]);
-    for (let i = 0; i < 8; i++) await page.keyboard.press('PageDown');
+    for (let i = 0; i < 7; i++) await page.keyboard.press('PageDown');
     expect(await visible('.label')).toEqual(['ping-req {seq: 2, target: 3}']);
     expect(await visible('.state')).toEqual([expect.stringContaining('probing 3'), '3 is alive', '3 is alive']);
     await page.keyboard.press('PageUp');
