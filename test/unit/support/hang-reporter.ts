@@ -37,11 +37,11 @@ export default class HangReporter implements Reporter {
   }
 
   onTestModuleCollected(file: TestModule): void {
-    this.#noteProgress(file);
+    this.#noteIfRunning(file);
   }
 
   onTestCaseResult({ module }: TestCase): void {
-    this.#noteProgress(module);
+    this.#noteIfRunning(module);
   }
 
   onTestModuleEnd(file: TestModule): void {
@@ -51,6 +51,11 @@ export default class HangReporter implements Reporter {
   onTestRunEnd(): void {
     clearInterval(this.#timer);
     this.#quietFiles.clear();
+  }
+
+  /** Vitest may deliver a file's last results after its end. */
+  #noteIfRunning(file: TestModule): void {
+    if ([...this.#quietFiles.keys()].some(({ id }) => id === file.id)) this.#noteProgress(file);
   }
 
   #noteProgress(file: TestModule): void {
