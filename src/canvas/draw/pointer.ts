@@ -38,9 +38,13 @@ export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): vo
   });
   canvas.addEventListener('pointermove', (event) => {
     const gesture = gestures.get(event.pointerId);
-    const now = gesture && placeIn(canvas, event);
-    if (gesture === undefined || now === undefined || distance(now, gesture.start) < DRAG) return;
-    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') return void gestures.delete(event.pointerId);
+    if (gesture === undefined) return;
+    const now = placeIn(canvas, event);
+    if (distance(now, gesture.start) < DRAG) return;
+    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') {
+      gestures.delete(event.pointerId);
+      return;
+    }
     if (!pointed.cuts) return;
     gesture.line = [fromScreen(view(), gesture.start), fromScreen(view(), now)];
     pointed.drag(gesture.line);

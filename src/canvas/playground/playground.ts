@@ -11,7 +11,8 @@ export const CHART_ROUNDS = 36;
 const READING_ROUNDS = 3;
 const AUTOPLAY_ROUNDS = 11;
 const MAX_SKIPPED_ROUNDS = 40;
-const GOES_ON: Observation = { id: 'goes on', text: 'The news is still spreading.' };
+/** Replaces a sentence that is no longer true, if there is nothing else to say. */
+const GOES_ON: Observation = { id: 'goes on', text: 'The nodes keep gossiping.' };
 
 export interface PlaygroundOptions {
   /** It may run the round elsewhere. If it fails, the error's message is shown. */
@@ -188,6 +189,6 @@ function isUnsettled(nodes: Round['nodes'], { writes, hasRepair, cut, loss }: Pl
   const live = nodes.filter(({ isDown }) => !isDown);
   if (writes.length > 0 || live.some(({ isHot }) => isHot)) return true;
   if (!hasRepair || cut !== undefined) return false;
-  // Under loss, some live node is always considered dead.
+  // Under loss, false positives may never stop.
   return live.some(({ update, deadTo }) => !isSameWrite(update, live[0]!.update) || (deadTo > 0 && loss === 0));
 }

@@ -33,9 +33,9 @@ export interface RunRequest {
   readonly hidesCauses?: boolean;
   /** The step's tests do not pass yet, so the run is not compared with the previous step's. */
   readonly isUnfinished?: boolean;
-  /** A test fails, so one of the step's stress runs takes this run's place if only that shows any harm. */
+  /** A test fails. If the code harms one of the step's stress runs but not this run, record that one instead. */
   readonly seeksHarm?: boolean;
-  /** That of the stress run which was chosen. */
+  /** The condition of the chosen stress run. */
   readonly condition?: string;
   /** The reference solution runs because the learner has not begun the step. Every frame says so. */
   readonly isPreview?: boolean;

@@ -31,7 +31,7 @@ export interface ProblemLines {
   readonly errors: Line[];
   /** Missing annotations outside the current gap, which only the list of tests shows. */
   readonly harmless: Line[];
-  /** Problems of earlier steps on the line that threw. Their other problems are those steps' own business. */
+  /** The problems of earlier steps that are on the line that threw. */
   readonly earlier: Line[];
   /** Whether the first of `errors` could be the cause of a failure. */
   readonly isErrorSuspect: boolean;

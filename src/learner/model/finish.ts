@@ -6,6 +6,9 @@ import { isFinished, type Standing } from './standing.ts';
 /** The exit code with which a cluster that watch mode has started asks it to open step 10. */
 export const OPEN_APPLICATIONS = 110;
 
+const FALSE_POSITIVES = 'Still broken: a node that is only slow is declared dead.';
+const MISSED_RUMORS = 'Still broken: nothing repairs a node that a rumor missed, as in a partition.';
+
 export interface Summary {
   readonly title: string;
   /** The headlines of the steps' takeaways. */
@@ -41,15 +44,11 @@ export function summaryAfter(
   if (next !== undefined) {
     const inOrder = offerOf(next);
     const wholeNode = isInClass ? undefined : offers.find((offer) => offer.step === CHALLENGE);
-    const [limit, first] =
-      wholeNode === undefined
-        ? ['Still broken: a node that is only slow is declared dead.', inOrder]
-        : ['Still broken: nothing repairs a node that a rumor missed, as in a partition.', wholeNode];
     return {
       title: 'The core course is complete. Together, these ideas make a gossip protocol:',
       ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
-      limit,
-      offers: [...new Set([first, inOrder, ...offers])],
+      limit: wholeNode === undefined ? FALSE_POSITIVES : MISSED_RUMORS,
+      offers: [...new Set([wholeNode ?? inOrder, inOrder, ...offers])],
     };
   }
   // A step that was caught up is not the learner's work.

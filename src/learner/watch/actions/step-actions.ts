@@ -13,7 +13,10 @@ export const view: Shortcut = {
   keys: ['v'],
   help: 'open the run in the viewer',
   plainHelp: 'print the failing run, or the standard run, round by round',
-  label: (state) => ((replayOf(shownFailure(state)) ?? harmBelowFailure(state)) !== undefined ? 'view' : undefined),
+  label(state) {
+    const hasFailingRun = replayOf(shownFailure(state)) !== undefined || harmBelowFailure(state) !== undefined;
+    return hasFailingRun ? 'view' : undefined;
+  },
   run: (session) => viewRun(session, () => runToView(session.state)),
 };
 

@@ -36,13 +36,13 @@ export const walkthroughShortcut: Shortcut = {
   isAvailable: (state) => state.lesson.walkthrough !== undefined || kindOf(stepOf(state)).hasApplications,
   label: (state) => (isRewarded(state) || isFailing(state) ? undefined : 'how it works'),
   run(session) {
-    // It ends on the task, also if it was opened from the step's opening.
+    // Closing the walkthrough shows the task, even if the step's opening was on the screen before.
     const show: Show = (page) => (page === undefined ? session.setHome(page) : session.show({ ...page, key: KEY }));
     show(firstPage(session.state, session, show));
   },
 };
 
-/** Below a task, it takes these keys from the run. */
+/** While a task is shown, these keys play its example instead of controlling the run. */
 export const exampleShortcut: Shortcut = {
   ...pageKey(['space'], 'play the example', (session) =>
     session.show(rowPage(currentExample(session.state)!, 0, (page) => session.show(page))),

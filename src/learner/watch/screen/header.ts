@@ -35,14 +35,12 @@ export function headerLines(state: WatchState, columns: number, compact: boolean
 
 /** A compact header has no room for the lesson and the file, so pages name them. */
 export function directionsBlock(state: WatchState, { compact }: Viewport): TextBlock {
-  const read = join(line('  Read the lesson  '), line(lessonPath(state), 'place'));
-  const edit = join(
-    line(state.lesson.walkthrough === undefined ? '  Then edit        ' : '  Edit '),
-    line(placeOf(state), 'place'),
-  );
+  if (!compact) return { priority: 'essential', lines: [] };
+  const place = line(placeOf(state), 'place');
   // A walkthrough's pages name the lesson, and its example needs the row.
-  const lines = state.lesson.walkthrough === undefined ? [read, edit] : [edit];
-  return { priority: 'essential', lines: compact ? lines : [] };
+  if (state.lesson.walkthrough !== undefined) return { priority: 'essential', lines: [join(line('  Edit '), place)] };
+  const read = join(line('  Read the lesson  '), line(lessonPath(state), 'place'));
+  return { priority: 'essential', lines: [read, join(line('  Then edit        '), place)] };
 }
 
 /**

@@ -41,7 +41,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (tests.isBusy === true && earlier?.tests.isBusy !== true) lines.push(line(BUSY_LINE));
   const hasLeftMilestone = kindOf(stepOf(state)).hasLevels && state.isPastMilestone === true && earlier?.isPastMilestone !== true;
   if (tests.outcome !== earlier?.tests.outcome || hasLeftMilestone) lines.push(...resultLines(state, columns));
-  addIfChanged((of) => walkthroughLines(currentExample(of) ?? { nodes: 0, rows: [] }));
+  addIfChanged(exampleLines);
   addIfChanged(brokenEarlierLines);
   addIfChanged((of) => (isPassing(of) ? problemSummaryLines(of) : allLines(problemsOf(of))));
   addIfChanged(faultLines);
@@ -70,6 +70,11 @@ function pageLines(page: Page, state: WatchState, columns: number): Line[] {
   const keys = [...menuOf(page.bindings ?? [], state), ...(page.isModal === true ? ['q back'] : [])];
   const text = blocks.flatMap((block) => ('lines' in block ? block.lines : []));
   return keys.length === 0 ? text : [...text, line(`Keys: ${keys.join(', ')}`)];
+}
+
+function exampleLines(state: WatchState): Line[] {
+  const example = currentExample(state);
+  return example === undefined ? [] : walkthroughLines(example);
 }
 
 function greeting(state: WatchState): Line[] {

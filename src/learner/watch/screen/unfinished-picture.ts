@@ -59,7 +59,8 @@ export function unfinishedPicture(state: WatchState, viewport: Viewport): Pictur
     if (closeUp !== undefined && rows > top.length + reserved + 1) top.push([]);
     return hasSpread && rows > top.length ? [...top, ...drawSpread(state, viewport, rows - top.length)] : top;
   };
-  const wantedRows = (closeUp?.wantedRows ?? 0) + (isFailing(state) || closeUp === undefined ? SPREAD_ROWS : 1);
+  const spreadRows = isFailing(state) || closeUp === undefined ? SPREAD_ROWS : 1;
+  const wantedRows = (closeUp?.wantedRows ?? 0) + spreadRows;
   return { priority: 'picture', minRows: 1, wantedRows, run: players?.standard && 'standard', draw };
 }
 
