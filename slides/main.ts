@@ -4,6 +4,7 @@ import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository } from 'virtual:course';
+import { parseActName } from '../src/classroom/live/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
 import { GossipPlayground } from './element/gossip-playground.ts';
 import { GossipReplicas } from './element/gossip-replicas.ts';
@@ -13,25 +14,24 @@ import { deckOf, pathIn } from './sections.ts';
 import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
 import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
+import { DemonstrationSlide } from './stage/demonstration-slide.ts';
 import { highlightListings } from './stage/highlights.ts';
-import { Invitation } from './stage/invitation.ts';
+import { KEYS, type KeyPress } from './stage/keys.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { playgrounds, runPlaygrounds } from './stage/playgrounds.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
-import { mendSpeakersPage, quietStart } from './stage/speaker-page.ts';
+import { mendSpeakersPage } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { RoomSlides } from './stage/room.ts';
 import { RoomLink } from './stage/room-link.ts';
-import { RoomPolls } from './stage/room-poll.ts';
+import { RoomDisplay } from './stage/room-display.ts';
+import { SpeakerRemote } from './stage/speaker-remote.ts';
 import { showBoardInSpeakerView } from './stage/speaker-board.ts';
 import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
 import { Windows } from './stage/windows.ts';
 
-const SPACE = 32;
-const ENTER = 13;
-const BACKSPACE = 8;
 const DIGIT_1 = 49;
 /** The keys of the answers a, b and c. */
 const ANSWERS = [65, 66, 67];
@@ -41,12 +41,15 @@ const path = pathIn(query);
 const onPaper = query.get('view') === 'print';
 /** One of the small copies in the speaker's window. */
 const isCopy = query.has('receiver');
+/** Of the speaker view's two frames, Reveal gives this parameter only to the current slide. */
+const isPreview = isCopy && query.has('postMessageEvents');
 const windows = new Windows(isCopy);
 const countdowns = new Map<Element, Countdown>();
 const tallies = new Map<Element, Tally>();
 const theme = new Theme();
-/** What may take a key before the deck does. */
-const roomControls: (RoomSlides | RoomPolls)[] = [];
+const remote = isPreview ? new SpeakerRemote((command) => windows.tellProjector(command)) : undefined;
+/** Returns whether the room or the projector's window took a key before this deck. */
+let intercept: (event: KeyPress) => boolean = () => false;
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
@@ -61,7 +64,7 @@ releaseClickedControls();
 if (run === undefined && !isCopy) hideControlsWhileIdle();
 
 const deck = new Reveal({
-  plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), ...(isCopy ? [quietStart] : []), Notes],
+  plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), ...(remote === undefined ? [] : [remote]), Notes],
   width: 1280,
   height: 720,
   margin: 0,
@@ -80,12 +83,12 @@ const deck = new Reveal({
   defaultTiming: 120 as unknown as null,
   // What is pressed in the speaker's page comes as the number of a key, and nothing else.
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
-    if (event.keyCode === SPACE && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
-    return !roomControls.some((control) => control.press(event));
+    if (event.keyCode === KEYS.space && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
+    return !intercept(event);
   },
 });
 
-deck.addKeyBinding({ keyCode: ENTER, key: 'Enter', description: 'Play or pause the simulation or countdown' }, () => {
+deck.addKeyBinding({ keyCode: KEYS.enter, key: 'Enter', description: 'Play or pause the simulation or countdown' }, () => {
   if (deck.isOverview()) return deck.toggleOverview(false);
   const playground = deck.getCurrentSlide().querySelector<GossipPlayground>('gossip-playground');
   if (currentSims().length > 0) playOrPause();
@@ -98,14 +101,15 @@ document.querySelector('.slides')!.addEventListener('click', ({ target }) => {
 ANSWERS.forEach((keyCode, answer) => {
   const key = 'abc'[answer]!;
   deck.addKeyBinding({ keyCode, key, description: `On a question: add a vote for ${key}` }, () => {
-    const tally = tallies.get(deck.getCurrentSlide());
+    const tally = shownTally();
     if (tally !== undefined && !deck.isPaused()) tally.raise(answer);
     else if (key === 'b') deck.togglePause();
   });
 });
 // A poll numbers its answers, as learners see them.
-for (const answer of ANSWERS.keys()) deck.addKeyBinding(DIGIT_1 + answer, () => tallies.get(deck.getCurrentSlide())?.raise(answer));
-deck.addKeyBinding({ keyCode: BACKSPACE, key: 'Backspace', description: 'On a question: undo the last vote' }, () => tallies.get(deck.getCurrentSlide())?.takeBack());
+for (const answer of ANSWERS.keys()) deck.addKeyBinding(DIGIT_1 + answer, () => shownTally()?.raise(answer));
+deck.addKeyBinding({ keyCode: KEYS.backspace, key: 'Backspace', description: 'On a question: undo the last vote' }, () => shownTally()?.takeBack());
+deck.registerKeyboardShortcut('R', 'Twice, on a poll: discard the votes, and ask again');
 deck.addKeyBinding({ keyCode: 77, key: 'M', description: 'Show more simulation controls' }, () => currentSims().forEach((sim) => sim.toggleAttribute('more')));
 deck.addKeyBinding({ keyCode: 84, key: 'T', description: 'Switch between the light and dark themes' }, () => theme.toggle());
 deck.on('ready', () => {
@@ -117,16 +121,15 @@ deck.on('ready', () => {
   addTallies();
   theme.onUse = (used) => windows.tellClock(used);
   if (!isCopy) mendSpeakersPage();
-  // Of the speaker view's two frames, Reveal gives this parameter only to the current slide.
-  if (isCopy && query.has('postMessageEvents')) showNextPress(deck);
-  if (!onPaper && (!isCopy || query.has('postMessageEvents'))) connectToRoom();
-  windows.join([...countdowns.values(), ...tallies.values(), theme]);
+  const room = connectToRoom();
+  for (const tally of tallies.values()) tally.onUse = (used) => windows.tellClock(used);
+  windows.join([...countdowns.values(), ...tallies.values(), theme, room]);
   if (!isCopy && !onPaper) runPlaygrounds(deck);
   enter();
 });
 deck.on('slidechanged', enter);
 deck.on('overviewhidden', updateCountdowns);
-deck.on('fragmentshown', finishComparison);
+if (!isCopy) deck.on('fragmentshown', finishComparison);
 deck.on('fragmentshown', (event) => {
   const { fragments } = event as Event & { fragments: Element[] };
   // A jump reveals several rows at once, and the speaker's copies show finished frames.
@@ -162,6 +165,7 @@ function sectionOf(slide: Slide): HTMLElement {
   // The slides are cut already. Reveal would cut again, at three hyphens in a block of code.
   section.setAttribute('data-separator', '(?!)');
   section.setAttribute('data-timing', String(minutes * 60));
+  section.dataset['section'] = slide.section;
   section.className = slide.classes === 'exercise' && !isExercise(slide, path) ? 'idea' : slide.classes;
   const template = document.createElement('script');
   template.type = 'text/template';
@@ -179,11 +183,31 @@ function nameLandmarks(): void {
   number.setAttribute('aria-label', 'Slide number');
 }
 
-function connectToRoom(): void {
+function connectToRoom(): RoomDisplay {
   const link = new RoomLink();
-  roomControls.push(new RoomSlides(deck, link, !isCopy), new RoomPolls(deck, link, tallies, !isCopy));
-  new Invitation(deck, link).start();
-  if (isCopy) showBoardInSpeakerView();
+  const send = (command: object): void => void link.findRoom().then(() => link.send(command));
+  const demonstrations = new Map<Element, DemonstrationSlide>();
+  for (const slide of deck.getSlides()) {
+    const act = parseActName(slide.querySelector<HTMLElement>('[data-room]')?.dataset['room']);
+    if (act !== undefined) demonstrations.set(slide, new DemonstrationSlide(slide, act, send));
+  }
+  for (const [slide, { tally }] of demonstrations) tallies.set(slide, tally);
+  const display = new RoomDisplay(deck, { tallies, demonstrations }, send);
+  if (remote !== undefined) {
+    intercept = (event) => remote.press(event, display.takesWords || (display.isDemonstrating && event.keyCode === KEYS.escape));
+    showNextPress(deck, display);
+    showBoardInSpeakerView();
+  } else if (!isCopy && !onPaper) {
+    const slides = new RoomSlides(deck, link, display, { tallies, demonstrations });
+    slides.onChange = () => windows.tellClock(display);
+    intercept = (event) => slides.press(event);
+    windows.onRemote = (command) => {
+      if ('slide' in command) deck.slide(command.slide, 0, command.fragment);
+      else if (!slides.press(command.press)) deck.triggerKey(command.press.keyCode);
+    };
+    void link.connect(slides);
+  }
+  return display;
 }
 
 function addCountdowns(): void {
@@ -197,11 +221,13 @@ function addCountdowns(): void {
 }
 
 function addTallies(): void {
-  for (const answers of document.querySelectorAll('.answers')) {
-    const tally = new Tally(answers);
-    tally.onUse = (used) => windows.tellClock(used);
-    tallies.set(answers.closest('.slides section')!, tally);
-  }
+  for (const answers of document.querySelectorAll('.answers')) tallies.set(answers.closest('.slides section')!, new Tally(answers));
+}
+
+/** A demonstration's slide shows its question only while a class is asked. */
+function shownTally(): Tally | undefined {
+  const slide = deck.getCurrentSlide();
+  return slide.querySelector('.answers') === null ? undefined : tallies.get(slide);
 }
 
 /** Two pictures beside each other go together. */

@@ -25,7 +25,7 @@ export function withQuestion(markdown: string, questions: Questions): string {
   if (question === undefined || question.answers.length === 0)
     return markdown.replace(PLACEHOLDER, '## What will happen?');
   const { text, answers, right, because } = question;
-  const [, before = '', asked = text] = SENTENCES.exec(text) ?? [];
+  const { before, asked } = splitQuestion(text);
   const items = answers.map(
     (answer, i) => `<li${'abc'[i] === right ? ' class="right"' : ''}>${escapeHtml(answer)}</li>`,
   );
@@ -38,6 +38,11 @@ export function withQuestion(markdown: string, questions: Questions): string {
   return markdown
     .replace(PLACEHOLDER, () => parts.join('\n\n'))
     .replace(/^(\*\*Say\.\*\* .*)$/m, (sayLine) => `${sayLine}\n\n**Answer.** ${right}) ${escapeHtml(because)}`);
+}
+
+export function splitQuestion(text: string): { before: string; asked: string } {
+  const [, before = '', asked = text] = SENTENCES.exec(text) ?? [];
+  return { before, asked };
 }
 
 function escapeHtml(text: string): string {

@@ -15,8 +15,8 @@ export function withKeys(text: string, isExercise: boolean): string {
 function keysOf(text: string): string | undefined {
   if (text.includes(' data-room='))
     return (
-      'Right arrow opens the poll, starts the demonstration, and steps through its replay. Without a class, ' +
-      'it plays a simulation instead. If the network fails midway, press Escape. Going back reopens a replay.'
+      'Right arrow opens the poll, reveals the votes, starts the demonstration, and steps through its replay. R ' +
+      'twice starts over. Without a class, or after Escape, the slide plays a simulation instead.'
     );
   if (text.includes('<gossip-decision')) return 'Right arrow shows the runs, and then marks the winner.';
   if (/<gossip-(walkthrough|replicas)/.test(text)) return 'Right arrow shows the next row. Left arrow goes back.';

@@ -3,7 +3,6 @@ import type { RevealApi } from 'reveal.js';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import type { View } from '../../src/classroom/live/projector-view.ts';
 import { ANONYMOUS } from '../../src/classroom/live/view-types.ts';
-import { RETRY_MS, type RoomLink } from './room-link.ts';
 
 /** A phone that scans the code at once has connected by then. */
 const ISOLATED_AFTER_MS = 45_000;
@@ -15,31 +14,24 @@ const NO_NETWORK = 'Other devices cannot reach this machine. Carry on: every ste
 
 export class Invitation {
   readonly #deck: RevealApi;
-  readonly #link: RoomLink;
+  readonly #hideName: (id: number) => void;
   readonly #names = el('p', { class: 'names' });
   /** The members in the order in which they appeared. */
   readonly #arrivals = new Set<number>();
   readonly #shown = new WeakMap<Element, string>();
   #invitedAt: number | undefined;
 
-  constructor(deck: RevealApi, link: RoomLink) {
+  constructor(deck: RevealApi, hideName: (id: number) => void) {
     this.#deck = deck;
-    this.#link = link;
+    this.#hideName = hideName;
   }
 
-  start(): void {
-    this.#link.onChange(() => this.#update());
-    this.#deck.on('slidechanged', () => this.#update());
-    setInterval(() => this.#update(), RETRY_MS);
-  }
-
-  #update(): void {
-    const { view, hasClass, qr = '' } = this.#link.state;
+  show(view: View | undefined, qr: string): void {
     const slide = this.#deck.getCurrentSlide();
     for (const { id } of view?.dots ?? []) this.#arrivals.add(id);
     const place = slide.querySelector('[data-invitation]');
     if (place !== null) this.#invite(place, view, qr);
-    if (slide.matches('.exercise')) this.#remind(slide, hasClass === true ? view : undefined);
+    if (slide.matches('.exercise')) this.#remind(slide, view?.dots.length === 0 ? undefined : view);
   }
 
   /** Redraws only on a change, so that a click is never lost. */
@@ -54,9 +46,9 @@ export class Invitation {
     if (this.#hasChanged(place, [view.code, qr]) || !place.hasChildNodes()) {
       const image = el('img', { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: 'QR code for phones' });
       place.replaceChildren(
-        el('p', {}, 'Then press ', el('code', {}, 'j'), ' to join the class, with this code:'),
+        el('p', {}, 'Then press ', el('code', {}, 'j'), '. No Node.js? Open ', el('code', {}, view.browser ?? '')),
+        el('p', {}, 'Either way, type this code:'),
         el('code', { class: 'code' }, view.code),
-        el('p', {}, 'No Node.js? Open ', el('code', {}, addressOf(view))),
         this.#names,
         el('figure', {}, image, el('figcaption', {}, 'Phones can vote')),
       );
@@ -75,7 +67,7 @@ export class Invitation {
     const buttons = members
       .filter(({ name }) => name !== ANONYMOUS)
       .map(({ id, name }) => {
-        const control = button(name, () => this.#link.send({ do: 'hide', id }));
+        const control = button(name, () => this.#hideName(id));
         control.title = 'Hide this name';
         return control;
       });
@@ -94,14 +86,10 @@ export class Invitation {
     const positions = view?.positions ?? [];
     const finished = positions.filter((position) => position >= step).length;
     const count = step > 0 && positions.length > 0 ? `${finished} of ${positions.length} finished` : '';
-    const ways = view?.code === undefined ? '' : `Join with j: ${view.code} or ${addressOf(view)}`;
+    const ways = view?.code === undefined ? '' : `Press j, or open ${view.browser}. The code is ${view.code}`;
     if (!this.#hasChanged(slide, [count, ways])) return;
     for (const old of slide.querySelectorAll('.finished, .latecomers')) old.remove();
     if (count !== '') slide.querySelector('.eyebrow')!.append(el('span', { class: 'finished' }, ` · ${count}`));
     if (ways !== '') slide.append(el('p', { class: 'latecomers' }, ways));
   }
-}
-
-function addressOf({ workshop = '' }: View): string {
-  return workshop.replace('http://', '');
 }

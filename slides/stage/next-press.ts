@@ -2,12 +2,12 @@ import type { RevealApi } from 'reveal.js';
 import { el, setText } from '../../src/canvas/draw/controls.ts';
 import { SHOWN, type GossipSim } from '../element/gossip-sim.ts';
 import { describeBeat } from '../model/beats.ts';
-import { ROOM_CHANGED } from './room-link.ts';
+import { ROOM_CHANGED, type RoomDisplay } from './room-display.ts';
 
 /** Tells the speaker what the clicker will do. Reveal's preview cannot, because a beat's fragments are invisible. */
-export function showNextPress(deck: RevealApi): void {
+export function showNextPress(deck: RevealApi, room: RoomDisplay): void {
   const line = el('p', { class: 'next-press', role: 'status' });
-  const update = (): void => setText(line, `Next press: ${nextPress(deck)}`);
+  const update = (): void => setText(line, `Next press: ${room.state.nextPress ?? nextPress(deck)}`);
   deck.getRevealElement()!.append(line);
   for (const event of ['slidechanged', 'fragmentshown', 'fragmenthidden']) deck.on(event, update);
   for (const event of [SHOWN, ROOM_CHANGED]) document.addEventListener(event, update);
@@ -22,8 +22,6 @@ function nextPress(deck: RevealApi): string {
     const title = slide.nextElementSibling?.querySelector('h1, h2')?.textContent;
     return title ? `go to “${title}”` : 'go to the next slide';
   }
-  if (slide.matches(':has(.unrevealed)')) return 'reveal the votes';
-  if (slide.matches('.live:not(:has(.beat.visible))')) return 'advance the demonstration';
   if (fragment.matches('.row')) return `show “${fragment.querySelector('p')?.textContent}”`;
   if (fragment.matches('[data-press]')) return fragment.getAttribute('data-press')!;
   if (fragment.matches('.pair')) return 'reveal the answer';

@@ -1,53 +1,70 @@
-import { el } from '../../src/canvas/draw/controls.ts';
-import type { DeckState } from '../../src/classroom/live/projector-view.ts';
+import type { DeckAnswer } from '../../src/classroom/live/projector-view.ts';
+import type { SlideState } from '../../src/classroom/live/slide-state.ts';
 
 declare const SERVED: boolean;
 
-/** Dispatched on the document after each change of the room's state. */
-export const ROOM_CHANGED = 'room-changed';
 export const RETRY_MS = 2_000;
+const REPEAT_MS = 300;
+const TIMEOUT_MS = 10_000;
+/** One request may time out on a busy machine although the room is fine. */
+const FAILURES_UNTIL_LOST = 2;
 
-/** The deck's connection to a room: a frame with the projector view, which is hidden outside a demonstration. */
+export interface RoomClient {
+  /** Undefined to only look at the room. */
+  slideState(): SlideState | undefined;
+  /** `answer` is undefined while no room answers. */
+  receive(answer: DeckAnswer | undefined, sent: SlideState | undefined): void;
+}
+
+/** The deck's connection to a room. It has one request in flight, so each answer belongs to a known slide state. */
 export class RoomLink {
-  frame: HTMLIFrameElement | undefined;
-  state: DeckState = {};
-  readonly #listeners: (() => void)[] = [];
-  /** An error page loads too, but never answers. */
-  #status: 'loading' | 'loaded' | 'answered' = 'loading';
+  #address = '';
+  #isChanged = false;
+  #wake = (): void => {};
 
   constructor() {
-    addEventListener('message', ({ source, data }: MessageEvent<DeckState>) => {
-      if (source !== this.frame?.contentWindow) return;
-      this.#status = 'answered';
-      this.state = data;
-      for (const listener of this.#listeners) listener();
-      document.dispatchEvent(new Event(ROOM_CHANGED));
-    });
-    setInterval(() => void this.#connect(), RETRY_MS);
-    void this.#connect();
     // Vite reloads the page once its server is back, which would reset the countdown when a room restarts in class.
-    import.meta.hot?.on('vite:ws:disconnect', () => this.frame && new Promise(() => {}));
+    import.meta.hot?.on('vite:ws:disconnect', () => (this.#address === '' ? undefined : new Promise(() => {})));
   }
 
-  onChange(listener: () => void): void {
-    this.#listeners.push(listener);
+  /** Repeats the slide's state for as long as the page is open. */
+  async connect(client: RoomClient): Promise<void> {
+    for (let failures = 0; ;) {
+      if (this.#address === '' || failures > 0) await this.findRoom();
+      this.#isChanged = false;
+      const sent = client.slideState();
+      const response = await this.send(sent === undefined ? { do: 'view' } : { do: 'slide', ...sent });
+      const answer = (await response?.json().catch(() => undefined)) as DeckAnswer | undefined;
+      failures = answer === undefined ? failures + 1 : 0;
+      if (answer !== undefined || failures === FAILURES_UNTIL_LOST) client.receive(answer, sent);
+      if (failures > 0 || !this.#isChanged) await this.#pause(failures < FAILURES_UNTIL_LOST ? REPEAT_MS : RETRY_MS);
+    }
   }
 
-  send(command: object): void {
-    this.frame?.contentWindow?.postMessage(command, '*');
+  /** Sends the slide's state at once. */
+  notify(): void {
+    this.#isChanged = true;
+    this.#wake();
   }
 
-  async #connect(): Promise<void> {
-    const src = new URLSearchParams(location.search).get('room') ?? (await askServer('/room'));
-    const isCurrent = this.frame?.getAttribute('src') === src && this.#status !== 'loaded';
-    if (!src.startsWith('http://') || isCurrent) return;
-    this.frame?.remove();
-    this.frame = el('iframe', { class: 'room', title: 'The class as a cluster', src, hidden: '' });
-    this.#status = 'loading';
-    this.frame.onload = () => {
-      if (this.#status === 'loading') this.#status = 'loaded';
-    };
-    document.body.append(this.frame);
+  /** Resolves to undefined if no room answers. */
+  async send(command: object): Promise<Response | undefined> {
+    if (this.#address === '') return undefined;
+    const request = { method: 'POST', body: JSON.stringify(command), signal: AbortSignal.timeout(TIMEOUT_MS) };
+    return fetch(this.#address, request).catch(() => undefined);
+  }
+
+  /** A room that restarts has the same address, so the last one is kept until there is another. */
+  async findRoom(): Promise<void> {
+    const page = new URLSearchParams(location.search).get('room') ?? (await askServer('/room'));
+    if (page.startsWith('http://')) this.#address = page.replace('/wall?', '/wall/do?');
+  }
+
+  #pause(milliseconds: number): Promise<void> {
+    return new Promise((resolve) => {
+      this.#wake = resolve;
+      setTimeout(resolve, milliseconds);
+    });
   }
 }
 

@@ -1,5 +1,3 @@
-import type { RevealApi } from 'reveal.js';
-
 const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<string, string>>])[] = [
   ['#current-slide iframe', { title: 'Current slide' }],
   ['#upcoming-slide iframe', { title: 'Next slide' }],
@@ -14,19 +12,6 @@ const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<s
 ];
 /** Where nothing counts yet: grey, and still to be read. */
 const STYLE = 'span.mute { opacity: 1 !important; color: #707070; }';
-
-/**
- * A Reveal plugin for the speaker view's preview, which reports each of its moves to the projector. It loads at the
- * start of the current slide, and reporting that would rewind the projector. So it reports nothing until it is ready.
- */
-export const quietStart = {
-  id: 'quiet-start',
-  init(deck: RevealApi): void {
-    const { postMessageEvents = false } = deck.getConfig();
-    deck.configure({ postMessageEvents: false });
-    deck.on('ready', () => deck.configure({ postMessageEvents }));
-  },
-};
 
 /**
  * Puts what a screen reader needs into the speaker's page, which Reveal writes: names, landmarks, headings.

@@ -1,34 +1,52 @@
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
-import type { SlidePollView } from '../../src/classroom/live/projector-view.ts';
+import type { PollView } from '../../src/classroom/live/projector-view.ts';
+import { canAsk, type Asked } from '../../src/classroom/live/slide-state.ts';
 import type { Shared } from './windows.ts';
 
 interface Votes {
-  /** The answer that each vote was for, in counting order. */
-  readonly raised: readonly number[];
+  /** The answer that each vote was for, in counting order. Until one is counted, the room's count holds. */
+  readonly raised?: readonly number[];
   /** The speaker has revealed a poll. */
   readonly isRevealed?: boolean;
+  /** The voters have seen the answer, so going back does not reopen the poll. */
+  readonly isSettled?: boolean;
   /** A version counter, so that a stale echo from the other window cannot overwrite newer votes. */
   readonly changes: number;
 }
 
+interface RoomStatus {
+  /** The room's current poll, which may be another slide's. */
+  readonly poll?: PollView | undefined;
+  readonly hasClass: boolean;
+  /** The run gives the answer away, so it closes the poll too. */
+  readonly isRunning: boolean;
+  readonly hint?: string | undefined;
+}
+
 /** Counts the raised hands and a room's votes for each answer. The counts stay visible while the simulation runs. */
 export class Tally implements Shared {
-  readonly question: { readonly text: string; readonly answers: readonly string[] };
+  readonly question: Asked;
+  /** The index of the answer that the slide declares correct. A demonstration has none before it has run. */
+  readonly right: number | undefined;
   readonly #list: Element;
   readonly #status = el('p', { class: 'eyebrow voted' });
   readonly #counts: readonly HTMLElement[];
-  /** The room's votes, by answer. Undefined without a poll. */
-  #polled: readonly number[] | undefined;
-  #votes: Votes = { raised: [], changes: 0 };
-  #hasRunBegun = false;
+  /** The last state of this question's poll in the room. */
+  #poll: PollView | undefined;
+  #room: RoomStatus = { hasClass: false, isRunning: false };
+  #votes: Votes = { changes: 0 };
   /** Called when a vote is added or undone in this window. */
   onUse: (tally: Tally) => void = () => {};
 
   /** Turns each item of the slide's answer list into a button. */
   constructor(answers: Element) {
     const textOf = (element: Element): string => element.textContent.trim();
-    const asked = answers.closest('section')!.querySelectorAll('.before, h2');
-    this.question = { text: [...asked].map(textOf).join(' '), answers: [...answers.children].map(textOf) };
+    const asked = answers.closest('section, .demonstration')!.querySelectorAll('.before, h2');
+    const right = [...answers.children].findIndex((answer) => answer.matches('.right'));
+    // `isPoll` checks that there are three.
+    const labels = [...answers.children].map(textOf) as [string, string, string];
+    this.question = { text: [...asked].map(textOf).join(' '), answers: labels };
+    this.right = right < 0 ? undefined : right;
     this.#list = answers;
     this.#counts = [...answers.children].map((answer, i) => {
       const count = el('b');
@@ -51,27 +69,33 @@ export class Tally implements Shared {
     this.#draw();
   }
 
+  /** By answer. Undefined if none were counted here, so that a reloaded deck does not erase the room's. */
+  get countedHands(): number[] | undefined {
+    return this.#votes.raised && this.#hands;
+  }
+
   get isPoll(): boolean {
-    return this.#polled !== undefined;
+    return canAsk(this.question) && (this.#room.hasClass || hasVotes(this.#poll));
   }
 
   get isRevealed(): boolean {
-    return this.#hasRunBegun || this.#votes.isRevealed === true;
+    return this.#room.isRunning || this.#votes.isRevealed === true || this.#isSettled;
   }
 
-  get hasHiddenVotes(): boolean {
-    return this.isPoll && !this.isRevealed && this.#totals().some((count) => count > 0);
+  get canReopen(): boolean {
+    return this.isPoll && this.#votes.isRevealed === true && !this.#isSettled;
   }
 
-  showPoll({ counts }: SlidePollView): void {
+  get hasVotes(): boolean {
+    return this.#totals().some((count) => count > 0);
+  }
+
+  showRoom(room: RoomStatus): void {
+    const { poll } = room;
     // A room that has restarted knows none of the votes that were revealed.
-    if (!this.isRevealed || counts.some((count) => count > 0)) this.#polled = counts;
-    this.#draw();
-  }
-
-  /** The room has closed, so the slide is back to raised hands. */
-  losePoll(): void {
-    if (!this.isRevealed) this.#polled = undefined;
+    const isForgotten = this.isRevealed && hasVotes(this.#poll) && !hasVotes(poll);
+    if (poll?.text === this.question.text) this.#poll = isForgotten ? { ...this.#poll!, right: poll.right } : poll;
+    this.#room = room;
     this.#draw();
   }
 
@@ -79,10 +103,14 @@ export class Tally implements Shared {
     this.#change({ isRevealed });
   }
 
-  /** The run gives the answer away, so it closes the poll too. */
-  followRun(hasBegun: boolean): void {
-    this.#hasRunBegun = hasBegun;
-    this.#draw();
+  /** The slide has marked its answer. */
+  settle(): void {
+    if (this.hasVotes && this.#votes.isSettled !== true) this.#change({ isSettled: true });
+  }
+
+  reset(): void {
+    this.#poll = undefined;
+    this.#change({ raised: [], isRevealed: false, isSettled: false });
   }
 
   givesWayTo(): boolean {
@@ -91,40 +119,55 @@ export class Tally implements Shared {
 
   /** Adds a vote. */
   raise(answer: number): void {
-    if (answer < this.#counts.length) this.#change({ raised: [...this.#votes.raised, answer] });
+    if (answer < this.#counts.length) this.#change({ raised: [...this.#raised, answer] });
   }
 
   /** Undoes the last vote. */
   takeBack(): void {
-    this.#change({ raised: this.#votes.raised.slice(0, -1) });
+    this.#change({ raised: this.#raised.slice(0, -1) });
+  }
+
+  get #isSettled(): boolean {
+    return this.#votes.isSettled === true || (this.#poll?.right !== undefined && hasVotes(this.#poll));
+  }
+
+  get #raised(): readonly number[] {
+    const kept = this.#poll?.hands.flatMap((count, answer) => new Array<number>(count).fill(answer));
+    return this.#votes.raised ?? kept ?? [];
+  }
+
+  get #hands(): number[] {
+    return this.#counts.map((_, i) => this.#raised.filter((each) => each === i).length);
   }
 
   #totals(): number[] {
-    const { raised } = this.#votes;
-    return this.#counts.map((_, i) => raised.filter((each) => each === i).length + (this.#polled?.[i] ?? 0));
+    return this.#hands.map((count, i) => count + (this.#poll?.counts[i] ?? 0));
   }
 
   #draw(): void {
+    const { isPoll } = this;
     const totals = this.#totals();
-    const isHidden = this.isPoll && !this.isRevealed;
+    const isHidden = isPoll && !this.isRevealed;
     const max = isHidden ? 0 : Math.max(...totals);
     this.#counts.forEach((count, i) => {
       setText(count, max === 0 ? '' : String(totals[i]));
       count.parentElement!.style.setProperty('--share', String(max === 0 ? 0 : totals[i]! / max));
+      if (this.right === undefined) count.closest('li')!.classList.toggle('right', i === this.#poll?.right);
     });
     const voted = `Votes: ${totals.reduce((sum, count) => sum + count, 0)}`;
-    setText(
-      this.#status,
-      isHidden ? `Press 1, 2 or 3 in watch mode, tap an answer, or raise your hand. ${voted}` : voted,
-    );
-    this.#list.classList.toggle('polled', this.isPoll);
-    this.#list.classList.toggle('unrevealed', this.hasHiddenVotes);
-    if (!this.isPoll) this.#status.remove();
-    else if (!this.#status.isConnected) this.#list.after(this.#status);
+    const invitation = `Press 1, 2 or 3 in watch mode, tap an answer, or raise your hand. ${voted}`;
+    setText(this.#status, this.#room.hint ?? (isHidden ? invitation : voted));
+    this.#list.classList.toggle('polled', isPoll);
+    if (!isPoll) this.#status.remove();
+    else if (this.#status.parentElement === null) this.#list.after(this.#status);
   }
 
   #change(changes: Partial<Votes>): void {
     this.adopt({ ...this.#votes, ...changes, changes: this.#votes.changes + 1 });
     this.onUse(this);
   }
+}
+
+function hasVotes(poll: PollView | undefined): boolean {
+  return poll?.counts.some((count) => count > 0) === true;
 }

@@ -3,6 +3,7 @@ import type { Playhead } from '../../src/canvas/model/playhead.ts';
 import type { RunState } from '../../src/canvas/model/run-state.ts';
 import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
 import { playgrounds } from './playgrounds.ts';
+import type { RemoteCommand } from './speaker-remote.ts';
 
 /** What the windows of one deck tell each other. */
 type Word =
@@ -16,6 +17,7 @@ type Word =
   /** Actions go only to the projector, and states come only from it. */
   | { readonly rumor: 'action'; readonly playground: number; readonly action: Action }
   | { readonly rumor: 'cluster'; readonly playground: number; readonly state: PlaygroundState }
+  | { readonly rumor: 'remote'; readonly command: RemoteCommand }
   | { readonly rumor: 'clock'; readonly clock: number; readonly state: unknown };
 
 /** All runs that somebody has used, by their picture, and all clocks. */
@@ -43,6 +45,8 @@ const HELLO_AGAIN = 2000;
  * for two pages from the disk have no origin in common.
  */
 export class Windows {
+  /** Called in the projector's window for what a person did in the speaker view. */
+  onRemote: (command: RemoteCommand) => void = () => {};
   /** Where the wall is, seen from a speaker's window. */
   readonly #wall: Window | undefined;
   readonly #listeners = new Set<Window>();
@@ -78,6 +82,10 @@ export class Windows {
     this.#tell({ rumor: 'clock', clock: this.#clocks.indexOf(shared), state: shared.state });
   }
 
+  tellProjector(command: RemoteCommand): void {
+    this.#tell({ rumor: 'remote', command });
+  }
+
   #hear(word: Word, from: Window): void {
     switch (word.rumor) {
       case 'hello':
@@ -97,6 +105,8 @@ export class Windows {
         return playgrounds()[word.playground]?.act(word.action);
       case 'cluster':
         return playgrounds()[word.playground]?.view.show(word.state);
+      case 'remote':
+        return this.onRemote(word.command);
       case 'clock':
         this.#clocks[word.clock]?.adopt(word.state as never);
         return this.#passOn(word);

@@ -285,6 +285,27 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await expectSamePlace(await openSpeakerView(page));
   });
 
+  test('a late state in the speaker view never moves the projector, but a slide picked there does', async () => {
+    const page = await open('Gossip is eventually consistent');
+    const preview = await openSpeakerView(page);
+    const presses = (where: Page | Frame) => where.locator('section.present .fragment.visible').count();
+    const slideOf = () => page.evaluate(() => Number(location.hash.split('/')[1]));
+    await preview.waitForSelector('.next-press');
+    for (let press = 0; press < 3; press++) await page.keyboard.press('PageDown');
+    await expect.poll(() => presses(preview)).toBe(3);
+    const slide = await slideOf();
+
+    // A busy speaker view passes on the state of the first press only now.
+    const late = JSON.stringify({ method: 'setState', args: [{ indexh: slide, indexv: 0, indexf: 0 }] });
+    await preview.evaluate((message) => postMessage(message, '*'), late);
+    await expect.poll(() => presses(preview)).toBe(1);
+    await preview.page().keyboard.press('PageDown');
+    for (const where of [page, preview]) await expect.poll(() => presses(where)).toBe(4);
+
+    for (const key of ['o', 'ArrowRight', 'Enter']) await preview.page().keyboard.press(key);
+    await expect.poll(slideOf).toBe(slide + 1);
+  });
+
   test('on a phone, a swipe plays a run, and turning the phone keeps the diagrams', async () => {
     const page = await open(FANOUT, { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
     const session = await page.context().newCDPSession(page);

@@ -69,7 +69,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
     open(pageUrl.replace('/workshop', '/')),
   ]);
   await phone.fill('#name', 'Phil');
-  await phone.click('form button');
+  await phone.click('#enter button');
   await learner.locator('#room', { hasText: 'Your code is never shared' }).waitFor();
   await learner.evaluate((items) => void Object.assign(localStorage, items), solved(9, 10));
   await learner.fill('#room input', 'Bea');
@@ -172,11 +172,12 @@ async function teach(...args: string[]) {
   }
   const openSpeakerView = async () =>
     (await Promise.all([deck.context().waitForEvent('page'), deck.keyboard.press('s')]))[0];
-  return { browser, deck, goTo, openSpeakerView, output };
+  return { room, browser, deck, goTo, openSpeakerView, printed: () => output };
 }
 
 test('the deck invites a phone, which has one vote in any number of tabs, and hides the tally', async () => {
-  const { browser, deck, goTo, openSpeakerView, output } = await teach('--host', '127.0.0.1');
+  const { room, browser, deck, goTo, openSpeakerView, printed } = await teach('--host', '127.0.0.1');
+  const output = printed();
   await goTo(':has([data-invitation])');
   const invitation = deck.locator('[data-invitation]');
   await invitation.getByText(/Join with: node rumor room (.+)/.exec(output)![1]!).waitFor();
@@ -184,9 +185,16 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   const device = await browser.newContext();
   const tabs = [await device.newPage(), await device.newPage()] as const;
   const address = /edition.*: (\S+)/.exec(output)![1]!.replace('/workshop', '/');
-  await tabs[0].goto(address);
+  await tabs[0].goto(`http://${await invitation.locator('p code').last().textContent()}`);
+  const code = (await invitation.locator('.code').textContent())!;
+  await tabs[0].locator('#code').fill(`${code}x`);
+  await tabs[0].keyboard.press('Enter');
+  await tabs[0].getByText('That code is wrong').waitFor();
+  expect(await tabs[0].isVisible('#name')).toBe(false);
+  await tabs[0].locator('#code').fill(code.toUpperCase().replaceAll('-', ''));
+  await tabs[0].keyboard.press('Enter');
   await tabs[0].fill('#name', '<i>Phil');
-  await tabs[0].click('form button');
+  await tabs[0].click('#enter button');
   await deck.getByRole('button', { name: '<i>Phil' }).waitFor();
   await tabs[1].goto(address);
   await tabs[1].click('#help');
@@ -194,7 +202,14 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await speaker.frameLocator('#board').getByText('1 asked for help').waitFor();
   expect(deck.frames().filter((frame) => frame.url().includes('/board'))).toEqual([]);
 
+  // The second half of a double press must not give the answer away, and a poll must not outlive its slide.
+  await goTo('.demo');
+  await deck.locator('section.present.live').waitFor();
+  for (let press = 0; press < 2; press++) await deck.keyboard.press('PageDown');
+  await deck.getByText('No votes have arrived yet').waitFor();
+  await tabs[0].locator('.poll', { hasText: 'average node' }).waitFor();
   await goTo('.guess');
+  await tabs[0].locator('.poll', { hasText: (await deck.textContent('section.present h2'))! }).waitFor();
   await tabs[0].locator('.poll button').nth(0).click();
   await tabs[1].locator('.poll button').nth(1).click();
   await tabs[0].locator('.poll button:nth-of-type(2)[aria-pressed=true]').waitFor();
@@ -209,6 +224,20 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await deck.keyboard.press('PageUp');
   await tabs[0].locator('.poll').waitFor();
   expect(await counts()).toEqual(['', '', '']);
+
+  for (let press = 0; press < 3; press++) await deck.keyboard.press('PageDown');
+  await tabs[0].getByText(/was right|the answer is/).waitFor();
+  await deck.keyboard.press('PageUp');
+  await deck.locator('section.present [data-moment=waiting]').waitFor({ state: 'attached' });
+  await deck.keyboard.press('PageUp');
+  await deck.locator('section.present:not(.guess)').waitFor();
+  await goTo('.guess');
+  expect(await counts()).toEqual(['0', '1', '1']);
+  for (let press = 0; press < 2; press++) await speaker.keyboard.press('r');
+  await tabs[0].locator('.poll').waitFor();
+
+  room.kill('SIGTERM');
+  await expect.poll(printed).toMatch(/ 1 {2}.*\n +1 {2}.*\n[^]*peer selection +26 +\d+\n[^]*Saved as/);
 });
 
 test("the deck's clicker runs a demonstration, also from the speaker view, and can go back to it", async () => {
@@ -216,29 +245,38 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
   await goTo('.exercise');
   await deck.locator('.finished', { hasText: '4 of 4 finished' }).waitFor();
   await goTo('.demo');
-  const room = deck.frameLocator('iframe.room');
-  await room.locator('.name', { hasText: 'Dmitri' }).waitFor({ state: 'attached' });
+  await deck.locator('section.present.live').waitFor();
   const speaker = await openSpeakerView();
+  const preview = speaker.frameLocator('#current-slide iframe');
+  const room = deck.locator('.demonstration');
 
   await deck.keyboard.press('PageDown');
-  await speaker.frameLocator('#current-slide iframe').locator('iframe.room').waitFor();
-  await room.locator('#words').waitFor();
-  await deck.keyboard.press('o');
-  await expect.poll(() => room.locator('#words').inputValue()).toBe('O');
-  await deck.keyboard.type('h, boots.');
-  expect(await room.locator('#words').inputValue()).toBe('Oh, boots.');
-  await deck.keyboard.press('Enter');
+  await preview.locator('.voted', { hasText: 'Votes: 4' }).waitFor();
+  await deck.keyboard.type('oh, boots.');
+  await expect.poll(() => preview.locator('.demonstration input').inputValue()).toBe('Oh, boots.');
   await speaker.keyboard.press('PageDown');
-  const next = room.locator('#next');
-  await next.getByText('Replay').waitFor();
-  for (let text = await next.textContent(); text !== '→ Finish'; text = await next.textContent()) {
-    await deck.keyboard.press('PageDown');
-    await expect.poll(() => next.textContent()).not.toBe(text);
-  }
-  await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
+  await room.locator('.answers b', { hasText: /\d/ }).first().waitFor();
   await speaker.keyboard.press('PageDown');
+  await room.locator('.name', { hasText: 'Dmitri' }).waitFor();
+  // Neither the overview, nor another window, nor a reload ends the run.
+  for (const key of ['o', 'ArrowRight', 'ArrowLeft', 'o']) await deck.keyboard.press(key, { delay: 400 });
+  const other = await deck.context().browser()!.newPage();
+  await Promise.all([
+    other.waitForRequest((each) => each.postData()?.includes('"slide"') === true),
+    other.goto(new URL('/', deck.url()).href),
+  ]);
+  await other.close();
+  await deck.reload();
+  await room.getByText('→ Replay').waitFor();
+  await room.locator('.right', { hasText: 'three times or more' }).waitFor();
+  await deck.keyboard.press('PageDown');
+  const frames = Number((await room.getByText('Replay: 1 of').textContent())!.split(' ').at(-1));
+  // These presses come faster than the room answers.
+  await deck.evaluate((presses) => {
+    for (let i = 0; i < presses; i++) postMessage(JSON.stringify({ method: 'triggerKey', args: [34] }), '*');
+  }, frames);
   await deck.locator('section.present h2', { hasText: 'Break' }).waitFor();
   await speaker.frameLocator('#current-slide iframe').locator('section.present h2', { hasText: 'Break' }).waitFor();
   await deck.keyboard.press('PageUp');
-  await room.locator('#say', { hasText: 'told nobody new' }).waitFor();
+  await room.locator('.caption', { hasText: 'told nobody new' }).waitFor();
 });

@@ -38,7 +38,7 @@ export function setUpRoom(openLesson: () => Lesson | undefined): void {
   pollSeat(`${SEAT_PATH}${location.search}`, request, show);
 }
 
-/** Before the learner joins, the request holds nothing about them, and only shows whether the room is there. */
+/** Before the learner joins, the request holds nothing about them, and only checks the ticket. */
 function request(): SeatRequest {
   const { seat, badge } = device;
   if (badge.name === '') return { seat: '', badge };
@@ -67,10 +67,10 @@ function show(answer: SeatAnswer): void {
   failures = answer === 'unreachable' ? failures + 1 : 0;
   if (answer === 'unreachable') {
     if (failures >= FAILURES_UNTIL_LOST) render('No room', lostNotice);
-  } else if (name === '' && location.search !== '') {
-    render('Join', joinForm);
   } else if (answer === 'refused') {
-    render('Class', () => [el('p', {}, 'To join the class, open the address that the projector shows now.')]);
+    render('Class', () => [el('p', {}, 'To join the class, ', el('a', { href: '/' }, 'enter its code'), '.')]);
+  } else if (name === '') {
+    render('Join', joinForm);
   } else {
     setHelp(help && answer.isHelpCleared !== true);
     render(name, membership, true);

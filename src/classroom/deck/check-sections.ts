@@ -1,7 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type * as Sections from '../../../slides/sections.ts';
 import { readText } from '../../course/content/material.ts';
 import { withoutFences } from '../../course/content/without-fences.js';
 import { plainName } from '../../course/source/misnamed-steps.ts';
@@ -9,14 +8,21 @@ import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { encodingOf } from '../../platform/fs/text-encoding.ts';
 import { checkSources } from './check-sources.ts';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
+import { minutesOf, PATHS, slidesOf, type Path, type Slide } from './slide-format.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 
 const FILE = 'slides/sections.ts';
 const EXAMPLE = "each entry must look like { name: 'push' }, followed by one comma";
 
+/** Instructors bring their sections.ts from older releases, so this is only what it has always exported. */
+interface Sections {
+  readonly SECTIONS: readonly { readonly name: string }[];
+  readonly deckOf: (path: Path, texts: Readonly<Record<string, string>>) => Slide[];
+}
+
 /** Loads the list of sections. Instructors edit it by hand, and nothing checks its types before it runs. */
-async function loadSections(root: string): Promise<typeof Sections> {
-  const loaded: typeof Sections = await import(pathToFileURL(join(root, FILE)).href).catch((error: Error) => {
+async function loadSections(root: string): Promise<Sections> {
+  const loaded: Sections = await import(pathToFileURL(join(root, FILE)).href).catch((error: Error) => {
     throw error instanceof ReferenceError || error instanceof TypeError
       ? new DeckError(`${FILE}: ${error.message}; ${EXAMPLE}`)
       : error;
@@ -44,10 +50,8 @@ export async function checkSections(root: string, warn: Warn = print): Promise<v
   await checkSources(root, warn);
   const texts = readSections(root, warn);
   warnAboutMisplacedSections(root, warn);
-  // Import these only after the sources have passed their checks. Instructors bring their sections.ts from older
-  // versions, so use only what it has always exported.
+  // Load it only after the sources have passed their checks.
   const { deckOf, SECTIONS } = await loadSections(root);
-  const { minutesOf, PATHS, slidesOf } = await import('../../../slides/slides.ts');
   for (const { name } of SECTIONS) {
     if (!(name in texts) && name.endsWith('.md')) {
       throw new DeckError(`slides/sections.ts lists ${name}: remove the .md extension`);

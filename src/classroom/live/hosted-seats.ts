@@ -14,6 +14,7 @@ import type { SeatView } from './hosted-client.ts';
 import { RUMOR_KEY } from './notice.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
 import { countPeers } from './member-messages.ts';
+import { hasTicket } from './session.ts';
 import { simulateLaptop, type SimulatedLaptop } from './simulated-class.ts';
 import type { Transports } from './transports.ts';
 import type { Route } from './web-server.ts';
@@ -26,6 +27,7 @@ const FREE_AFTER_MS = 10 * 60_000;
 const SWEEP_INTERVAL_MS = 500;
 /** Above every ID that `drawFirst` returns. */
 const FIRST_ID = 2 ** 31;
+const NOT_JOINED: SeatView = { others: 0, suspect: 0, dead: 0, isWallGone: false };
 
 export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds' | 'clock'> {
   readonly ticket: string;
@@ -84,7 +86,7 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
         seat.member?.participant.updateBadge({ help: false, steps: '', laterSteps: '', ...badge });
       seat.badge = badge;
     }
-    if (seat?.member === undefined) return { others: 0, suspect: 0, dead: 0, isWallGone: false };
+    if (seat?.member === undefined) return NOT_JOINED;
     const { participant } = seat.member;
     const news = participant.news();
     const { version = 0 } = participant.node.read(RUMOR_KEY) ?? {};
@@ -113,7 +115,10 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
       const fields = parseFields(text);
       const { seat, progress } = fields;
       const badge = parseBadge(fields.badge);
-      if (!query.has(ticket) || typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
+      if (!hasTicket(query, ticket)) return false;
+      // A page checks its ticket before it asks for a name.
+      if (seat === '') return { status: 200, json: NOT_JOINED };
+      if (typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
       if (!allows(seat)) return { status: 429 };
       const report = { learner: seat, name: badge.name, help: badge.help === true };
       if (progress) board.receive({ ...report, status: parseStatus((progress as { status?: unknown }).status) });

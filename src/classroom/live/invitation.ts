@@ -8,6 +8,9 @@ export const HTTP_PORT_OFFSET = 1;
 
 const COMMAND = 'node rumor room';
 const ADDRESS = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
+const IPV4_ADDRESS = /(?<![\w.])(\d+(?:\.\d+){3}(?::\d+)?)(?!\.?\d)/;
+/** A host name follows our command, a label or a scheme, or else comes first. */
+const NAMED_ADDRESS = /^(?:.*node rumor room|.*:\s)?\s*(?:https?:\/\/)?([\w.-]+(?::\d+)?)(?=[\s/])/i;
 const GENERATED_SECRET = /^([a-z\d]{4})[- ]?([a-z\d]{4})[- ]?([a-z\d]{4})$/;
 
 /** What learners type to join. It is the arguments of `room`, so that every release can use it. */
@@ -26,13 +29,34 @@ export function parseAddress(address: string): { host: string; port: number } | 
   return isValid ? { host, port: Number(port) } : undefined;
 }
 
-/** Reads a code or a whole command. The secret comes as it was typed, and then with Caps Lock and dashes put right. */
-export function parseJoinCode(text: string): { address: string; secrets: string[] } | undefined {
-  const [, address = '', argument = ''] = /^(\S+)\s+(.+)$/.exec(text.replace(COMMAND, '').trim()) ?? [];
-  if (parseAddress(address) === undefined) return undefined;
+export interface JoinCode {
+  /** Where the room may be, the likeliest first. A typed port may be that of the room, or of its pages. */
+  readonly addresses: readonly string[];
+  /** For a room that cannot be asked: the secret as it was typed, and then with Caps Lock and hyphens put right. */
+  readonly secrets: readonly string[];
+}
+
+/** Reads a code, also within a command, a URL or a sentence. Returns undefined without an address and further text. */
+export function parseJoinCode(text: string): JoinCode | undefined {
+  const found = IPV4_ADDRESS.exec(text) ?? NAMED_ADDRESS.exec(text);
+  const address = parseAddress(found?.[1] ?? '');
+  if (found === null || address === undefined) return undefined;
+  const after = text.slice(found.index + found[0].length).replace(/^\/?\s*/, '');
+  const argument =
+    after.trim() ||
+    text
+      .slice(0, found.index)
+      .replace(COMMAND, '')
+      .replace(/https?:\/\/$/i, '')
+      .trim();
+  if (argument === '') return undefined;
   const typed = argument.replace(/^(["'])(.*)\1$/, '$2').replaceAll(`'"'"'`, "'");
   const corrected = GENERATED_SECRET.exec(typed.toLowerCase())?.slice(1).join('-') ?? typed;
-  return { address, secrets: [...new Set([typed, corrected])] };
+  const { host, port } = address;
+  const ports = port === PORT || port === 1 ? [port] : [port, port - HTTP_PORT_OFFSET];
+  if (port === PORT + HTTP_PORT_OFFSET) ports.reverse();
+  const addresses = ports.map((each) => (each === PORT ? host : `${host}:${each}`));
+  return { addresses, secrets: [...new Set([typed, corrected])] };
 }
 
 /** Warns about anything that may keep learners from joining. The projector shows the first address. */

@@ -6,6 +6,10 @@ import type { NodeId } from '../../gossip/types.ts';
 import { Want } from '../../host/watchdog/cpu-starvation.ts';
 import { addressesOf, isHere } from '../../wire/own-addresses.ts';
 import { openRelay } from '../../wire/relay.ts';
+import { builtEdition } from '../browser/edition.ts';
+import { joinRoute } from './admission.ts';
+import { JOIN_PATH } from './join-client.ts';
+import { Summary } from './summary.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
 import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
 import { buildPages } from './pages.ts';
@@ -25,6 +29,8 @@ import { serveBoard } from './board/server.ts';
 
 /** If learners cannot connect, the instructor may switch to a hotspot, and the invitation must show the new address. */
 const ADDRESS_POLL_INTERVAL_MS = 2_000;
+/** A crash loses at most this much of the summary. */
+const SUMMARY_INTERVAL_MS = 2_000;
 
 export interface RoomOptions {
   readonly host: string;
@@ -43,6 +49,7 @@ export interface Room {
   readonly boardPage: string;
   /** Warnings about the invitation, for the instructor. */
   readonly advice: () => readonly string[];
+  summarize(): Pick<Summary, 'text' | 'file'>;
   close(): Promise<void>;
 }
 
@@ -65,13 +72,14 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const invitations = (): Invitation => {
       if (!open) return {};
       const [address = ''] = ownAddresses;
-      const phone = `http://${address.replace(/\d+$/, String(relay.port + HTTP_PORT_OFFSET))}/?${ticket}`;
+      const browser = address.replace(/\d+$/, String(relay.port + HTTP_PORT_OFFSET));
       const unreached = hasNetwork ? 'waiting' : 'no network';
       return {
         code: joinCode(address, secret),
         join: joinCommand(address, secret),
-        phone,
-        workshop: phone.replace('/?', '/workshop?'),
+        browser,
+        phone: `http://${browser}/?${ticket}`,
+        workshop: `http://${browser}/workshop?${ticket}`,
         reach: isReached ? 'reached' : unreached,
       };
     };
@@ -101,8 +109,14 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const seeds = [transports.transport.address.replace('0.0.0.0', '127.0.0.1')];
     const transportsFor = (id: NodeId): Promise<Transports> =>
       openTransports({ host, port: 0 }, relayAddress, String(id));
-    // Supersedes any question or fault that learners still hold from before a restart.
-    projector.act(undefined);
+    const summary = new Summary({ root: ROOT, room: projectorId, kind: alone > 0 ? 'rehearsal' : 'class' });
+    const updateSummary = (): void => {
+      const { polls, members } = projector.results();
+      summary.recordResults(polls, members);
+      summary.save();
+    };
+    const summaryTimer = setInterval(updateSummary, SUMMARY_INTERVAL_MS);
+    closers.push(async () => clearInterval(summaryTimer));
     const phones = openSeats({
       code,
       secret,
@@ -117,7 +131,8 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const gateway = openGateway({ secret, ticket, seeds, node, openTransports: transportsFor });
     closers.push(() => gateway.close());
     const routes = {
-      ...projectorRoutes(projector, key),
+      ...projectorRoutes(projector, key, (slide) => summary.recordSlide(slide)),
+      [JOIN_PATH]: joinRoute(secret, () => builtEdition() !== undefined),
       [SEAT_PATH]: (query: URLSearchParams) => (query.has('seat') ? gateway.route : phones.route),
       [REPORT_PATH]: reportRoute(board, secret),
     };
@@ -150,6 +165,11 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       advice,
       boardPage: boardServer.url,
       page,
+      summarize() {
+        summary.stopClock();
+        updateSummary();
+        return summary;
+      },
       close,
     };
   } catch (error) {

@@ -28,7 +28,8 @@ export async function buildPages(): Promise<ReadonlyMap<string, Page>> {
   return new Map([
     ['/wall', html('projector.html')],
     ['/wall.js', script(projectorScript)],
-    ['/scene.css', { type: 'text/css', text: readFileSync(join(ROOT, 'src/canvas/draw/scene.css'), 'utf8') }],
+    ['/scene.css', styleSheet(join(ROOT, 'src/canvas/draw/scene.css'))],
+    ['/class-picture.css', styleSheet(join(PAGE_FOLDER, 'class-picture.css'))],
     ['/', html('phone.html')],
     ['/workshop', BROWSER_EDITION],
     ['/phone.js', script(phoneScript)],
@@ -46,6 +47,10 @@ export async function buildBoardPages(): Promise<ReadonlyMap<string, Page>> {
 
 function html(name: string): Page {
   return { type: 'text/html; charset=utf-8', text: readFileSync(join(PAGE_FOLDER, name), 'utf8') };
+}
+
+function styleSheet(file: string): Page {
+  return { type: 'text/css', text: readFileSync(file, 'utf8') };
 }
 
 function script(text: string): Page {

@@ -11,6 +11,7 @@ import { machineClock } from '../../wire/transport.ts';
 import { openWorld, ROOM, type WiredWorld } from '../../wire/world.ts';
 import { parseFields } from './badge.ts';
 import { MAX_SEATS, SEAT_KEY, seatId, type SeatsOptions } from './hosted-seats.ts';
+import { hasTicket } from './session.ts';
 import { KNOBS, LABEL } from './start-participant.ts';
 import type { Route } from './web-server.ts';
 
@@ -37,7 +38,7 @@ export function openGateway({ secret, ticket, seeds, node, openTransports }: Gat
 
   function idIn(query: URLSearchParams): NodeId | undefined {
     const key = query.get('seat') ?? '';
-    return query.has(ticket) && SEAT_KEY.test(key) ? seatId(key) : undefined;
+    return hasTicket(query, ticket) && SEAT_KEY.test(key) ? seatId(key) : undefined;
   }
 
   async function connect(id: NodeId): Promise<Client> {

@@ -1,27 +1,56 @@
 import { parseFields } from './badge.ts';
-import { ACTS, type ActName } from './acts/acts.ts';
-import { isQuestion } from './notice.ts';
-import { qrSvg } from './qr.ts';
+import type { DeckAnswer } from './projector-view.ts';
 import type { Projector } from './projector.ts';
+import { qrSvg } from './qr.ts';
+import { parseActName, parseSlideState, type SlideState } from './slide-state.ts';
 import type { Route } from './web-server.ts';
 
 const REFRESH_INTERVAL_MS = 150;
 /** The view is repeated this often, so that the page can tell a quiet room from a frozen one. */
 const REPEAT_INTERVAL_MS = 3_000;
-/** A longer question would not fit in a bulletin, so its slide keeps to raised hands. */
-const MAX_QUESTION_BYTES = 1_000;
+/** The deck has another origin, or is a file. Only a page that knows the key gets this header. */
+const ANY_ORIGIN = { 'access-control-allow-origin': '*' };
 
-/** The projector page's event stream and command endpoint. Both require `key` in the URL. */
-export function projectorRoutes(projector: Projector, key: string): Readonly<Record<string, Route>> {
+/** The projector page's event stream, and the commands of that page and the deck. Both require `key` in the URL. */
+export function projectorRoutes(
+  projector: Projector,
+  key: string,
+  onSlide: (slide: SlideState) => void,
+): Readonly<Record<string, Route>> {
+  let qr = { url: '', svg: qrSvg('') };
+
+  function qrFor(url = ''): string {
+    if (url !== qr.url) qr = { url, svg: qrSvg(url) };
+    return qr.svg;
+  }
+
+  /** For a slide's state, returns whether the room follows it. */
+  function run(fields: Readonly<Record<string, unknown>>): boolean | undefined {
+    const { do: command, id, step, words } = fields;
+    const act = parseActName(fields.act);
+    if (typeof words === 'string') projector.setRumor(words);
+    if (command === 'act') projector.act(act);
+    if (command === 'press') projector.press(step === -1 ? -1 : 1, act);
+    if (command === 'hide' && Number.isSafeInteger(id)) projector.select(id as number);
+    if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
+    if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
+    if (command === 'hide') projector.toggleName();
+    // A slide's state is a superset of what `poll` has always taken.
+    if (command !== 'slide' && command !== 'poll') return undefined;
+    const slide = parseSlideState(fields);
+    const isLeading = projector.showSlide(slide);
+    if (isLeading) onSlide(slide);
+    return isLeading;
+  }
+
   return {
     '/wall/events': {
       open(query, send) {
         if (!query.has(key)) return undefined;
-        let [lastView, lastQrUrl] = ['', ''];
+        let [lastView, lastQr] = ['', ''];
         const sendChanges = (): void => {
           const view = projector.view();
-          const { phone = '' } = view;
-          if (phone !== lastQrUrl) send(JSON.stringify({ qr: qrSvg((lastQrUrl = phone)) }));
+          if (qrFor(view.phone) !== lastQr) send(JSON.stringify({ qr: (lastQr = qr.svg) }));
           const json = JSON.stringify(view);
           if (json !== lastView) send((lastView = json));
         };
@@ -36,24 +65,13 @@ export function projectorRoutes(projector: Projector, key: string): Readonly<Rec
     '/wall/do': {
       post(query, text) {
         if (!query.has(key)) return false;
-        const { do: command, act, id, step, words, question, isClosed } = parseFields(text);
-        const name = typeof act === 'string' && Object.hasOwn(ACTS, act) ? (act as ActName) : undefined;
-        if (command === 'act') projector.act(name);
-        if (command === 'press') projector.press(step === -1 ? -1 : 1, name);
-        if (command === 'words' && typeof words === 'string') projector.setRumor(words);
-        if (command === 'poll') showPoll(projector, question, isClosed === true);
-        if (command === 'hide' && Number.isSafeInteger(id)) projector.select(id as number);
-        if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
-        if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
-        if (command === 'hide') projector.toggleName();
-        return true;
+        const fields = parseFields(text);
+        const isLeading = run(fields);
+        if (fields.do !== 'slide' && fields.do !== 'view') return { status: 204, headers: ANY_ORIGIN };
+        const view = projector.view();
+        const answer: DeckAnswer = { view, isLeading, qr: qrFor(view.phone) };
+        return { status: 200, json: answer, headers: ANY_ORIGIN };
       },
     },
   };
-}
-
-function showPoll({ polls }: Projector, data: unknown, isClosed: boolean): void {
-  const question: unknown = { ...Object(data), number: 0 };
-  const isValid = isQuestion(question) && Buffer.byteLength(JSON.stringify(question)) <= MAX_QUESTION_BYTES;
-  polls.show(isValid ? { text: question.text, answers: question.answers } : undefined, isClosed);
 }

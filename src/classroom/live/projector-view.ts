@@ -3,18 +3,29 @@ import type { ActName } from './acts/acts.ts';
 import type { Dot, Picture } from './view-types.ts';
 import type { StepTotal } from './board/board.ts';
 
-export interface SlidePollView {
+export interface PollView {
+  readonly number: number;
   readonly text: string;
+  readonly answers: readonly string[];
+  /** By answer: the devices' votes, and the raised hands. */
   readonly counts: readonly number[];
+  readonly hands: readonly number[];
+  readonly isOpen: boolean;
+  /** It replaces a poll that the instructor has discarded. */
+  readonly isRepeat?: boolean;
+  /** The index of the correct answer, once the projector has marked it. */
+  readonly right?: number | undefined;
 }
 
 /** The ways to join. It is empty if the room is not open to other machines. */
 export interface Invitation {
-  /** What a learner types in watch mode. */
+  /** What a learner types in watch mode, or in a browser. */
   readonly code?: string | undefined;
   /** The same as a command. */
   readonly join?: string | undefined;
-  /** The addresses for phones, and of the browser edition. */
+  /** The address of the page that asks for the code. */
+  readonly browser?: string | undefined;
+  /** Links that need no code: for the QR code, and to the browser edition. */
   readonly phone?: string | undefined;
   readonly workshop?: string | undefined;
   /** Whether another machine has connected, or else whether one could. */
@@ -33,12 +44,7 @@ export interface View extends Invitation {
   readonly hint?: string | undefined;
   /** The demonstration that is running or collecting guesses. */
   readonly act?: ActName | undefined;
-  /** The question, once the demonstration has started and the caption no longer shows it. */
-  readonly asked?: string | undefined;
-  /** The three answers, and how many learners chose each before the start. */
-  readonly guesses?: readonly (readonly [answer: string, count: number])[] | undefined;
-  /** The index of the correct answer. */
-  readonly right?: number | undefined;
+  readonly hasStarted: boolean;
   readonly picture: Picture;
   /** The names in the picture, which may include members that have since left. */
   readonly names: Readonly<Record<NodeId, string>>;
@@ -48,8 +54,9 @@ export interface View extends Invitation {
   readonly totals: readonly StepTotal[];
   /** For each learner who is coding, the last step that they have finished or passed over, in ascending order. */
   readonly positions: readonly number[];
-  /** The question of the deck's current slide. */
-  readonly poll?: SlidePollView | undefined;
+  readonly poll?: PollView | undefined;
+  /** The number of frames of each earlier demonstration's replay. */
+  readonly replays: Readonly<Partial<Record<ActName, number>>>;
   /** The demonstration whose replay a press backward would reopen. */
   readonly lastAct?: ActName | undefined;
   /** The selected dot, which keyboard commands apply to. */
@@ -60,15 +67,11 @@ export interface View extends Invitation {
   readonly note: string;
 }
 
-/** What the projector's page tells the deck that frames it. It is empty while the room is closed. */
-export interface DeckState {
-  readonly act?: ActName | undefined;
-  /** The replay is at its last frame. */
-  readonly isLast?: boolean;
-  readonly hasClass?: boolean;
-  /** The field for the words of the rumor is shown. */
-  readonly takesWords?: boolean;
-  readonly view?: View;
+/** What the room answers the deck. */
+export interface DeckAnswer {
+  readonly view: View;
+  /** False if the slide's state was ignored, because another window of the deck was used more recently. */
+  readonly isLeading: boolean | undefined;
   /** The QR code for phones, as SVG. */
-  readonly qr?: string;
+  readonly qr: string;
 }

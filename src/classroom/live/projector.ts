@@ -3,37 +3,30 @@ import { machineClock } from '../../wire/transport.ts';
 import type { NameOf } from './acts/act.ts';
 import { ACTS, type ActName } from './acts/acts.ts';
 import { PROJECTOR_NAME, sanitizeName } from './badge.ts';
-import { BULLETIN_INTERVAL_MS, encodeMessage, type Bulletin } from './bulletin.ts';
-import { Demonstration } from './demonstration.ts';
+import { BULLETIN_INTERVAL_MS, encodeMessage, type RoomMessage } from './bulletin.ts';
+import { ClassActivity } from './class-activity.ts';
+import { STILL_RUNNING } from './confirmation.ts';
+import type { Demonstration } from './demonstration.ts';
 import { Dots } from './member-dots.ts';
-import { FAULT_END_MS, MAX_RUMOR_LENGTH, NOTICE_KEY, RUMOR_KEY, type Notice } from './notice.ts';
-import type { Invitation, View } from './projector-view.ts';
+import { MAX_RUMOR_LENGTH, NOTICE_KEY, RUMOR_KEY } from './notice.ts';
+import type { Invitation, PollView, View } from './projector-view.ts';
 import type { SimulatedMember } from './simulated-class.ts';
-import { SlidePolls } from './slide-polls.ts';
+import type { SlideState } from './slide-state.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
 import type { Dot, Picture } from './view-types.ts';
 
 const IDLE = 'Each dot is one of you. The projector is a node too, so it shows only what it learns through gossip.';
 const CHOOSE_FIRST = 'Select a node first.';
-const STILL_RUNNING = 'The demonstration is still running. Press again to end it early.';
 const BUSY = 'This machine is overloaded, so live nodes may appear dead.';
 const HINT_DURATION_MS = 4_000;
-/** Keeps a double click from ending a demonstration. */
-const MIN_CONFIRM_MS = 700;
 const DEFAULT_RUMOR = 'The coffee has been decaf all day.';
 
-export interface Projector {
+export interface Projector extends Pick<ClassActivity, 'showSlide' | 'act' | 'press'> {
   readonly participant: RunningParticipant;
   readonly nameOf: NameOf;
-  readonly polls: SlidePolls;
   view(): View;
-  /** The first call asks the demonstration's question, and the second starts it. Pass undefined to stop. */
-  act(name: ActName | undefined): void;
-  /**
-   * A clicker's press. It leads through the poll, run and replay of `name`, or else of the next demonstration. Once a
-   * replay has ended, a press backward reopens it.
-   */
-  press(by: 1 | -1, name?: ActName): void;
+  /** Every poll so far, and the live members under their own names, even if those are hidden. */
+  results(): { readonly polls: readonly PollView[]; readonly members: readonly Dot[] };
   /** Sets the words of later rumors. An empty string restores the default. */
   setRumor(words: string): void;
   /** Selects the dot that keyboard commands apply to. `moveSelection` moves the selection to a neighbor. */
@@ -56,7 +49,7 @@ export interface ProjectorOptions extends Omit<StartParticipantOptions, 'badge' 
   readonly onHidden?: (hidden: readonly (NodeId | string)[]) => void;
 }
 
-/** Starts the instructor's node. It learns through gossip like any member, and announces the demonstrations. */
+/** Starts the instructor's node. It learns through gossip like any member, and announces polls and demonstrations. */
 export function openProjector({
   simulated,
   invitations,
@@ -70,62 +63,71 @@ export function openProjector({
   let lastVersion = startTime;
   // Start from the time, because badges may still hold guesses from before a restart.
   let questionNumber = Math.floor(startTime / 1_000) % 100_000;
-  let current: Demonstration | undefined;
-  /** The last demonstration that was started. */
-  let previous: ActName | undefined;
-  let position = 0;
-  /** The last replay that was closed, and its frame. */
-  let shelved: { readonly demonstration: Demonstration; readonly position: number } | undefined;
+  let announced = '';
   let closed: SimulatedMember | undefined;
   let words = DEFAULT_RUMOR;
-  let hint: { readonly text: string; readonly at: number } | undefined;
+  let noSelectionAt = -Infinity;
   let isBusy = false;
 
-  const polls = new SlidePolls(
-    () => clock.now(),
-    () => ++questionNumber,
-  );
-  const participant = startParticipant({
-    ...setup,
-    clock,
-    badge: { name: PROJECTOR_NAME },
-    onMessage: (from, message) => (current ?? polls).receive(from, message),
+  const activity = new ClassActivity({
+    now: () => clock.now(),
+    nextQuestionNumber: () => ++questionNumber,
+    nextRun: () => ++lastVersion,
+    start,
   });
+  const participant = startParticipant({ ...setup, clock, badge: { name: PROJECTOR_NAME }, onMessage: receive });
   const { node, wired, id: self } = participant;
   const dots = new Dots(node, hidden);
   const nameOf: NameOf = (id) => dots.nameOf(id);
-  const currentHint = (): string | undefined =>
-    hint && clock.now() < hint.at + HINT_DURATION_MS ? hint.text : undefined;
 
-  function announce(notice: Notice): void {
-    const value = JSON.stringify({ ...notice, hasBulletins: true });
-    node.write({ key: NOTICE_KEY, value, version: ++lastVersion, writer: self });
+  function receive(from: NodeId, message: RoomMessage): void {
+    if (message.type === 'report') activity.poll?.vote(from, message.guess);
+    activity.demonstration?.receive(from, message);
   }
 
-  /** Brings the demonstration up to date, and returns the members. */
+  /** Brings the poll and the demonstration up to date, and returns the members. */
   function refresh(): Dot[] {
-    const members = dots.at(clock.now(), current?.startedAt);
-    (current?.poll ?? polls.current)?.withdrawVotes((id) => dots.hasLeft(id));
-    current?.update({ dots: members, selected: dots.selected }, (id) => dots.badgeOf(id)?.guess);
-    if (current?.status === undefined || current.status.shouldReopen === true || current.outcome !== undefined) {
+    const { poll, demonstration } = activity;
+    const members = dots.at(clock.now(), demonstration?.startedAt);
+    for (const { id } of members) poll?.voteByBadge(id, dots.badgeOf(id)?.guess);
+    poll?.withdrawVotes((id) => dots.hasLeft(id));
+    demonstration?.update({ dots: members, selected: dots.selected });
+    const { status, outcome } = demonstration ?? {};
+    if (status === undefined || status.shouldReopen === true || outcome !== undefined) {
       closed?.laptop.open();
       closed = undefined;
     }
     return members;
   }
 
-  function sendBulletins(changes: Partial<Bulletin> = {}): void {
-    if (current === undefined) return;
+  /** Gossips a change of the question or the fault, and returns whether there was one. */
+  function announce(): boolean {
+    const notice = { question: activity.question, fault: activity.demonstration?.plannedFault, hasBulletins: true };
+    const value = JSON.stringify(notice);
+    if (value === announced) return false;
+    announced = value;
+    node.write({ key: NOTICE_KEY, value, version: ++lastVersion, writer: self });
+    return true;
+  }
+
+  function sendBulletins(): void {
     for (const { id } of refresh()) {
-      wired.send(id, encodeMessage({ type: 'bulletin', ...current.bulletinFor(id), ...changes }));
+      const bulletin = activity.bulletinFor(id);
+      if (bulletin !== undefined) wired.send(id, encodeMessage({ type: 'bulletin', ...bulletin }));
     }
-    current.receive(self, { type: 'report', ...participant.follow({ ...current.bulletinFor(self), ...changes }) });
+    const own = activity.bulletinFor(self);
+    if (own !== undefined) receive(self, { type: 'report', ...participant.follow(own) });
+  }
+
+  /** Members hear of a new question at once, and of anything else within a second. */
+  function publishChange(): void {
+    if (announce()) sendBulletins();
   }
 
   function tick(): void {
-    const bulletin = current === undefined ? polls.bulletin() : undefined;
-    if (bulletin === undefined) sendBulletins();
-    else for (const { id } of refresh()) wired.send(id, encodeMessage({ type: 'bulletin', ...bulletin }));
+    activity.expire();
+    announce();
+    sendBulletins();
     wired.after(BULLETIN_INTERVAL_MS, tick);
   }
 
@@ -135,107 +137,68 @@ export function openProjector({
     return living[wired.random.int(Math.max(1, living.length))];
   }
 
-  function begin(demonstration: Demonstration): void {
+  function start(demonstration: Demonstration): void {
     const { act: name, run } = demonstration;
     const members = refresh().filter(({ id, belief }) => belief !== 'dead' || demonstration.hasReported(id));
     const ids = members.map(({ id }) => id);
     const fault = ACTS[name].fault?.(ids.length > 1 ? ids : [...ids, self].sort((a, b) => a - b));
-    previous = name;
     closed = name === 'lid' ? pickSimulatedMember(ids) : undefined;
     closed?.laptop.close();
     demonstration.begin({ dots: members, projector: self, fault, closed: closed?.id, nameOf });
-    announce({ fault });
-    // Otherwise a node that restarts after an edit would find the old notice and replay the fault.
-    wired.after(FAULT_END_MS, () => {
-      if (fault !== undefined && current === demonstration) announce({});
-    });
+    sendBulletins();
     const { rumorAt } = ACTS[name];
     if (rumorAt === undefined) return;
     wired.after(rumorAt, () => {
-      const isRunning = current === demonstration && current.outcome === undefined;
+      const isRunning = activity.demonstration === demonstration && demonstration.outcome === undefined;
       if (isRunning) node.write({ key: RUMOR_KEY, value: words, version: run, writer: self });
     });
   }
 
-  function act(name: ActName | undefined): void {
-    const length = current?.outcome?.replay.length;
-    if (length !== undefined) shelved = { demonstration: current!, position: Math.min(position, length) };
-    hint = undefined;
-    position = 0;
-    if (name === undefined) {
-      const lines = current?.outcome === undefined ? { lines: [] } : {};
-      sendBulletins({ question: undefined, fault: undefined, write: undefined, ...lines });
-      current = undefined;
-      announce({});
-    } else if (current?.act === name && current.startedAt === undefined) {
-      begin(current);
-    } else {
-      current = new Demonstration(name, ++lastVersion, ++questionNumber, () => clock.now());
-      announce({ question: current.question });
-    }
-    sendBulletins();
-  }
-
-  function press(by: 1 | -1, name = current?.act): void {
-    if (current === undefined || current.act !== name) {
-      const names = Object.keys(ACTS) as ActName[];
-      if (by > 0) act(name ?? names[(names.indexOf(previous!) + 1) % names.length]);
-      else reopen(name);
-    } else if (current.startedAt === undefined) {
-      act(by > 0 ? name : undefined);
-    } else if (current.outcome !== undefined) {
-      position = Math.max(0, position + by);
-      if (position > current.outcome.replay.length) act(undefined);
-    } else if (currentHint() !== STILL_RUNNING) {
-      hint = { text: STILL_RUNNING, at: clock.now() };
-    } else if (clock.now() - hint!.at >= MIN_CONFIRM_MS) {
-      if (by > 0) current.conclude();
-      else act(undefined);
-    }
-  }
-
-  function reopen(name: ActName | undefined): void {
-    if (shelved === undefined || current !== undefined) return;
-    if (name !== undefined && name !== shelved.demonstration.act) return;
-    ({ demonstration: current, position } = shelved);
-    // A name may have been hidden since.
-    current.conclude();
-  }
-
+  /** A demonstration draws exactly the members that its captions count. */
   function livePicture(members: readonly Dot[]): Picture {
-    const marks = members.map(({ id, belief }) => ({ id, state: current?.status?.stateOf?.(id) ?? belief }));
-    const fault = current?.fault;
+    const { status, outcome, fault } = activity.demonstration ?? {};
+    const beliefs = new Map(members.map(({ id, belief }) => [id, belief]));
+    const ids = (status?.members ?? [...beliefs.keys()]).toSorted((a, b) => a - b);
+    const marks = ids.map((id) => ({
+      id,
+      state: outcome?.stateOf?.(id) ?? status?.stateOf?.(id) ?? beliefs.get(id) ?? 'dead',
+    }));
     const isSplit = fault !== undefined && 'cut' in fault;
     const half = isSplit ? marks.filter(({ id }) => id < fault.cut).length : Math.ceil(marks.length / 2);
     return { columns: [marks.slice(0, half), marks.slice(half)], isSplit };
   }
 
+  function currentHint(): string | undefined {
+    if (activity.isConfirmingEnd) return STILL_RUNNING;
+    return dots.selected === undefined && clock.now() < noSelectionAt + HINT_DURATION_MS ? CHOOSE_FIRST : undefined;
+  }
+
   function view(): View {
     const members = refresh();
-    const { question, status, outcome } = current ?? {};
+    const { demonstration, position, shelved, replays } = activity;
+    const { status, outcome } = demonstration ?? {};
+    const poll = activity.poll?.view;
     const frame = outcome?.replay[position - 1];
     const picture = frame ?? livePicture(members);
     const rehearsal = simulated.length > 0 ? `Rehearsal: ${simulated.length} simulated nodes. ` : '';
     const chosen = dots.selected;
-    const part = chosen === undefined ? '' : current?.partOf(chosen).join(' ');
-    if (outcome !== undefined && hint?.text === STILL_RUNNING) hint = undefined;
+    const part = chosen === undefined ? '' : demonstration?.partOf(chosen).join(' ');
     return {
       ...invitations(),
       dots: members,
-      say: (frame ?? outcome ?? status)?.say ?? question?.text ?? IDLE,
+      say: (frame ?? outcome ?? status)?.say ?? poll?.text ?? IDLE,
       left: outcome === undefined ? status?.left : undefined,
       picture,
       names: Object.fromEntries(picture.columns.flat().map(({ id }) => [id, nameOf(id)])),
       replay: outcome && { position, length: outcome.replay.length },
+      replays: Object.fromEntries([...replays].map(([act, each]) => [act, each.outcome!.replay.length])),
       chosen,
       part: part ? `On ${nameOf(chosen!)}'s screen: ${part}` : undefined,
-      act: current?.act,
+      act: demonstration?.act,
+      hasStarted: status !== undefined,
       ...progress(),
-      poll: polls.view,
+      poll,
       lastAct: shelved?.demonstration.act,
-      asked: status && question!.text.split('. ').at(-1),
-      guesses: current?.guesses,
-      right: outcome?.right,
       hint: currentHint(),
       note: (rehearsal + (isBusy ? BUSY : '')).trim(),
     };
@@ -245,26 +208,40 @@ export function openProjector({
   return {
     participant,
     nameOf,
-    polls,
     view,
-    act,
-    press,
+    results() {
+      const live = refresh().filter(({ belief }) => belief === 'alive');
+      return {
+        polls: [...activity.polls.values()].map((poll) => poll.view),
+        members: live.flatMap((dot) => {
+          const name = dots.badgeOf(dot.id)?.name;
+          return name === undefined ? [] : [{ ...dot, name }];
+        }),
+      };
+    },
+    showSlide(slide: SlideState) {
+      const isLeading = activity.showSlide(slide);
+      publishChange();
+      return isLeading;
+    },
+    act(name: ActName | undefined) {
+      activity.act(name);
+      publishChange();
+    },
+    press(by, name) {
+      activity.press(by, name);
+      publishChange();
+    },
     setRumor(text) {
       words = sanitizeName(text.slice(0, MAX_RUMOR_LENGTH)) || DEFAULT_RUMOR;
     },
-    select(id) {
-      dots.select(id);
-      hint = undefined;
-    },
-    moveSelection(by) {
-      dots.moveSelection(by, refresh());
-      hint = undefined;
-    },
+    select: (id) => dots.select(id),
+    moveSelection: (by) => dots.moveSelection(by, refresh()),
     warnOverloaded: () => void (isBusy = true),
     toggleName() {
-      hint = dots.toggleName() ? undefined : { text: CHOOSE_FIRST, at: clock.now() };
+      if (!dots.toggleName()) noSelectionAt = clock.now();
       onHidden?.([...dots.hidden]);
-      if (current?.outcome !== undefined) current.conclude();
+      if (activity.demonstration?.outcome !== undefined) activity.demonstration.conclude();
     },
   };
 }

@@ -9,6 +9,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { isRunning } from '../../platform/process/is-running.ts';
 import { parseFields } from './badge.ts';
 import { PORT } from './invitation.ts';
+import { looseSpelling } from './join-client.ts';
 
 const SESSION_NAME = '.workshop/room.json';
 const SESSION_FILE = join(ROOT, SESSION_NAME);
@@ -82,4 +83,8 @@ export function importSession(root: string, from: string): boolean {
 export function ticketFor(secret: string): string {
   const digest = createHmac('sha256', secret).update('room ticket').digest();
   return makeSecret(digest);
+}
+
+export function hasTicket(query: URLSearchParams, ticket: string): boolean {
+  return [...query.keys()].some((key) => looseSpelling(key) === looseSpelling(ticket));
 }

@@ -81,7 +81,7 @@ async function handleRequest(
       .writeHead(status, { 'content-type': type, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' })
       .end(text);
   if (!URL.canParse(url, BASE_URL)) return end(400);
-  const { pathname, searchParams } = new URL(url, BASE_URL);
+  const { pathname, search, searchParams } = new URL(url, BASE_URL);
   const page = pages.get(pathname);
   if (method === 'GET' && page !== undefined) return end(200, page.type, page.text);
   const entry = Object.hasOwn(routes, pathname) ? routes[pathname] : undefined;
@@ -103,6 +103,12 @@ async function handleRequest(
       close();
     });
     return;
+  }
+  if (method === 'GET' && route === undefined && pages.has('/')) {
+    // A mistyped address leads to the page that was meant, or else to the first.
+    const meant = pathname.toLowerCase().replace(/\/$/, '');
+    response.setHeader('location', (pages.has(meant) ? meant : '/') + search);
+    return end(302);
   }
   if (method !== 'POST' || route?.post === undefined) return end(404, 'text/plain', 'Not found.');
   const text = await readBody(request, route.maxBytes ?? MAX_BODY_BYTES);

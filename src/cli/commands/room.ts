@@ -53,10 +53,7 @@ export const room: Command = {
     'node rumor room --alone 30                    simulates a class of 30',
   ],
   async run(args) {
-    const [address, secret, ...more] = args.positionals;
-    if (more.length > 0)
-      throw new UsageError(`unexpected argument ${JSON.stringify(more[0])}; room takes an address and a secret`);
-    return address === undefined ? hostRoom(args) : joinRoom(address, secret, args);
+    return args.positionals.length === 0 ? hostRoom(args) : joinRoom(args);
   },
 };
 

@@ -8,7 +8,9 @@ import { joinHosted } from '../../classroom/live/join-hosted.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
 import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
 import { FAULT_DURATION_MS } from '../../classroom/live/notice.ts';
-import { parseAddress } from '../../classroom/live/invitation.ts';
+import { checkCode } from '../../classroom/live/admission.ts';
+import { parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
+import { BROWSER_LINK } from '../../classroom/live/join-client.ts';
 import type { PeerCounts } from '../../classroom/live/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
@@ -25,17 +27,13 @@ const JOIN_WARNING_SECONDS = 10;
 /** Longer than an injected partition, which makes the projector unreachable on purpose. */
 const PROJECTOR_WARNING_SECONDS = FAULT_DURATION_MS / 1_000 + 10;
 const HOSTED = "on the instructor's machine, because running your code needs solutions that are not released";
+const EXAMPLE = 'node rumor room 192.168.1.5 k7f3-9qmx-2wtb';
 const REJOIN_ADVICE = ' If this continues, press q and rejoin with the code on the projector.';
 
-/** Joins the room at `address` and runs a node until the learner quits. */
-export async function joinRoom(address: string, secret: string | undefined, args: Arguments): Promise<number> {
-  const projector = parseAddress(address);
-  if (projector === undefined) {
-    throw new UsageError(
-      `${address} is not a valid address; use the code on the projector: node rumor room 192.168.1.5 k7f3-9qmx-2wtb`,
-    );
-  }
-  if (secret === undefined) throw new UsageError('missing the secret after the address; copy it from the projector');
+/** Joins the room that the command's arguments name, and runs a node until the learner quits. */
+export async function joinRoom(args: Arguments): Promise<number> {
+  const { address, secret } = await findRoom(args.positionals);
+  const projector = parseAddress(address)!;
   const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
   // If esbuild is blocked, fail now. Later it would look like a bug in the learner's steps.
   await transform('');
@@ -71,6 +69,34 @@ export async function joinRoom(address: string, secret: string | undefined, args
   sharing.stop();
   await connection.leave();
   return 0;
+}
+
+/** The words are usually an address and a secret, but may be any form of the code. */
+async function findRoom(words: readonly string[]): Promise<{ address: string; secret: string }> {
+  const [first = '', second, third] = words;
+  const isPair = parseAddress(first) !== undefined && second !== undefined && third === undefined;
+  const given = isPair ? { address: first, secret: second } : undefined;
+  // Watch mode has checked its code, and reports it if the room gets another.
+  if (given !== undefined && process.connected) return given;
+  const typed = words.join(' ');
+  const code = parseJoinCode(typed);
+  const check = code && (await checkCode(code.addresses, typed));
+  if (check?.result === 'accepted') return check;
+  if (BROWSER_LINK.test(typed) && given === undefined) {
+    throw new UsageError(`that link is for a browser; here, use the code on the projector: ${EXAMPLE}`);
+  }
+  if (check?.result === 'refused')
+    throw new UsageError('the second part of the code is wrong; compare it with the slide');
+  // The room may open later.
+  if (given !== undefined) return check?.result === 'unchecked' ? { ...given, address: check.address } : given;
+  if (check !== undefined && parseAddress(first) === undefined) {
+    throw new UsageError(`cannot check the code at ${check.address}; type only its two parts: ${EXAMPLE}`);
+  }
+  if (parseAddress(first) === undefined) {
+    throw new UsageError(`${first} is not a valid address; use the code on the projector: ${EXAMPLE}`);
+  }
+  if (second === undefined) throw new UsageError(`missing the secret after the address; the code has both: ${EXAMPLE}`);
+  throw new UsageError(`unexpected argument ${JSON.stringify(third)}; room takes an address and a secret`);
 }
 
 /** Returns `--name`, or prompts for a name. Undefined after Ctrl-C or Ctrl-D. */

@@ -1,9 +1,12 @@
 /** The questions that a learner answers to join a room. */
 import { createInterface } from 'node:readline/promises';
+import { checkCode } from '../../classroom/live/admission.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
+import type { ProgressReport } from '../../classroom/live/board/board.ts';
 import { sendReport } from '../../classroom/live/board/reporting.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
 import { HTTP_PORT_OFFSET, parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
+import { BROWSER_LINK } from '../../classroom/live/join-client.ts';
 import type { Membership } from '../../learner/watch/room/membership.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -11,12 +14,11 @@ import { userName } from '../arguments/user-name.ts';
 import { learnerId } from './share-progress.ts';
 
 const EXAMPLE = 'A code looks like this: 192.168.1.5 k7f3-9qmx-2wtb';
-const PROBLEMS = {
-  refused: 'The room refused the second part of the code. The up arrow brings it back to edit.',
-  unreachable:
-    'No room answers there. Compare the code with the slide, and check your Wi-Fi. If it is right, the network ' +
-    'may block laptops from reaching each other: you can do every step without the room.',
-};
+const WRONG_CODE = 'The second part of the code is wrong. The up arrow brings it back to edit.';
+const FOR_BROWSERS = 'That link is for a browser. Here, type the code on the slide.';
+const STILL_UNREACHABLE =
+  'Still no answer. If the address is right, this laptop cannot reach it, and node rumor doctor --network may say ' +
+  'why. You can do every step without the room.';
 
 export function defaultName(): string {
   return validateName(userName()) === undefined ? userName() : 'anonymous';
@@ -39,25 +41,43 @@ export async function askToJoin(folder: string): Promise<Membership | undefined>
   const history: string[] = [];
   let typed: string | undefined;
   let name: string | undefined;
+  let unreachable: string | undefined;
   while ((typed = await ask('Code on the slide (esc cancels): ', history))) {
     const code = parseJoinCode(typed);
     if (code === undefined) {
       say(EXAMPLE);
       continue;
     }
-    name ??= await askName();
-    if (name === undefined) return undefined;
     say('Connecting …');
-    const { host, port } = parseAddress(code.address)!;
-    const report = { learner: learnerId(folder, name), name, help: false };
-    const results = await Promise.all(
-      code.secrets.map((each) => sendReport(host, port + HTTP_PORT_OFFSET, each, report)),
-    );
-    const secret = code.secrets[results.indexOf('accepted')];
-    if (secret !== undefined) return { address: code.address, secret, name };
-    say(PROBLEMS[results.includes('refused') ? 'refused' : 'unreachable']);
+    const check = await checkCode(code.addresses, typed);
+    const { result, address } = check;
+    if (result === 'unreachable') {
+      const isRetry = address === unreachable;
+      say(isRetry ? STILL_UNREACHABLE : `No room answers at ${address}. Compare that address with the slide.`);
+      unreachable = address;
+      continue;
+    }
+    if (result !== 'refused') {
+      name ??= await askName();
+      if (name === undefined) return undefined;
+      const report = { learner: learnerId(folder, name), name, help: false };
+      const secret = check.result === 'accepted' ? check.secret : await findSecret(address, code.secrets, report);
+      if (secret !== undefined) return { address, secret, name };
+    }
+    say(BROWSER_LINK.test(typed) ? FOR_BROWSERS : WRONG_CODE);
   }
   return undefined;
+}
+
+/** A room of an earlier release confirms a secret only by accepting a report. */
+async function findSecret(
+  address: string,
+  secrets: readonly string[],
+  report: ProgressReport,
+): Promise<string | undefined> {
+  const { host, port } = parseAddress(address)!;
+  const results = await Promise.all(secrets.map((each) => sendReport(host, port + HTTP_PORT_OFFSET, each, report)));
+  return secrets[results.indexOf('accepted')];
 }
 
 /** Undefined after Escape, Ctrl-C or Ctrl-D. Readline adds the answer to `history`. */

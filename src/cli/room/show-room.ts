@@ -2,6 +2,7 @@ import { builtEdition } from '../../classroom/browser/edition.ts';
 import type { ActName } from '../../classroom/live/acts/acts.ts';
 import type { Room } from '../../classroom/live/open-room.ts';
 import type { View } from '../../classroom/live/projector-view.ts';
+import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { tellLostHost } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
@@ -15,24 +16,26 @@ const ACTS: Readonly<Record<string, ActName | undefined>> = {
 };
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
 const PRESSES: Readonly<Record<string, 1 | -1>> = { right: 1, pagedown: 1, space: 1, left: -1, pageup: -1 };
-const KEYS =
+const KEYS = 'a other addresses and keys   q quit, and print the summary';
+const DEMONSTRATION_KEYS =
   'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   ' +
-  'left/right replay   esc stop   up/down select   h hide   q quit';
+  'left/right replay   esc stop   up/down select   h hide';
 const REFRESH_MS = 1_000;
 
 /** Mirrors the projector view as text in the terminal, with the same keys, until the instructor quits. */
 export async function showRoom(room: Room, deckUrl: Promise<string | undefined>, host = ''): Promise<void> {
-  const { projector, page, boardPage, advice } = room;
+  const { projector, advice } = room;
+  const hasKeys = displayOf({ plain: false }).keys;
   let { join } = projector.view();
-  print(`Without the slides, open this on the projector: ${page}`);
-  if (join !== undefined) print(`Join with: ${join}`);
-  print(`Your private progress board: ${boardPage}`);
-  const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
-  print(`Browser edition${setup}: ${projector.view().workshop ?? new URL('/workshop', page).href}`);
+  // Through a pipe, the key that lists them does not work.
+  if (!hasKeys) addressesOf(room, true).forEach(print);
   let printed = new Set(advice());
   printed.forEach(print);
   print(keysLine(KEYS));
-  void deckUrl.then((url) => url && print(`\nOpen the slides: ${url}  (press S there for your notes and the board)\n`));
+  void deckUrl.then((url) => {
+    if (url !== undefined) print(`Open the slides: ${url}  (press S there for your notes)`);
+    else if (hasKeys) addressesOf(room).forEach(print);
+  });
   const printChanges = (): void => {
     const view = projector.view();
     if (view.join !== join) print(`This machine's address has changed. Join with: ${(join = view.join)}`);
@@ -45,15 +48,32 @@ export async function showRoom(room: Room, deckUrl: Promise<string | undefined>,
     if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
     if (Object.hasOwn(PRESSES, key) && projector.view().act !== undefined) projector.press(PRESSES[key]!);
     else if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
+    if (key === 'a') [...addressesOf(room), DEMONSTRATION_KEYS].forEach(print);
     if (key === 'h') projector.toggleName();
     printChanges();
   });
   clearInterval(timer);
+  const { text, file } = room.summarize();
+  if (text === '') return;
+  const whereKept = file === undefined ? 'This summary could not be saved, so copy it from here.' : `Saved as ${file}`;
+  ['', ...text.split('\n'), '', whereKept].forEach(print);
+}
+
+/** A script gets a link to the browser edition that needs no code. */
+function addressesOf({ projector, page, boardPage }: Room, isForScript = false): string[] {
+  const { join, browser, workshop = new URL('/workshop', page).href } = projector.view();
+  const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
+  return [
+    `Without the slides, open this on the projector: ${page}`,
+    ...(join === undefined ? [] : [`Join with: ${join}`]),
+    `Your private progress board: ${boardPage}`,
+    `Browser edition${setup}: ${isForScript || browser === undefined ? workshop : `http://${browser}`}`,
+  ];
 }
 
 /** The current state as text: the caption, the poll, the selected node and membership. */
 function linesOf(view: View): string[] {
-  const { dots, say: sentence, act, asked = [], guesses = [], right, part, chosen, hint, note } = view;
+  const { dots, say: sentence, act, poll, part, chosen, hint, note } = view;
   const named = (matches: (dot: View['dots'][number]) => boolean, prefix: string): string[] => {
     const names = dots.filter(matches).map(({ name }) => name);
     return names.length === 0 ? [] : [prefix + names.join(', ')];
@@ -64,12 +84,13 @@ function linesOf(view: View): string[] {
     ...named(({ belief }) => belief === 'dead', 'declared dead: '),
     ...named(({ help }) => help === true, 'needs help: '),
   ];
-  const answers = guesses.map(([answer, count], i) => `${answer}: ${count}${i === right ? ' (correct)' : ''}`);
+  const answers = poll?.answers.map((each, i) => `${each}: ${poll.counts[i]}${i === poll.right ? ' (correct)' : ''}`);
+  const hasResult = poll?.right !== undefined || poll?.counts.some((count) => count > 0) === true;
   return [
     ...(note === '' ? [] : [note]),
     ...(hint === undefined ? [] : [hint]),
     ...(act === undefined ? [] : [sentence]),
-    ...(right === undefined && guesses.every(([, count]) => count === 0) ? [] : [[asked, answers].flat().join('   ')]),
+    ...(act !== undefined && hasResult ? [answers!.join('   ')] : []),
     ...named(({ id }) => id === chosen, 'selected: '),
     beliefs.join('; '),
     ...(part === undefined ? [] : [part]),

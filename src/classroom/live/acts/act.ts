@@ -54,6 +54,8 @@ export interface ActStatus {
   /** Seconds left in the current phase. */
   readonly left?: number | undefined;
   readonly isOver: boolean;
+  /** The members that the captions count, and the picture therefore shows. */
+  readonly members: readonly NodeId[];
   /** The member whose failure the others should report on. */
   readonly subject?: NodeId | undefined;
   readonly shouldReopen?: boolean;
@@ -72,6 +74,7 @@ export interface Outcome {
   /** The index of the correct answer, unless the reports do not settle it. */
   readonly right?: number | undefined;
   readonly replay: readonly Frame[];
+  stateOf?(id: NodeId): MemberState | undefined;
   partOf?(id: NodeId): string[];
 }
 

@@ -22,7 +22,8 @@ export const lid: Act = {
   answers: [`in under ${FAST} seconds`, `in ${FAST} to ${SLOW} seconds`, 'later'],
   begin(initial) {
     const { closed, nameOf } = initial;
-    const candidates = closed === undefined ? initial.dots.map(({ id }) => id) : [closed];
+    const members = initial.dots.map(({ id }) => id);
+    const candidates = closed === undefined ? members : [closed];
     let absences: Absence[] = [];
     let early: NodeId | undefined;
     return (snapshot) => {
@@ -56,6 +57,7 @@ export const lid: Act = {
               ? paragraph('One volunteer: close your laptop until this screen tells you by name to open it.', tooSoon)
               : `${nameOf(closed)}'s laptop is closed. Who will notice?`,
           isOver: false,
+          members,
           conclude: () => ({ say: tooSoon || 'The projector has not declared a closed laptop dead.', replay: [] }),
         };
       }
@@ -72,6 +74,7 @@ export const lid: Act = {
       return {
         say: recovery(absence, snapshot, nameOf(absence.id)) ?? `${verdict} ${instruction}`,
         isOver: at >= (absence.backAt ?? Infinity) + SETTLE_MS,
+        members,
         subject: absence.id,
         shouldReopen,
         partOf: (id) => (id === absence.id ? ['While you were away, your node was declared dead.'] : []),

@@ -37,14 +37,19 @@ export const loss: Act = {
         if (spread.members.includes(id) && !away.has(id)) ever[belief].add(id);
       }
       const isOver = at >= FAULT_END_MS;
+      const doubted = dots.filter(({ belief }) => belief !== 'alive').map(({ id }) => id);
+      // The legend counts a suspect as suspected, even if it has heard the rumor.
+      const overlap = spread.reached.filter((id) => doubted.includes(id)).length;
+      const suspects = overlap > 0 ? `That includes ${overlap} suspected or declared dead.` : 'Is anyone suspected?';
       return {
         say:
           at < FAULT_DELAY_MS
             ? 'The network is about to drop 30% of messages.'
-            : `Packet loss is 30%. ${spread.count()} have heard the rumor. Is anyone suspected?`,
+            : `Packet loss is 30%. ${spread.count()} have heard the rumor. ${suspects}`,
         left: secondsLeft(at),
         isOver,
-        stateOf: (id) => (dots.find((dot) => dot.id === id)?.belief === 'alive' ? spread.stateOf(id) : undefined),
+        members: spread.members,
+        stateOf: (id) => (doubted.includes(id) ? undefined : spread.stateOf(id)),
         partOf: (id) => spread.sourceOf(id),
         conclude() {
           const share = spread.reached.length / (spread.members.length - spread.silent.length);
@@ -56,6 +61,7 @@ export const loss: Act = {
             say: paragraph(spread.summary(), probes),
             right: isSettled ? [0.5, 0.85].filter((bound) => share >= bound).length : undefined,
             replay: spread.replay(),
+            stateOf: (id) => spread.stateOf(id),
             partOf: (id) => spread.partOf(id),
           };
         },
@@ -77,13 +83,15 @@ export const cut: Act = {
   fault: (ids) => ({ cut: ids[Math.ceil(ids.length / 2)] ?? 0 }),
   begin(initial) {
     const { cut: boundary } = initial.fault as { cut: NodeId };
-    const ids = [...initial.dots.map(({ id }) => id), initial.projector];
-    const sides = { pizza: ids.filter((id) => id >= boundary), sushi: ids.filter((id) => id < boundary) };
     let split: Snapshot | undefined;
     let progress = { switched: 0, deadline: FAULT_END_MS + HEAL_LIMIT_MS };
     let awayCount = 0;
     return (snapshot) => {
       const { at } = snapshot;
+      // A latecomer's node takes part from its first report.
+      const ids = [...new Set([...initial.dots.map(({ id }) => id), initial.projector, ...snapshot.reports.keys()])];
+      const members = ids.filter((id) => id !== initial.projector);
+      const sides = { pizza: ids.filter((id) => id >= boundary), sushi: ids.filter((id) => id < boundary) };
       const isHealed = at >= FAULT_END_MS;
       if (!isHealed || split === undefined) split = snapshot;
       const before = split;
@@ -102,6 +110,7 @@ export const cut: Act = {
         say: paragraph(say, away.length > 0 && `${listNames(away, initial.nameOf)}: wake your screen.`),
         left: secondsLeft(at),
         isOver,
+        members,
         write: at >= WRITE_AT_MS && !isHealed ? nextWrite(sides, held, snapshot) : undefined,
         stateOf: (id) => (at < FAULT_DELAY_MS ? undefined : planOf(id, snapshot)),
         partOf(id) {
@@ -148,13 +157,13 @@ function nextWrite(sides: Sides, held: readonly Plan[], snapshot: Snapshot): Act
 }
 
 function concludePartition(
-  { dots, projector, nameOf }: InitialState,
+  { projector, nameOf }: InitialState,
   sides: Sides,
   before: Snapshot,
   after: Snapshot,
   isOver: boolean,
 ): Outcome {
-  const ids = dots.map(({ id }) => id);
+  const ids = [...sides.sushi, ...sides.pizza].filter((id) => id !== projector);
   const missing = missingReports(holders(ids, 'silent', after), nameOf);
   if (PLANS.some((plan) => !sides[plan].some((id) => before.reports.get(id)?.lunch === plan))) {
     return {

@@ -30,6 +30,7 @@ export const rumor: Act = {
       return {
         say: `Watch your own screen. ${spread.count()} have heard the rumor.`,
         isOver,
+        members: spread.members,
         stateOf: (id) => spread.stateOf(id),
         partOf: (id) => spread.sourceOf(id),
         conclude() {

@@ -1,7 +1,8 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
 import { setText } from '../../../canvas/draw/controls.ts';
 import { validateName } from '../badge.ts';
-import { pollSeat, SEAT_PATH, type SeatAnswer } from '../hosted-client.ts';
+import { pollSeat, SEAT_PATH, type SeatAnswer, type SeatRequest } from '../hosted-client.ts';
+import { showCodeForm } from './code-form.ts';
 import { Device, type DeviceStorage } from './device.ts';
 import { NewsPanel } from './news-panel.ts';
 
@@ -33,27 +34,31 @@ const form = byId('enter') as HTMLFormElement;
 const field = byId('name') as HTMLInputElement;
 const device = new Device(storage);
 const panel = new NewsPanel((guess) => device.update({ guess }));
-let stopPolling: (() => void) | undefined;
+let isAdmitted = false;
 byId('in').prepend(panel.element);
+byId('edition').querySelector('a')!.href = `/workshop${location.search}`;
 
-/** Joins or leaves, as the stored name says. Another tab may have changed it. */
-function followName(): void {
-  const hasJoined = device.badge.name !== '';
-  form.hidden = hasJoined;
-  byId('in').hidden = !hasJoined;
-  if (hasJoined) {
-    const url = `${SEAT_PATH}${location.search}`;
-    stopPolling ??= pollSeat(url, () => ({ seat: device.seat, badge: device.badge, isPhone: true }), show);
-  } else {
-    stopPolling?.();
-    stopPolling = undefined;
-  }
+/** Before the learner has a name, the request holds nothing about them, and only checks the ticket. */
+function request(): SeatRequest {
+  const { seat, badge } = device;
+  return badge.name === '' ? { seat: '', badge } : { seat, badge, isPhone: true };
+}
+
+/** The stored name says whether the learner has joined. Another tab may have changed it. */
+function showStage(): void {
+  const hasName = device.badge.name !== '';
+  form.hidden = !isAdmitted || hasName;
+  byId('edition').hidden = form.hidden;
+  byId('in').hidden = !isAdmitted || !hasName;
 }
 
 function show(answer: SeatAnswer): void {
-  if (answer === 'refused') return setText(byId('said'), 'This invitation is no longer valid. Scan the code again.');
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
+  isAdmitted = answer !== 'refused';
+  showCodeForm(!isAdmitted);
+  showStage();
   const { name, help = false, guess } = device.badge;
+  if (answer === 'refused' || name === '') return;
   setText(byId('said'), answer.others < 1 ? 'Joining …' : `You are in the class as ${name}.`);
   setHelp(help && answer.isHelpCleared !== true);
   panel.show(answer, guess);
@@ -67,16 +72,14 @@ function setHelp(help: boolean): void {
 byId('help').onclick = () => setHelp(!device.badge.help);
 byId('leave').onclick = () => {
   device.update({ name: '', help: false });
-  followName();
+  showStage();
 };
 form.addEventListener('submit', (event) => {
   event.preventDefault();
   const reason = validateName(field.value);
   setText(byId('trouble'), reason ?? '');
   if (reason === undefined) device.update({ name: field.value });
-  followName();
+  showStage();
 });
-addEventListener('storage', followName);
-followName();
-// Until the listener exists, the browser itself would submit the form.
-form.querySelector('button')!.disabled = false;
+addEventListener('storage', showStage);
+pollSeat(`${SEAT_PATH}${location.search}`, request, show);

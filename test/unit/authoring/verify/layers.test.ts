@@ -40,6 +40,10 @@ test.each([
   ]);
 });
 
+test('classroom may not import the slides', () => {
+  expect(problemsIn({ 'src/classroom/check.ts': "import '../../slides/slides.ts';\n" }).join()).toContain('may not import them');
+});
+
 test('a file that is loaded by its address counts as imported', () => {
   const child = { 'src/sim/child.ts': 'export const a = 1;\n' };
   expect(problemsIn({ ...child, 'src/sim/parent.ts': "fork(join(import.meta.dirname, 'child.ts'));\n" })).toEqual([]);

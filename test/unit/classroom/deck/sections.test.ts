@@ -12,7 +12,9 @@ const inUtf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le'
 
 function copyOfSlides(): string {
   const root = temporaryFolder();
-  for (const part of ['slides', 'tsconfig.json']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  for (const part of ['slides', 'src/classroom/deck/slide-format.ts', 'tsconfig.json']) {
+    cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  }
   return root;
 }
 

@@ -101,9 +101,9 @@ test.skipIf(skipReason !== undefined)(
       const address = String(await projector.evaluate(`document.getElementById('qr').title`));
       for (let i = 1; i <= PHONES; i++) {
         const phone = await openPage(ask, address);
-        await phone.until(`document.querySelector('form button')?.disabled === false`);
+        await phone.until(`document.getElementById('enter')?.hidden === false`);
         await phone.evaluate(`document.getElementById('name').value = 'Phone ${i}'`);
-        await phone.evaluate(`document.querySelector('form button').click()`);
+        await phone.evaluate(`document.querySelector('#enter button').click()`);
       }
       const alive = (min: number): string => `(([alive]) => alive >= ${min})(${COUNTS})`;
       await projector.until(`${COUNTS}.reduce((sum, count) => sum + count, 0) === 30`);

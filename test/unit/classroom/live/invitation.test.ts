@@ -1,5 +1,10 @@
-import { expect, test } from 'vitest';
+import { createHash } from 'node:crypto';
+import { expect, onTestFinished, test } from 'vitest';
+import { checkCode, joinRoute } from '../../../../src/classroom/live/admission.ts';
 import { connectionAdvice, joinCode, joinCommand, parseJoinCode } from '../../../../src/classroom/live/invitation.ts';
+import { looseSpelling } from '../../../../src/classroom/live/join-client.ts';
+import { sha256 } from '../../../../src/classroom/live/sha256.ts';
+import { startWebServer } from '../../../../src/classroom/live/web-server.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
 test('the join command quotes the secret as one shell argument', () => {
@@ -7,22 +12,71 @@ test('the join command quotes the secret as one shell argument', () => {
   expect(lines).toEqual(['a-b', '"blue horse"', "'Pa$$word'"].map((word) => `node rumor room wall ${word}`));
 });
 
-test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClassroom2'])(
+/** Opens a room's web server, and returns what it makes of typed text, and every request that it saw. */
+async function openRoom(secret: string) {
+  const route = joinRoute(secret, () => false);
+  const traffic: unknown[] = [];
+  const post: typeof route.post = (query, body) => {
+    traffic.push(body, route.post!(query, body));
+    return route.post!(query, body);
+  };
+  const web = await startWebServer('127.0.0.1', 0, new Map(), { '/join': { post } });
+  onTestFinished(() => web.close());
+  const check = (text: string) => checkCode(parseJoinCode(text)!.addresses, text);
+  return { address: `127.0.0.1:${web.port - 1}`, pages: `127.0.0.1:${web.port}`, check, traffic };
+}
+
+test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
   'the secret %s survives its code',
-  (secret) => {
-    for (const text of [joinCode('10.0.0.1:8000', secret), ` ${joinCommand('10.0.0.1:8000', secret)} `]) {
-      expect(parseJoinCode(text)).toMatchObject({
-        address: '10.0.0.1:8000',
-        secrets: expect.arrayContaining([secret]),
-      });
+  async (secret) => {
+    const { address, pages, check, traffic } = await openRoom(secret);
+    const code = joinCode(address, secret);
+    for (const text of [
+      code,
+      code.toUpperCase(),
+      code.replaceAll('-', ''),
+      code.replaceAll('-', ' '),
+      code.replaceAll('-', '–'),
+      `http://${code}`,
+      `http://${pages}/${secret}`,
+      `Join with: ${joinCommand(address, secret)} `,
+      `Press j, or open ${pages}. The code is ${code}.`,
+      `${secret} ${address}`,
+    ]) {
+      expect(await check(text), text).toEqual({ result: 'accepted', address, secret });
     }
+    expect(await check(`${address} k7f3-9qmx-2wtc`)).toEqual({ result: 'refused', address });
+    expect(looseSpelling(JSON.stringify(traffic))).not.toContain(looseSpelling(secret));
+    expect(parseJoinCode(code)!.secrets).toContain(secret);
   },
 );
 
-test('a code survives Caps Lock and missing dashes, but not a broken address', () => {
+test.each([
+  ['10.0.0.1 a', '10.0.0.1'],
+  ['HTTP://10.0.0.1:7947/ a', '10.0.0.1'],
+  ['10.0.0.1:7946 a', '10.0.0.1'],
+  ['Join with: node rumor room wall:8000 a', 'wall:8000'],
+  ['wall a', 'wall'],
+  ['', undefined],
+  ['10.0.0.1', undefined],
+  ['10.0.1 k7f3-9qmx-2wtb', undefined],
+  ['10.0.0.1:0 a', undefined],
+])('the room of "%s" is sought at %s', (text, address) => {
+  expect(parseJoinCode(text)?.addresses[0]).toBe(address);
+});
+
+test('a room of an earlier release cannot check a code, and gets its usual spelling', async () => {
+  const web = await startWebServer('127.0.0.1', 0, new Map(), {});
+  onTestFinished(() => web.close());
+  expect((await checkCode([`127.0.0.1:${web.port - 1}`], 'a')).result).toBe('unchecked');
   expect(parseJoinCode('10.0.0.1  K7F39QMX 2WTB')!.secrets).toContain('k7f3-9qmx-2wtb');
-  for (const text of ['', '10.0.0.1', '10.0.1 k7f3-9qmx-2wtb', '10.0.0.1:0 a'])
-    expect(parseJoinCode(text)).toBeUndefined();
+});
+
+test("the browser's SHA-256 agrees with Node's across block boundaries", () => {
+  for (let length = 0; length < 200; length++) {
+    const text = 'é€a'.repeat(length).slice(0, length % 7) + 'x'.repeat(length);
+    expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));
+  }
 });
 
 test('warns the instructor about anything that may keep learners from joining', () => {

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
+import { ACTS } from '../../../../src/classroom/live/acts/acts.ts';
 import type { View } from '../../../../src/classroom/live/projector-view.ts';
+import type { SlideState } from '../../../../src/classroom/live/slide-state.ts';
 import { openVirtualProjector } from './virtual-projector.ts';
 
 const notAlive = ({ dots }: View): string[] => dots.flatMap(({ name, belief }) => (belief === 'alive' ? [] : [name]));
+const votesIn = ({ poll }: View): number => poll!.counts.reduce((sum, count) => sum + count);
 
 test('the selected simulated member closes its laptop, is declared dead, and recovers', async () => {
   const { projector, simulated, advance } = await openVirtualProjector(8);
@@ -17,9 +20,9 @@ test('the selected simulated member closes its laptop, is declared dead, and rec
   expect(simulated[1]!.news().lines![0]).toBe('While you were away, 8 of 8 peers reported you dead.');
   // The laptop suspects no other node, either while it sleeps or after it wakes.
   expect(new Set(views.flatMap(notAlive))).toEqual(new Set(['Ben']));
-  expect(views.at(-1)!.right).toBe(1);
-  expect(before.guesses!.reduce((sum, [, count]) => sum + count, 0)).toBe(8);
-  expect(views.at(-1)!.guesses).toEqual(before.guesses);
+  expect(views.at(-1)!.poll!.right).toBe(1);
+  expect(votesIn(before)).toBe(8);
+  expect(views.at(-1)!.poll!.counts).toEqual(before.poll!.counts);
 });
 
 test.each([
@@ -71,10 +74,10 @@ test.each([1, 4, 12])('a clicker runs every demonstration for %i learners, and e
   const { projector, advance } = await openVirtualProjector(count);
   for (const [act, right] of Object.entries({ rumor: 2, lid: 1, cut: 0, loss: 2 })) {
     projector.press(1);
-    expect(advance(2).at(-1)).toMatchObject({ act, right: undefined, replay: undefined });
+    expect(advance(2).at(-1)).toMatchObject({ act, poll: { right: undefined }, replay: undefined });
     projector.press(1);
     const result = advance(60).at(-1)!;
-    expect(result).toMatchObject({ act, right });
+    expect(result).toMatchObject({ act, poll: { right } });
     projector.press(1);
     expect(projector.view().say).not.toBe(result.say);
     projector.press(-1);
@@ -108,26 +111,107 @@ test('ending a demonstration early takes a deliberate second press, and settles 
   expect(advance(1).at(-1)).toMatchObject({ replay: undefined, hint: expect.stringContaining('still running') });
   projector.press(1, 'lid');
   const view = advance(20).at(-1)!;
-  expect(view).toMatchObject({ replay: { length: 0 }, right: undefined });
+  expect(view).toMatchObject({ replay: { length: 0 }, poll: { right: undefined } });
   expect(notAlive(view)).toEqual([]);
 });
 
-test("a slide's poll takes one vote each, keeps them for a second visit, and ends with the deck", async () => {
-  const { projector, simulated, advance } = await openVirtualProjector(4);
-  const asked = { text: 'Which?', answers: ['a', 'b', 'c'] } as const;
-  const votes = (): number => projector.view().poll!.counts.reduce((sum, count) => sum + count);
-  for (let second = 0; second < 12; second++) {
-    projector.polls.show(asked);
-    advance(1);
+const question = { text: 'Which?', answers: ['x', 'y', 'z'] } as const;
+const rumorSlide = { act: 'rumor', question: { text: ACTS.rumor.question, answers: ACTS.rumor.answers } } as const;
+
+/** `show` moves to a slide, and repeats its state for some seconds, as the deck does. */
+async function openDeck(count: number) {
+  const room = await openVirtualProjector(count);
+  let changedAt = 0;
+  function show(slide: Omit<SlideState, 'changedAt'>, seconds = 2): View {
+    changedAt++;
+    for (let second = 0; second < seconds; second++) {
+      room.projector.showSlide({ ...slide, changedAt, request: second === 0 ? slide.request : undefined });
+      room.advance(1);
+    }
+    return room.projector.view();
   }
-  expect(votes()).toBe(4);
+  return { ...room, show, screen: () => room.simulated[1]!.news() };
+}
+
+test("a slide's poll takes one vote each, keeps them for a second visit, and ends with the deck", async () => {
+  const { projector, simulated, advance, show, screen } = await openDeck(4);
+  expect(votesIn(show({ question, hands: [0, 2, 0] }, 12))).toBe(4);
   void simulated[0]!.leave();
   advance(3);
-  expect(votes()).toBe(3);
-  advance(10);
-  expect([projector.view().poll, simulated[1]!.news().question]).toEqual([undefined, undefined]);
-  projector.polls.show(asked);
-  expect(votes()).toBe(3);
+  expect(votesIn(projector.view())).toBe(3);
+  advance(15);
+  expect([projector.view().poll, screen().question]).toEqual([undefined, undefined]);
+  expect(votesIn(show({ question }))).toBe(3);
+  expect(projector.view().poll!.hands).toEqual([0, 2, 0]);
+});
+
+test('voters learn the answer when the slide marks it, and cannot vote again until it is reset', async () => {
+  const { show, screen, simulated } = await openDeck(12);
+  const { counts } = show({ question }, 12).poll!;
+  show({ question, isClosed: true });
+  expect(screen().lines).toEqual([expect.stringContaining('Watch the projector')]);
+  show({ question, isClosed: true, right: 2 });
+  const verdicts = simulated.map((member) => member.news().lines!.join());
+  expect(verdicts.filter((line) => line === 'Your vote, "z", was right.')).toHaveLength(counts[2]!);
+  expect(verdicts.filter((line) => line.endsWith('the answer is "z".'))).toHaveLength(12 - counts[2]!);
+  expect(show({ question }).poll).toMatchObject({ isOpen: false, counts });
+  expect(votesIn(show({ question, request: 'reset' }, 1))).toBeLessThan(12);
+  expect(screen().question).toMatchObject(question);
+});
+
+test.each(['asking', 'running', 'started by a key'])(
+  'leaving a slide ends a demonstration that is %s',
+  async (stage) => {
+    const { projector, show, screen } = await openDeck(4);
+    show({});
+    if (stage === 'started by a key') projector.act('cut');
+    else show(rumorSlide);
+    if (stage === 'running') show({ ...rumorSlide, isClosed: true, position: 0, request: 'start' }, 3);
+    expect(show({}).act).toBeUndefined();
+    expect(screen()).toEqual({ lines: [] });
+    expect(votesIn(show({ question }, 12))).toBe(4);
+  },
+);
+
+test('an unchanged slide does not end what a key started, and an older window does not lead', async () => {
+  const { projector } = await openDeck(2);
+  projector.showSlide({ changedAt: 5, question });
+  expect(projector.showSlide({ changedAt: 4 })).toBe(false);
+  expect(projector.view().poll).toMatchObject(question);
+  projector.act('cut');
+  projector.showSlide({ changedAt: 5, question });
+  expect(projector.view().act).toBe('cut');
+});
+
+test('only a request starts a run, and a later visit finds its replay', async () => {
+  const { show } = await openDeck(4);
+  const run = { ...rumorSlide, isClosed: true, position: 0 };
+  expect(show(run).hasStarted).toBe(false);
+  const { length } = show({ ...run, request: 'start' }, 30).replay!;
+  expect(show({}).replays).toEqual({ rumor: length });
+  expect(show({ ...run, position: length }).say).toContain('told nobody new');
+});
+
+test.each(['rumor', 'cut', 'loss'] as const)('%s counts whom it draws, as members come and go', async (act) => {
+  const { projector, simulated, poll, advance } = await openVirtualProjector(7);
+  projector.act(act);
+  projector.act(act);
+  void simulated[0]!.leave();
+  const views: View[] = [];
+  for (let second = 0; second < 100; second++) {
+    if (second > (act === 'rumor' ? 0 : 15)) await poll('Late');
+    views.push(...advance(1));
+  }
+  const counted = views.filter(({ say }) => /\d+ of \d+/.test(say));
+  expect(counted).not.toEqual([]);
+  for (const { say, picture } of counted) {
+    const [, some, all] = /(\d+) of (\d+)/.exec(say)!.map(Number);
+    const doubted = Number(/includes (\d+)/.exec(say)?.[1] ?? 0);
+    const marks = picture.columns.flat();
+    const holders = marks.filter(({ state }) => state === 'knows' || state === 'pizza');
+    if (!say.includes('reached everyone')) expect([holders.length + doubted, marks.length], say).toEqual([some, all]);
+  }
+  expect(Object.values(views.at(-1)!.names)).toContain('Late');
 });
 
 test.each(['rumor', 'cut', 'lid'] as const)('%s uses no term of step 07, and its replay reopens', async (act) => {

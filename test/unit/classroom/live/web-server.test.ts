@@ -21,7 +21,8 @@ test('invalid requests get an error status and do not stop the server', async ()
     return data.toString().split(' ')[1]!;
   };
   expect(await status('GET', '//')).toBe('400');
-  expect(await status('GET', '/__proto__')).toBe('404');
+  expect(await status('GET', '/__proto__')).toBe('302');
+  expect(await status('POST', '/__proto__')).toBe('404');
   expect(await status('POST', '/do')).toBe('403');
   expect(await status('POST', '/do?key', 'x'.repeat(200_000))).toBe('413');
   expect(await status('POST', '/do?key', '{')).toBe('204');
@@ -48,7 +49,7 @@ test('browser reports need the invitation, and are limited in size and rate', as
   };
   expect(await post('wrong', 'Eve')).toBe(403);
   expect(await post('ticket', 'Eve', 'x'.repeat(5_000))).toBe(413);
-  expect(await post('ticket', 'Ann')).toBe(200);
+  expect(await post('TICK-ET', 'Ann')).toBe(200);
   expect(board.view().rows.map(({ name }) => name)).toEqual(['Ann']);
 
   let now = 0;

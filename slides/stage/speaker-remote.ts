@@ -1,0 +1,84 @@
+/**
+ * Makes the speaker view's preview a remote control. Reveal would send each of the preview's moves back to the
+ * projector, including those that only follow it, and a late one would turn the page. Here, the projector gets only
+ * what a person did: a key press, or a slide that they picked.
+ */
+import type { RevealApi } from 'reveal.js';
+import { KEYS, type KeyPress } from './keys.ts';
+
+export type RemoteCommand = { readonly press: KeyPress } | { readonly slide: number; readonly fragment?: number };
+
+type DeckState = ReturnType<RevealApi['getState']>;
+
+/** The overview, jumping to a slide, more controls and help stay off the projector: O, Escape, G, M, ? and F1. */
+const PRIVATE_KEYS = [79, KEYS.escape, 71, 77, 191, 112];
+const TAB = 9;
+
+export class SpeakerRemote {
+  readonly id = 'speaker-remote';
+  readonly #send: (command: RemoteCommand) => void;
+  #deck!: RevealApi;
+  #projected: DeckState | undefined;
+  #isReady = false;
+  #isFollowing = false;
+
+  constructor(send: (command: RemoteCommand) => void) {
+    this.#send = send;
+    // A window's listeners run in the order in which they were added, and this one must precede Reveal's.
+    addEventListener('message', (event) => this.#intercept(event));
+  }
+
+  init(deck: RevealApi): void {
+    this.#deck = deck;
+    deck.configure({ postMessageEvents: false });
+    deck.on('ready', () => {
+      // The speaker view waits for this one event before it connects to the projector.
+      parent.postMessage(JSON.stringify({ namespace: 'reveal', eventName: 'ready' }), '*');
+      this.#isReady = true;
+      for (const event of ['slidechanged', 'fragmentshown', 'fragmenthidden']) deck.on(event, () => this.#reportMove());
+      deck.on('overviewhidden', () => this.#leaveOverview());
+    });
+  }
+
+  /** Returns whether the key went to the projector. `isForRoom` says that the room needs even a private key. */
+  press(event: KeyPress, isForRoom: boolean): boolean {
+    const { keyCode, key, repeat, shiftKey, target } = event;
+    const isChord = event.ctrlKey === true || event.metaKey === true || event.altKey === true;
+    const isPrivate = PRIVATE_KEYS.includes(keyCode) || keyCode === TAB || target instanceof HTMLInputElement;
+    if (this.#deck.isOverview() || isChord || (isPrivate && !isForRoom)) return false;
+    event.preventDefault?.();
+    this.#send({
+      press: { keyCode: keyCode === KEYS.space && shiftKey === true ? KEYS.pageUp : keyCode, key, repeat },
+    });
+    return true;
+  }
+
+  #intercept(event: MessageEvent<unknown>): void {
+    if (!this.#isReady || typeof event.data !== 'string' || !event.data.startsWith('{"method":"setState"')) return;
+    event.stopImmediatePropagation();
+    [this.#projected] = (JSON.parse(event.data) as { args: [DeckState] }).args;
+    this.#follow();
+  }
+
+  #follow(): void {
+    if (this.#projected === undefined || this.#deck.isOverview()) return;
+    this.#isFollowing = true;
+    try {
+      this.#deck.setState(this.#projected);
+    } finally {
+      this.#isFollowing = false;
+    }
+  }
+
+  #reportMove(): void {
+    if (this.#isFollowing || this.#deck.isOverview()) return;
+    const { h, f } = this.#deck.getIndices();
+    this.#send(h === this.#projected?.indexh ? { slide: h, fragment: f } : { slide: h });
+  }
+
+  #leaveOverview(): void {
+    const { h } = this.#deck.getIndices();
+    if (h === this.#projected?.indexh) this.#follow();
+    else this.#send({ slide: h });
+  }
+}
