@@ -1,3 +1,4 @@
+import { PROBABILITY, readNumber } from '../platform/text/read-number.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { Refusal } from '../platform/refusal.ts';
 
@@ -77,7 +78,7 @@ function readDeed(text: string, rounds: number): Deed[] {
       return lasting({ do: 'cut', first: Number(first), last: Number(last), round }, { do: 'heal', round: after });
     }
     case 'loss': {
-      const share = Number(what);
+      const share = readNumber(what!, PROBABILITY);
       if (!(share >= 0 && share < 1)) refuse('is not a valid loss rate; expected at least 0 and less than 1');
       return lasting({ do: 'loss', share, round }, { do: 'loss', share: 0, round: after });
     }

@@ -1,3 +1,4 @@
+import { COUNT, MILLISECONDS, PER_SECOND, PROBABILITY, readNumber, type Quantity } from '../platform/text/read-number.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 
 /** What values a knob takes, and how they are written in a flag. */
@@ -7,13 +8,15 @@ export interface Kind<T> {
   /** The value that a text means, for {@link check} to look at; NaN where a number is wanted and there is none. */
   read(text: string): unknown;
   write(value: T): string;
+  /** Explains a text that `read` refuses. */
+  readonly quantity?: Quantity;
 }
 
-export function whole(least: number, most: number): Kind<number> {
-  return { check: (field, value) => wholeNumber(field, value, least, most), read: numberIn, write: String };
+export function whole(least: number, most: number, quantity = COUNT): Kind<number> {
+  return { check: (field, value) => wholeNumber(field, value, least, most), read: (text) => readNumber(text, quantity), write: String, quantity };
 }
 
-export const fraction: Kind<number> = { check: probability, read: numberIn, write: String };
+export const fraction: Kind<number> = { check: probability, read: (text) => readNumber(text, PROBABILITY), write: String, quantity: PROBABILITY };
 
 export function choice<T extends string>(...allowed: readonly T[]): Kind<T> {
   return { check: (field, value) => oneOf(field, value, allowed), read: (text) => text, write: String };
@@ -29,9 +32,14 @@ export function span(least: number, most: number): Kind<number | readonly [least
       wholeNumber(`${field}[1]`, value[1], value[0] as number, most);
     },
     read(text) {
-      const range = /^(\d+)-(\d+)$/.exec(text);
-      return range === null ? numberIn(text) : [Number(range[1]), Number(range[2])];
+      // A unit after the range, as in 1-2s, applies to both ends.
+      const [, from, to, unit = ''] = /^(\d[\d.,]*)[-–](\d[\d.,]*)\s*([a-z]*)$/i.exec(text) ?? [];
+      // 20,200 is more likely a range than 20 seconds.
+      if (from === undefined) return /^\d+[, ]\d+\s*(ms)?$/.test(text) ? NaN : readNumber(text, MILLISECONDS);
+      const ends = [from, to].map((end) => readNumber(`${end}${unit}`, MILLISECONDS));
+      return ends.some(Number.isNaN) ? NaN : ends;
     },
+    quantity: { ...MILLISECONDS, expected: 'a number of milliseconds, such as 50, or a range such as 20-200' },
     write: (value) => (typeof value === 'number' ? String(value) : value.join('-')),
   };
 }
@@ -40,6 +48,7 @@ export function span(least: number, most: number): Kind<number | readonly [least
 export type Schedule = number | readonly { readonly at: number; readonly value: number }[];
 
 const MAX_CHANGES = 100;
+const RATE: Quantity = { ...PER_SECOND, expected: 'a number of writes per second, such as 1.5, or changes such as 1,5@10', isSmall: true };
 
 /** A number from 0 to `most`. A flag lists its changes as `1,5@10,1@26`. */
 export function schedule(most: number): Kind<Schedule> {
@@ -60,12 +69,15 @@ export function schedule(most: number): Kind<Schedule> {
       }
     },
     read(text) {
-      if (!/^[\d.]+(@\d+)?(,[\d.]+@\d+)*$/.test(text) || !text.includes('@')) return numberIn(text);
+      const isSchedule = /^[\d.]+(@\d+)?(,[\d.]+@\d+)*$/.test(text) && text.includes('@');
+      // Here, 1,5 may be a decimal number, or a schedule that lacks its round.
+      if (!isSchedule) return text.includes(',') ? NaN : readNumber(text, RATE);
       return text.split(',').map((change) => {
         const [value, at = 1] = change.split('@').map(Number);
         return { at, value };
       });
     },
+    quantity: RATE,
     write: (changes) =>
       typeof changes === 'number' ? String(changes) : changes.map(({ at, value }) => `${value}@${at}`).join(',') || '0',
   };
@@ -74,17 +86,14 @@ export function schedule(most: number): Kind<Schedule> {
 export const UNLIMITED = 'unlimited';
 
 /** A whole number, or Infinity, which flags and files write as a word: JSON has none. */
-export function limit(least: number): Kind<number> {
+export function limit(least: number, quantity = COUNT): Kind<number> {
   return {
     check(field, value) {
       if (value === Infinity || (Number.isSafeInteger(value) && (value as number) >= least)) return;
       refuse(field, value, `an integer of at least ${least}, or ${UNLIMITED}`);
     },
-    read: (text) => (text === UNLIMITED ? Infinity : numberIn(text)),
+    read: (text) => (text === UNLIMITED ? Infinity : readNumber(text, quantity)),
+    quantity,
     write: (value) => (value === Infinity ? UNLIMITED : String(value)),
   };
-}
-
-function numberIn(text: string): number {
-  return text.trim() === '' ? NaN : Number(text);
 }

@@ -1,5 +1,6 @@
 import type { Decay, NodeSetup, ProbeOrder } from '../gossip/types.ts';
 import { ROUND } from '../host/node/round.ts';
+import { BYTES, KILOBYTES_PER_SECOND, MILLISECONDS, ROUNDS } from '../platform/text/read-number.ts';
 import { choice, fraction, limit, schedule, span, whole, type Kind, type Schedule } from './kinds.ts';
 
 /** What a node is told besides who it is. */
@@ -31,7 +32,7 @@ export const MOST_MS = 1000 * ROUND;
 const KNOBS = {
   nodes: { kind: whole(2, MOST_NODES), default: 40, to: 'world', flag: 'nodes', value: 'N', help: 'number of nodes' },
   /** The most rounds that are played; a run ends before that when nothing is left to happen. */
-  rounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'world', flag: 'rounds', value: 'N', help: 'maximum number of rounds' },
+  rounds: { kind: whole(1, MOST_ROUNDS, ROUNDS), default: 30, to: 'world', flag: 'rounds', value: 'N', help: 'maximum number of rounds' },
   seed: { kind: whole(0, Number.MAX_SAFE_INTEGER), default: 1, to: 'world', flag: 'seed', value: 'N', help: 'random seed; the same seed gives the same run' },
   fanout: { kind: whole(1, MOST_NODES), default: 1, to: 'node', flag: 'fanout', value: 'N', help: 'number of peers each node gossips to per round' },
   k: { kind: whole(1, 1000), default: 2, to: 'node', flag: 'k', value: 'N', help: 'step 04: a rumor cools after k counted pushes (counter) or with probability 1/k (coin)' },
@@ -57,7 +58,7 @@ const KNOBS = {
   /** How long a message travels, in milliseconds: always so long, or between two bounds. */
   latency: { kind: span(1, MOST_MS), default: 50, to: 'world', flag: 'latency', value: 'MS', help: 'message latency, fixed (50) or a range (20-200); a round lasts 1000 ms' },
   bandwidth: {
-    kind: limit(1),
+    kind: limit(1, { ...KILOBYTES_PER_SECOND, isWhole: true }),
     default: Infinity,
     to: 'world',
     flag: 'bandwidth',
@@ -73,14 +74,14 @@ const KNOBS = {
     help: 'steps 04 to 09: writes per second in the whole cluster, 0 to 100, spread over 20 keys; 1,5@10 changes to 5 in round 10; up to 200 nodes',
   },
   valueBytes: {
-    kind: whole(1, 2000),
+    kind: whole(1, 2000, BYTES),
     default: 200,
     to: 'world',
     flag: 'value-bytes',
     value: 'N',
     help: 'size of each value that --write-rate writes, 1 to 2000',
   },
-  pingTimeout: { kind: whole(1, ROUND - 1), default: 300, to: 'node', flag: 'ping-timeout', value: 'MS', help: 'step 05: how long to wait for an ack' },
+  pingTimeout: { kind: whole(1, ROUND - 1, MILLISECONDS), default: 300, to: 'node', flag: 'ping-timeout', value: 'MS', help: 'step 05: how long to wait for an ack' },
   proxies: { kind: whole(0, MOST_NODES), default: 3, to: 'node', flag: 'proxies', value: 'N', help: 'step 05: number of proxies for an indirect probe' },
   probeOrder: {
     kind: choice<ProbeOrder>('round-robin', 'random'),
@@ -90,10 +91,10 @@ const KNOBS = {
     value: 'ORDER',
     help: 'step 05: round-robin or random',
   },
-  suspicionTimeout: { kind: whole(1, MOST_MS), default: 4500, to: 'node', flag: 'suspicion-timeout', value: 'MS', help: 'step 06: how long a suspect has to refute' },
-  repairEvery: { kind: whole(1, MOST_ROUNDS), default: 5, to: 'node', flag: 'repair-every', value: 'N', help: 'step 07: sync with a random member every N rounds' },
+  suspicionTimeout: { kind: whole(1, MOST_MS, MILLISECONDS), default: 4500, to: 'node', flag: 'suspicion-timeout', value: 'MS', help: 'step 06: how long a suspect has to refute' },
+  repairEvery: { kind: whole(1, MOST_ROUNDS, ROUNDS), default: 5, to: 'node', flag: 'repair-every', value: 'N', help: 'step 07: sync with a random member every N rounds' },
   // Long enough for six comparisons, after which every living node of the usual 40 has heard of a delete.
-  graceRounds: { kind: whole(1, MOST_ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: a tombstone is discarded after twice this many rounds; with the bonus task, it is synced only for this many' },
+  graceRounds: { kind: whole(1, MOST_ROUNDS, ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: a tombstone is discarded after twice this many rounds; with the bonus task, it is synced only for this many' },
   budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07 bonus task: maximum updates per message, or unlimited' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;
 

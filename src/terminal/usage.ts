@@ -1,5 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { Refusal } from '../platform/refusal.ts';
+import { COUNT, describeRefusal, readNumber, type Quantity } from '../platform/text/read-number.ts';
 
 /** Something was asked for that does not exist or makes no sense. The message is one clear sentence. */
 export class UsageError extends Refusal {
@@ -47,7 +48,7 @@ export interface Arguments {
   texts(flag: string): readonly string[];
   on(flag: string): boolean;
   /** Undefined where the flag is not given. Throws a {@link UsageError} at anything else than a whole number in the range. */
-  wholeNumber(flag: string, least: number, most: number): number | undefined;
+  wholeNumber(flag: string, least: number, most: number, quantity?: Quantity): number | undefined;
   /** The same for a flag that may be given several times. */
   wholeNumbers(flag: string, least: number, most: number): readonly number[];
 }
@@ -67,8 +68,8 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
     text: (flag) => values[flag] as string | undefined,
     texts: (flag) => (values[flag] as string[] | undefined) ?? [],
     on: (flag) => values[flag] === true,
-    wholeNumber: (flag, least, most) => (values[flag] === undefined ? undefined : wholeNumberOf(flag, values[flag] as string, least, most)),
-    wholeNumbers: (flag, least, most) => ((values[flag] as string[] | undefined) ?? []).map((text) => wholeNumberOf(flag, text, least, most)),
+    wholeNumber: (flag, least, most, quantity) => (values[flag] === undefined ? undefined : wholeNumberOf(flag, values[flag] as string, least, most, quantity)),
+    wholeNumbers: (flag, least, most) => ((values[flag] as string[] | undefined) ?? []).map((text) => wholeNumberOf(flag, withoutList(flag, text), least, most)),
   };
 }
 
@@ -81,10 +82,18 @@ export function describeUnused(command: Command, args: Arguments): string | unde
   return `Warning: ${command.name} ignores ${names}; see node rumor ${command.name} --help`;
 }
 
-function wholeNumberOf(flag: string, text: string, least: number, most: number): number {
-  const value = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (!(value >= least && value <= most)) throw new UsageError(`--${flag} ${text}: expected an integer from ${least} to ${most}`);
-  return value;
+/** For a flag that can be repeated, 100,200 may be two values or one. */
+function withoutList(flag: string, text: string): string {
+  if (text.includes(',')) throw new UsageError(`--${flag} ${text}: write one number without commas, and repeat --${flag} for more`);
+  return text;
+}
+
+function wholeNumberOf(flag: string, text: string, least: number, most: number, quantity?: Quantity): number {
+  const range = `an integer from ${least} to ${most}`;
+  const expected = quantity === undefined ? range : `${quantity.expected}, as ${range}`;
+  const value = readNumber(text, quantity ?? COUNT);
+  if (Number.isInteger(value) && value >= least && value <= most) return value;
+  throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, { ...(quantity ?? COUNT), expected })}`);
 }
 
 function parseStrictly(command: Grammar, argv: readonly string[], options: NonNullable<ParseArgsConfig['options']>) {

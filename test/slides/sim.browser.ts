@@ -117,7 +117,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
 
   test('has the seed, the knobs and the faults of the address, and says how to get it elsewhere', async () => {
     expect(await ask((one) => [one.scenario!.seed, one.scenario!.k, one.scenario!.rounds])).toEqual([2, 2, 30]);
-    await sim.getByRole('spinbutton', { name: 'Node' }).fill('5');
+    await sim.getByRole('textbox', { name: 'Node' }).fill('5');
     await press('Kill or revive');
     expect(await sim.locator('.more code').textContent()).toBe('node rumor play 4 --rounds 30 --seed 2 --kill 5@1');
     expect(await sim.getByRole('link').getAttribute('href')).toBe('?step=4&rounds=30&seed=2&kill=5@1');
@@ -163,7 +163,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     const words = new RegExp(`^push \\{"a" v1 by 0\\} from ${from} to ${to}, sent at 0 ms, arrived at 50 ms: new update`);
     expect(await sim.locator('.panel .message').textContent()).toMatch(words);
     await press('Close');
-    await sim.getByRole('spinbutton', { name: 'Node' }).fill(String(to));
+    await sim.getByRole('textbox', { name: 'Node' }).fill(String(to));
     await press('Inspect');
     const list = sim.getByRole('combobox', { name: 'Messages in this round' });
     await list.focus();
@@ -180,7 +180,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
     await page.keyboard.press('Enter');
     expect(await said.textContent()).toBe('seed is 100000000000000000000; expected an integer of at least 0. The setting was not changed.');
     expect(await sim.getByLabel('Seed').inputValue()).toBe('2');
-    await sim.getByRole('spinbutton', { name: 'Node' }).fill('40');
+    await sim.getByRole('textbox', { name: 'Node' }).fill('40');
     await press('Start rumor');
     expect(await said.textContent()).toBe('Enter a node ID from 0 to 39.');
     expect(await said.isVisible()).toBe(true);
@@ -285,7 +285,7 @@ describe.skipIf(SKIP)('a run that an address names', () => {
       return (await session.send('Runtime.getHeapUsage')).usedSize;
     };
     const runs = (count: number) => sim.evaluate((one, times) => {
-      const seed = one.shadowRoot!.querySelector<HTMLInputElement>('.more input[type=number]')!;
+      const seed = one.shadowRoot!.querySelector<HTMLInputElement>('.more input[inputmode]')!;
       for (let i = 0; i < times; i++) {
         seed.value = String(Number(seed.value) + 1);
         seed.dispatchEvent(new Event('change', { bubbles: true }));
@@ -329,7 +329,7 @@ describe.skipIf(SKIP)('a picture of who is believed dead', () => {
 
   test('draws the ring around a chosen node whole, wherever it stands', async () => {
     for (const node of [0, 6, 12, 18]) {
-      await sim.getByRole('spinbutton', { name: 'Node' }).fill(String(node));
+      await sim.getByRole('textbox', { name: 'Node' }).fill(String(node));
       const edge = await ask((one) => {
         const { width, height } = one.shadowRoot!.querySelector('canvas')!;
         const { data } = one.shadowRoot!.querySelector('canvas')!.getContext('2d')!.getImageData(0, 0, width, height);

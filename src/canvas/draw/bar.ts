@@ -1,3 +1,5 @@
+import { COUNT, readNumber } from '../../platform/text/read-number.ts';
+import { numberField } from './number-field.ts';
 import type { Run } from '../model/run.ts';
 import { button, el, setText } from './controls.ts';
 
@@ -23,7 +25,7 @@ export class Bar {
   readonly #timeline = el('input', { type: 'range', class: 'timeline', min: '0', step: '1', 'aria-label': 'Round' });
   readonly #round = el('span', { class: 'round' });
   readonly #speed = el('select', {}, ...SPEEDS.map(([value, label]) => el('option', { value }, label)));
-  readonly #seed = el('input', { type: 'number', min: '0', step: '1' });
+  readonly #seed = numberField();
 
   /** `more` opens and closes what is seldom needed. */
   constructor(run: Run, more: HTMLButtonElement, { toggle, step, seek, restart, reset, used }: Playback) {
@@ -34,7 +36,7 @@ export class Bar {
       used();
     });
     this.#seed.addEventListener('change', () => {
-      if (run.turn('seed', this.#seed.value === '' ? NaN : Number(this.#seed.value))) return restart();
+      if (run.turn('seed', readNumber(this.#seed.value, COUNT))) return restart();
       this.#seed.value = String(run.settings.seed);
       used();
     });

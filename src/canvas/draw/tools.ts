@@ -1,3 +1,5 @@
+import { COUNT, readNumber } from '../../platform/text/read-number.ts';
+import { numberField } from './number-field.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { Run } from '../model/run.ts';
 import type { Click } from '../model/run-state.ts';
@@ -27,7 +29,7 @@ export class Tools {
   readonly #names: readonly string[];
   readonly #run: Run;
   readonly #deeds: Deeds;
-  readonly #node = el('input', { type: 'number', min: '0', value: '0' });
+  readonly #node = numberField(el('input', { value: '0' }));
   readonly #ask: HTMLButtonElement;
   readonly #clicks: readonly Click[];
   readonly #choice: HTMLSelectElement;
@@ -78,8 +80,8 @@ export class Tools {
 
   /** Does something with the node that the field names. A number that no node has is refused, and said. */
   #withNode(then: (node: NodeId) => void): void {
-    const node = Number(this.#node.value);
-    if (this.#node.value !== '' && Number.isInteger(node) && node >= 0 && node < this.#run.settings.nodes) return then(node);
+    const node = readNumber(this.#node.value, COUNT);
+    if (Number.isInteger(node) && node >= 0 && node < this.#run.settings.nodes) return then(node);
     this.#run.said = `Enter a node ID from 0 to ${this.#run.settings.nodes - 1}.`;
     this.#deeds.used();
   }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { MILLISECONDS } from '../../platform/text/read-number.ts';
 import { bundleInto } from '../../cluster/bundle.ts';
 import { fromHex, makeSecret, usualHost } from '../../cluster/invitation.ts';
 import { drawFirst } from '../../cluster/numbering.ts';
@@ -62,7 +63,7 @@ export async function settingsOf(args: Arguments): Promise<Settings> {
     rounds: rounds === 0 ? Infinity : rounds,
     deeds,
     capacity: Math.max(2, highest + 1, args.text('script') === undefined ? nodes + SPARE : 0),
-    round: args.wholeNumber('round', 50, 60_000) ?? ROUND,
+    round: args.wholeNumber('round', 50, 60_000, MILLISECONDS) ?? ROUND,
     seed: args.wholeNumber('seed', 0, 1e9) ?? 1,
     program: await bundleInto(folder, join(ROOT, 'src', 'cluster', 'member.ts')),
     codeOf: await codesOf(args, folder, nodes),

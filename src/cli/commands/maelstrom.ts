@@ -1,4 +1,5 @@
 import { Console } from 'node:console';
+import { MILLISECONDS } from '../../platform/text/read-number.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
@@ -45,7 +46,7 @@ export const maelstrom: Command = {
     const [fanout, k] = [args.wholeNumber('fanout', 1, 100) ?? 2, args.wholeNumber('k', 1, 100) ?? 3];
     const knobs = nodeKnobs({ ...KNOB_DEFAULTS, fanout, k, decay: decay as Decay });
     const seed = args.wholeNumber('seed', 0, 1e9) ?? 1;
-    const round = args.wholeNumber('round', 1, 60_000) ?? 200;
+    const round = args.wholeNumber('round', 1, 60_000, MILLISECONDS) ?? 200;
     const fault = await serve({ createNode, knobs, seed, round });
     if (fault !== undefined) console.error(fault);
     process.stdin.destroy();

@@ -1,10 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { ScenarioError } from '../../sim/checks.ts';
 import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { defineScenario, hasSteadyWrites, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
@@ -33,7 +35,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   for (const name of KNOB_NAMES) {
     const { flag, kind } = knobRow(name);
     const text = args.text(flag);
-    if (text !== undefined) changes[name] = knobIn(flag, text, kind);
+    if (text !== undefined) changes[name] = knobIn(name, flag, text, kind);
   }
   const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
   const nodes = (changes.nodes ?? base.nodes) as number;
@@ -71,17 +73,25 @@ function checkForget(step: Step, { faults, writes }: Scenario): void {
 
 /** The scenario would refuse these too, but by the name of a field that nobody has typed. */
 function checkRounds(args: Arguments, rounds: number): void {
-  for (const flag of ['write', ...FAULT_FLAGS.flatMap(flagNames)]) {
-    for (const text of args.texts(flag)) {
+  for (const flag of ['write', 'write-rate', ...FAULT_FLAGS.flatMap(flagNames)]) {
+    for (const text of flag === 'write-rate' ? [args.text(flag) ?? ''] : args.texts(flag)) {
       const round = Number(/@(\d+)[^@]*$/.exec(text)?.[1] ?? 1);
       if (round < 1 || round > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);
     }
   }
 }
 
-function knobIn(flag: string, text: string, { read }: Kind<unknown>): unknown {
-  const value = read(text);
-  if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: expected a number`);
+function knobIn(name: string, flag: string, text: string, kind: Kind<unknown>): unknown {
+  const { quantity = COUNT } = kind;
+  const value = kind.read(text);
+  if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
+  try {
+    kind.check(name, value);
+  } catch (error) {
+    // A value that is out of range is often in another unit.
+    if (!(error instanceof ScenarioError) || quantity === COUNT || quantity === ROUNDS) throw error;
+    throw new ScenarioError(`${error.message} (${quantity.expected})`);
+  }
   return value;
 }
 

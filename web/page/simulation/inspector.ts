@@ -1,4 +1,5 @@
 /** The selected node, docked below the network: its beliefs, its events, and what can be done to it. */
+import { numberField, readField } from '../../../src/canvas/draw/number-field.ts';
 import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
 import { chainTo } from '../../../src/canvas/model/causal-chain.ts';
 import { clientWrite, restartNode } from '../../../src/canvas/model/play-command.ts';
@@ -35,7 +36,7 @@ export class Inspector {
   readonly #stage: Stage;
   readonly #sourceOf: (recording: PageRecording) => EventSource;
   readonly #dock = byId('inspector');
-  readonly #field = byId<HTMLInputElement>('node');
+  readonly #field = numberField(byId<HTMLInputElement>('node'));
   readonly #events = new EventList(
     () => this.#followEvent(),
     () => !this.#dock.hidden && sidePanel() === 'simulation',
@@ -66,9 +67,10 @@ export class Inspector {
       if (key === 'Escape' && isNearby && this.#dock.offsetParent !== null) this.close();
     });
     this.#field.oninput = () => {
-      const isNode = this.#field.value !== '' && this.#field.validity.valid;
-      stage.select(isNode ? this.#field.valueAsNumber : undefined);
+      const node = readField(this.#field);
+      stage.select(Number.isNaN(node) ? undefined : node);
     };
+    this.#field.onchange = () => this.#field.value === '' || this.#field.reportValidity();
   }
 
   /** Call this when the stage's run, round or node has changed. */

@@ -30,7 +30,7 @@ test('a result is a line whose cells stand below the names of their columns', ()
 test.each([
   [['bench', 'network'], 'bench network: expected sim, frames, loop, wire, readers, serf, or no argument to run all but serf'],
   [['bench', 'sim', '--nodes', '1'], `--nodes 1: expected an integer from 2 to ${MOST_NODES}`],
-  [['bench', 'sim', '--nodes', '1e5'], `--nodes 1e5: expected an integer from 2 to ${MOST_NODES}`],
+  [['bench', 'sim', '--nodes', '2.5'], `--nodes 2.5: expected an integer from 2 to ${MOST_NODES}`],
   [['bench', 'sim', '--nodes', String(MOST_NODES + 1)], `--nodes ${MOST_NODES + 1}: expected an integer from 2 to ${MOST_NODES}`],
   [['bench', '--code', 'elsewhere'], '--code elsewhere: no such folder'],
 ])('rumor %j is answered with one sentence', async (args, sentence) => {

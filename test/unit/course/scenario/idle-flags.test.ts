@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { describeIdleFlags } from '../../../../src/course/scenario/idle-flags.ts';
+import { SCENARIO_FLAGS, scenarioFromFlags } from '../../../../src/course/scenario/scenario-flags.ts';
+import { parse } from '../../../../src/terminal/usage.ts';
+
+test.each([
+  [5, '--suspicion-timeout 9s', ['Warning: --suspicion-timeout has no effect before step 06.']],
+  [6, '--suspicion-timeout 9s', []],
+  [4, '--value-bytes 50', ['Warning: --value-bytes has no effect without --write-rate.']],
+  [4, '--value-bytes 50 --write-rate 1', []],
+])('step %i with %s', (number, flags, warnings) => {
+  const step = ALL_STEPS[number - 1]!;
+  const args = parse({ name: 'play', flags: SCENARIO_FLAGS }, flags.split(' '));
+  expect(describeIdleFlags(step, scenarioFromFlags(step, args), args)).toEqual(warnings);
+});
