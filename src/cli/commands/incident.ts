@@ -8,40 +8,36 @@ import {
   type Investigation,
   type RemedyResult,
 } from '../../course/incidents/investigation.ts';
-import { checkSizing, SIZING_QUESTIONS, sizingQuestions } from '../../course/incidents/sizing.ts';
-import { BY_NODE, COUNTER_NAMES, logLines, type Order } from '../../course/incidents/tables.ts';
+import { evidencePage, HEADINGS, hintPage, VIEWS, type IncidentPage } from '../../course/incidents/pages.ts';
+import {
+  checkSizing,
+  isEstimate,
+  SIZING_QUESTIONS,
+  sizingPage,
+  sizingQuestions,
+} from '../../course/incidents/sizing.ts';
+import { BY_NODE, COUNTER_NAMES, type Order } from '../../course/incidents/tables.ts';
 import { MAX_VARIANT, swapFor, withSwap } from '../../course/incidents/variants.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { IncidentFault, observerOf } from '../../learner/incidents/observe.ts';
-import {
-  CAUSE_QUESTION,
-  causeLines,
-  counterLines,
-  evidenceLines,
-  hintLines,
-  holdingLines,
-  listLines,
-  proseLines,
-  tableLines,
-  verdictLines,
-} from '../../learner/incidents/pages.ts';
+import { pageLines } from '../../learner/incidents/pages.ts';
 import { pictureOf } from '../../learner/incidents/picture.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
+import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-
-const VIEWS = ['logs', 'counters', 'keys'];
 
 export const incident: Command = {
   name: 'incident',
   summary: 'Diagnose a production failure, played on your step 07.',
   usage: '[number] [flags]',
   flags: {
-    show: { type: 'string', value: 'WHAT', help: 'print the logs, the counters or the keys' },
+    show: { type: 'string', value: 'WHAT', help: 'print the dashboard, the counters, the logs or the keys' },
     sort: { type: 'string', value: 'COUNTER', help: 'print the counters, highest first' },
     node: {
       type: 'string',
@@ -49,6 +45,7 @@ export const incident: Command = {
       help: 'the node to show, to blame or to apply a remedy to; none blames no node',
     },
     answer: { type: 'string', value: 'N', help: 'your diagnosis, with --node; or your estimate, with --question' },
+    why: { type: 'string', value: 'N', help: 'incident 6: your answer to the question that follows the diagnosis' },
     hint: { type: 'string', value: 'N', help: 'show the first N hints' },
     remedy: { type: 'string', value: 'LETTER', help: 'watch what this remedy does' },
     play: { type: 'boolean', help: 'watch the incident happen, including what no operator could see' },
@@ -69,8 +66,8 @@ export const incident: Command = {
     const incidents = readIncidents(ROOT);
     const display = displayOf({ plain: args.on('plain') });
     if (args.positionals.length === 0 && !hasAction) {
-      const heading = line('  Each incident is a production failure on step 07.', 'bold');
-      display.print([heading, [], ...listLines(incidents), [], line('  Start with: node rumor incident 1')]);
+      const list = { title: HEADINGS.list, choices: incidents.map(({ title }) => title) };
+      display.print([...layOut(list, args), [], line('  Start with: node rumor incident 1')]);
       return 0;
     }
     const chosen = incidents.find(({ number }) => number === Number(args.positionals.join(' ')));
@@ -93,7 +90,8 @@ function checkActions(args: Arguments): boolean {
   if (actions > 1) throw new UsageError('use only one of --play, --remedy and --explain');
   if (has('hint') && actions > 0) throw new UsageError('use --hint without --play, --remedy and --explain');
   const all =
-    actions + [has('hint'), has('show') || has('sort'), has('answer') || has('question')].filter(Boolean).length;
+    actions +
+    [has('hint'), has('show') || has('sort'), has('answer') || has('question') || has('why')].filter(Boolean).length;
   if (all > 1) throw new UsageError('look at the evidence, answer, and try a remedy in separate commands');
   return all > 0 || has('node') || has('variant');
 }
@@ -104,7 +102,6 @@ class Inquiry {
   readonly #args: Arguments;
   readonly #variant: number;
   readonly #code: string;
-  readonly #columns = process.stdout.columns || Infinity;
 
   constructor(written: Incident, args: Arguments) {
     this.#written = written;
@@ -117,11 +114,12 @@ class Inquiry {
     const args = this.#args;
     const has = (flag: string): boolean => args.text(flag) !== undefined;
     const told = withSwap(this.#written, swapFor(this.#written, this.#variant));
-    if (args.on('explain')) return this.#page('What really happened', this.#prose(told.explanation));
+    if (args.on('explain')) return this.#page({ title: HEADINGS.explanation, paragraphs: told.explanation });
     const hints = args.wholeNumber('hint', 1, Math.max(1, told.hints.length));
-    if (hints !== undefined) return this.#page('Hints', hintLines(told, hints, this.#columns));
+    if (hints !== undefined) return this.#page(hintPage(told.hints, hints));
     if (has('remedy')) return this.#remedy(args.text('remedy')!);
     if (has('question')) return this.#size();
+    if (has('why')) return this.#followUp();
     if (has('show') || has('sort')) return this.#evidence(args.text('show') ?? 'counters');
     if (has('node') || has('answer')) return this.#diagnose();
     return this.#briefing();
@@ -136,30 +134,30 @@ class Inquiry {
 
   async #briefing(): Promise<Line[]> {
     const investigation = await this.#open();
-    const { evidence, title, attempt } = investigation;
     if (this.#args.on('play')) await this.#play(investigation);
     const isPiped = this.#args.on('plain') && !process.stdout.isTTY && !this.#args.on('play');
-    const all = [...evidenceLines(logLines(evidence, 'all'), ''), [], ...holdingLines(evidence), []];
-    const onward = investigation.isSolved
-      ? this.#remedies(investigation)
-      : this.#commands({ 'Name the faulty node, or none': '--node N', 'Get a hint': '--hint 1' });
+    const views = isPiped ? VIEWS.toReversed() : VIEWS.slice(0, 1);
+    const evidence = views.map((view) => evidencePage(investigation.evidence, view, { isWholeLog: true }));
+    const onward =
+      investigation.stage === 'remedies'
+        ? this.#remedies(investigation)
+        : this.#commands({ 'Name the faulty node, or none': '--node N', 'Get a hint': '--hint 1' });
     return [
-      ...(isPiped ? [...all, ...counterLines(evidence, BY_NODE), []] : []),
-      ...this.#page(title, this.#prose(attempt.incident.briefing)),
-      [],
-      ...this.#commands({ 'Read the logs, counters or keys': '--show counters' }),
+      ...[investigation.briefing, ...evidence].flatMap((page) => [...this.#page(page), []]),
+      ...this.#commands({ 'Read the counters, logs or keys': '--show counters' }),
       ...onward,
     ];
   }
 
-  async #evidence(view: string): Promise<Line[]> {
-    if (!VIEWS.includes(view)) throw new UsageError(`--show ${view}: expected logs, counters or keys`);
+  async #evidence(name: string): Promise<Line[]> {
+    const view = VIEWS.find((each) => each === name);
+    if (view === undefined) throw new UsageError(`--show ${name}: expected dashboard, counters, logs or keys`);
     const order = this.#order();
     const investigation = await this.#open();
-    const { evidence } = investigation;
-    const node = this.#node(investigation);
-    if (view === 'logs') return evidenceLines(logLines(evidence, node ?? 'all'), 'Nothing is logged.');
-    return view === 'keys' ? holdingLines(evidence, node) : counterLines(evidence, order);
+    // A pipe gets every line and no title, for tools such as grep and sort.
+    const isPiped = process.stdout.isTTY !== true;
+    const selection = { node: this.#node(investigation), order, isWholeLog: isPiped };
+    return this.#page(evidencePage(investigation.evidence, view, selection)).slice(isPiped ? 2 : 0);
   }
 
   #order(): Order {
@@ -186,19 +184,28 @@ class Inquiry {
     const node = this.#node(investigation);
     if (answer === undefined) {
       const commands = this.#commands({ 'Commit to a diagnosis': `--node ${blamed} --answer N` });
-      return [...this.#page(CAUSE_QUESTION, causeLines(this.#written)), [], ...commands];
+      return [...this.#page(investigation.causeQuestion), [], ...commands];
     }
     const verdict = await investigation.diagnose(node, answer - 1);
-    return [
-      ...verdictLines(verdict, this.#columns),
-      ...(verdict.isRight ? [[], ...this.#remedies(investigation)] : []),
-    ];
+    if (!verdict.isRight) return this.#page(verdict);
+    if (investigation.stage === 'remedies') return [...this.#page(verdict), [], ...this.#remedies(investigation)];
+    const commands = this.#commands({ 'Look again': '--show dashboard', Answer: '--why N' });
+    return [...this.#page(verdict), [], ...this.#page(investigation.followUpQuestion), [], ...commands];
+  }
+
+  async #followUp(): Promise<Line[]> {
+    const { followUp } = this.#written;
+    if (followUp === undefined) throw new UsageError('--why: this incident has no question after its diagnosis');
+    const answer = this.#args.wholeNumber('why', 1, followUp.choices.length)!;
+    const investigation = await this.#open();
+    const verdict = investigation.answerFollowUp(answer - 1);
+    return [...this.#page(verdict), ...(verdict.isRight ? [[], ...this.#remedies(investigation)] : [])];
   }
 
   #remedies(investigation: Investigation): Line[] {
-    const sizing: Record<string, string> = this.#written.hasSizing ? { 'Size a cluster': '--question 1' } : {};
-    const commands = { 'Try a remedy': '--remedy a', 'Watch it': '--play', 'What really happened': '--explain' };
-    return [...tableLines(investigation.comparison()), [], ...this.#commands({ ...commands, ...sizing })];
+    const sizing: Record<string, string> = this.#written.hasSizing ? { [HEADINGS.sizing]: '--question 1' } : {};
+    const commands = { 'Try a remedy': '--remedy a', 'Watch it': '--play', [HEADINGS.explanation]: '--explain' };
+    return [...this.#page(investigation.remedies), [], ...this.#commands({ ...commands, ...sizing })];
   }
 
   async #remedy(letter: string): Promise<Line[]> {
@@ -210,21 +217,24 @@ class Inquiry {
     const tried = await investigation.tryRemedy(remedy, this.#node(investigation));
     if (tried === undefined) throw new UsageError(NOT_PUBLISHED);
     await this.#play(investigation, tried);
-    return this.#page(`Remedy ${remedy.letter}: ${tried.title}`, this.#prose(tried.paragraphs));
+    return this.#page(tried.page);
   }
 
   async #size(): Promise<Line[]> {
     if (!this.#written.hasSizing) throw new UsageError('--question applies only to incident 6');
     const number = this.#args.wholeNumber('question', 1, SIZING_QUESTIONS)!;
     const typed = this.#args.text('answer');
-    if (typed !== undefined && !/^\d+(\.\d+)?$/.test(typed))
-      throw new UsageError(`--answer ${typed}: expected a number`);
-    const question = (await sizingQuestions(await this.#open()))[number - 1]!;
-    const page = this.#page(`Size a cluster: question ${number} of ${SIZING_QUESTIONS}`, this.#prose([question.text]));
-    if (typed === undefined) return [...page, [], ...this.#commands({ Answer: `--question ${number} --answer N` })];
-    const { paragraphs, table } = await checkSizing(question, Number(typed));
+    const questions = await sizingQuestions(await this.#open());
+    const question = questions[number - 1]!;
+    const page = sizingPage(questions, number - 1);
+    if (typed === undefined) {
+      return [...this.#page(page), [], ...this.#commands({ Answer: `--question ${number} --answer N` })];
+    }
+    const answer = readNumber(typed, question.quantity);
+    if (!isEstimate(answer)) throw new UsageError(`--answer ${typed}: ${describeRefusal(typed, question.quantity)}`);
+    const { paragraphs = [], table } = await checkSizing(question, answer);
     const next = number < SIZING_QUESTIONS ? [[], ...this.#commands({ Next: `--question ${number + 1}` })] : [];
-    return [...page, [], ...this.#prose(paragraphs), ...(table ? [[], ...tableLines(table)] : []), ...next];
+    return [...this.#page({ title: page.title, paragraphs: [question.text, ...paragraphs], table }), ...next];
   }
 
   async #play(investigation: Investigation, tried?: RemedyResult): Promise<void> {
@@ -236,12 +246,8 @@ class Inquiry {
     if ((await recordAndShow(picture.request, options)).fault !== undefined) throw new IncidentFault('');
   }
 
-  #prose(paragraphs: readonly string[]): Line[] {
-    return proseLines(paragraphs, this.#columns);
-  }
-
-  #page(title: string, lines: readonly Line[]): Line[] {
-    return [line(`  ${title}`, 'bold'), [], ...lines];
+  #page(page: IncidentPage): Line[] {
+    return layOut(page, this.#args);
   }
 
   #commands(flagsByPurpose: Readonly<Record<string, string>>): Line[] {
@@ -252,6 +258,12 @@ class Inquiry {
     const command = ['node rumor incident', this.#written.number, ...kept].join(' ');
     return Object.entries(flagsByPurpose).map(([purpose, flags]) => line(`  ${purpose}: ${command} ${flags}`));
   }
+}
+
+function layOut(page: IncidentPage, args: Arguments): Line[] {
+  const unicode = process.stdout.isTTY === true && !args.on('plain') && knowsUnicode(process.env, process.platform);
+  const lines = pageLines(page, { columns: process.stdout.columns || Infinity, unicode });
+  return [line(`  ${page.title}`, page.tone ?? 'bold'), [], ...lines];
 }
 
 function isStepWritten(): boolean {

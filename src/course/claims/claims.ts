@@ -99,11 +99,15 @@ export function observeRun(
   ...[run, createNode, guard = (work) => work(), workload]: Parameters<typeof measureByRound>
 ): Observed {
   if (run.hasEvidence !== true) return { figures: measureRun(run, createNode, guard, workload) };
-  const collector = new EvidenceCollector(run.scenario.nodes, run.scenario.rounds);
+  const collector = new EvidenceCollector(run.scenario);
   const nodes: GossipNode[] = [];
   const remembering: CreateNode = (setup) => (nodes[setup.id] = createNode(setup));
-  const figures = measureRun({ ...run, listener: collector.listen }, remembering, guard, workload);
-  return { figures, evidence: guard(() => collector.finish((node, key) => nodes[node]!.read(key))) };
+  let figures: Figure[] = [];
+  let round = 0;
+  for (figures of measureByRound({ ...run, listener: collector.listen }, remembering, guard, workload)) {
+    guard(() => collector.endRound(++round, nodes));
+  }
+  return { figures, evidence: collector.finish() };
 }
 
 /** Like `measureRun`, for a caller that must stay responsive. It yields the figures so far after each round. */

@@ -50,6 +50,8 @@ export const MEASURES = {
   peakFalsePositives: (run) => run.peakFalsePositives,
   /** The last round in which one healthy node declared another dead, or 0. */
   lastFlap: (run) => run.lastFlap,
+  /** The times that healthy nodes began to consider another healthy node dead. */
+  flaps: (run) => run.flaps,
   /** The nodes whose own probes made them suspect a healthy node. */
   accusers: (run) => [...run.accusers].sort((a, b) => a - b).join(' and ') || NONE,
   /** The kB per second that the average node tried to send in the last ten rounds. It needs a bandwidth limit. */
@@ -88,6 +90,9 @@ export class MeasuredRun {
   peakFalsePositives = 0;
   lastChange = 0;
   lastFlap = 0;
+  flaps = 0;
+  /** For each healthy node, the healthy peers that now consider it dead. */
+  readonly #declaredBy = new Map<NodeId, Set<NodeId>>();
   /** A node is healthy unless a link fault singles it out. */
   readonly #unhealthy: Set<NodeId>;
   /** True until the round's first delivery. Until then, a new belief is the node's own conclusion. */
@@ -153,6 +158,12 @@ export class MeasuredRun {
     if (belief === 'dead') this.falseDeaths.set(peer, round);
     if (this.#unhealthy.has(peer)) return;
     if (belief === 'suspect' && this.#isRoundStart) this.accusers.add(node);
-    if (belief === 'dead' && !this.#unhealthy.has(node)) this.lastFlap = round;
+    if (this.#unhealthy.has(node)) return;
+    const declaredBy = this.#declaredBy.get(peer) ?? new Set<NodeId>();
+    this.#declaredBy.set(peer, declaredBy);
+    if (belief !== 'dead') return void declaredBy.delete(node);
+    if (declaredBy.size === 0) this.flaps++;
+    declaredBy.add(node);
+    this.lastFlap = round;
   }
 }

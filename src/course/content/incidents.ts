@@ -29,7 +29,13 @@ export interface Diagnosis {
   readonly candidates: readonly NodeId[];
   readonly againstNode: string;
   readonly againstNone: string;
-  readonly causes: readonly { readonly text: string; readonly isRight: boolean; readonly response: string }[];
+  readonly causes: readonly Choice[];
+}
+
+export interface Choice {
+  readonly text: string;
+  readonly isRight: boolean;
+  readonly response: string;
 }
 
 /** Each piece of prose is an array of paragraphs in Markdown. */
@@ -40,6 +46,8 @@ export interface Incident extends IncidentRun {
   readonly briefing: readonly string[];
   readonly hints: readonly string[];
   readonly diagnosis: Diagnosis | undefined;
+  /** A second question, asked after a right diagnosis. */
+  readonly followUp: { readonly question: string; readonly choices: readonly Choice[] } | undefined;
   readonly remedies: readonly Remedy[];
   /** The measures on which the remedies are compared. */
   readonly comparison: readonly { readonly label: string; readonly reading: Reading }[];
@@ -92,6 +100,7 @@ export function parseIncident(page: string, markdown: string, number: number): I
     hints: paragraphsOf(sections.get('Hints') ?? ''),
     ...runIn('The symptom'),
     diagnosis: sections.has('Diagnose') ? parseDiagnosis(page, section('Diagnose')) : undefined,
+    followUp: sections.has('Follow up') ? parseFollowUp(page, section('Follow up')) : undefined,
     comparison: [...section('Choose a remedy').matchAll(/^<!-- compare (\S+): (.+) -->/gm)].map(
       ([, reading, label]) => ({ label: label!, reading: parseReading(reading!) }),
     ),
@@ -110,11 +119,7 @@ export function parseIncident(page: string, markdown: string, number: number): I
 
 function parseDiagnosis(page: string, section: string): Diagnosis {
   const [, culprit, candidates = ''] = /^<!-- culprit: (?:none|(\d+) of ([\d, -]+)) -->/m.exec(section) ?? [];
-  const rows = [...section.matchAll(/^\| (.+?) \| (.+) \|\s*$/gm)].slice(1).map(([, text, response]) => ({
-    text: text!.replaceAll('**', ''),
-    isRight: text!.startsWith('**'),
-    response: response!,
-  }));
+  const rows = choicesIn(section);
   const [againstNode, againstNone] = ['A healthy node', 'No node'].map((name) =>
     rows.find(({ text }) => text === name),
   );
@@ -132,6 +137,23 @@ function parseDiagnosis(page: string, section: string): Diagnosis {
     againstNone: againstNone?.response ?? '',
     causes,
   };
+}
+
+function parseFollowUp(page: string, section: string): Incident['followUp'] {
+  const [question = ''] = paragraphsOf(section);
+  const choices = choicesIn(section);
+  if (!question.endsWith('?') || choices.filter(({ isRight }) => isRight).length !== 1) {
+    throw new UsageError(`${page} needs a question and a table with one right answer under "Follow up"`);
+  }
+  return { question, choices };
+}
+
+function choicesIn(section: string): Choice[] {
+  return [...section.matchAll(/^\| (.+?) \| (.+) \|\s*$/gm)].slice(1).map(([, text, response]) => ({
+    text: text!.replaceAll('**', ''),
+    isRight: text!.startsWith('**'),
+    response: response!,
+  }));
 }
 
 /** Drops code blocks, comments and HTML. */

@@ -1,15 +1,25 @@
-/** What an operator can see of a run: each node's log, counters and keys, but never which packet was lost. */
-import type { Message, NodeId, Update } from '../../gossip/types.ts';
+/** What an operator can see of a run: each node's log, metrics and keys, but never which packet was lost. */
+import type { GossipNode, Message, NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import type { TraceEvent } from '../../host/node/trace.ts';
+import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
-import { describeUpdate, median, type Counters, type Evidence, type Holding, type LogEntry } from './tables.ts';
+import { MetricsCollector } from './metrics.ts';
+import {
+  describeUpdate,
+  describeValue,
+  median,
+  type Counters,
+  type Evidence,
+  type Holding,
+  type LogEntry,
+} from './tables.ts';
 
 type EventOf<Type extends TraceEvent['type']> = Extract<TraceEvent, { type: Type }>;
 type Probe = Message & { readonly seq?: number; readonly origin?: NodeId; readonly target?: NodeId };
 
-/** The traffic is averaged over this many rounds at the end of the run. */
+/** Recent traffic and recent deaths are those of this many rounds. */
 export const TRAFFIC_ROUNDS = 10;
 
 class Agent {
@@ -18,6 +28,10 @@ class Agent {
   /** When each direct ping was sent, by target and sequence number. */
   readonly pings = new Map<string, number>();
   readonly deadPeers = new Set<NodeId>();
+  /** The last round in which it began to consider each peer dead. */
+  readonly deathRounds = new Map<NodeId, number>();
+  /** The keys for which it held a tombstone after the last round. */
+  readonly tombstones = new Set<string>();
   lastIndirectProbe: number | undefined;
   lastDropRound = 0;
   recentBytes = 0;
@@ -26,19 +40,24 @@ class Agent {
 
 export class EvidenceCollector {
   readonly #agents: readonly Agent[];
-  readonly #rounds: number;
+  readonly #scenario: Scenario;
+  readonly #metrics: MetricsCollector;
+  #holdings: Holding[] = [];
   readonly #log: LogEntry[] = [];
   readonly #keys = new Set<string>();
   /** Whether the event that a node is handling is a message. Otherwise, a new belief is its own conclusion. */
   #isHearing = false;
   #now = 0;
 
-  constructor(nodes: number, rounds: number) {
-    this.#agents = Array.from({ length: nodes }, () => new Agent());
-    this.#rounds = rounds;
+  constructor(scenario: Scenario) {
+    this.#scenario = scenario;
+    this.#agents = Array.from({ length: scenario.nodes }, () => new Agent());
+    this.#metrics = new MetricsCollector(scenario.nodes, scenario.rounds);
   }
 
   readonly listen = (event: TraceEvent): void => {
+    // A claim may continue the run, but the evidence ends where the remedies are compared.
+    if (event.round > this.#scenario.rounds) return;
     this.#now = event.at;
     switch (event.type) {
       case 'round':
@@ -58,6 +77,7 @@ export class EvidenceCollector {
         break;
       case 'wrote':
         this.#agents[event.node]!.counters.writes++;
+        this.#metrics.add(event.node, event.round, 'writes');
         return this.#add(event.node, `writes ${describeUpdate(event.update)}`);
       case 'learned':
         return this.#onLearned(event);
@@ -70,23 +90,50 @@ export class EvidenceCollector {
     }
   };
 
-  /** `read` returns what a node holds at the end of the run. */
-  finish(read: (node: NodeId, key: string) => Update | undefined): Evidence {
+  /** Reads the nodes' stores, because the trace does not show a discarded tombstone. */
+  endRound(round: number, nodes: readonly GossipNode[]): void {
+    if (round > this.#scenario.rounds) return;
+    const keys = [...new Set(this.#scenario.writes.map(({ key }) => key))];
+    const states = this.#agents.map(({ isDown, deathRounds, tombstones }, node) => {
+      const recentlyDead = [...deathRounds].flatMap(([peer, at]) => (at > round - TRAFFIC_ROUNDS ? [peer] : []));
+      if (isDown) return { isDown, recentlyDead, holds: [] };
+      const store = nodes[node]!;
+      if (hasSteadyWrites(this.#scenario))
+        this.#metrics.add(node, round, 'hot', STEADY_KEYS.filter((key) => store.isHot(key)).length);
+      for (const key of tombstones) {
+        const text = `discards the tombstone for ${key}`;
+        if (store.read(key) === undefined) this.#log.push({ at: round * ROUND, node, text, isDebug: false });
+      }
+      const updates = keys.flatMap((key) => store.read(key) ?? []);
+      tombstones.clear();
+      for (const { key, value } of updates) if (value === '') tombstones.add(key);
+      const prefix = (key: string): string => (keys.length > 1 ? `${key} = ` : '');
+      return { isDown, recentlyDead, holds: updates.map(({ key, value }) => prefix(key) + describeValue(value)) };
+    });
+    this.#metrics.endSecond(round, states);
+    if (round === this.#scenario.rounds) this.#holdings = this.#readHoldings(nodes);
+  }
+
+  finish(): Evidence {
     const counters = this.#agents.map((agent): Counters => {
-      const kilobytes = agent.recentBytes / Math.min(TRAFFIC_ROUNDS, this.#rounds) / ROUND;
+      const kilobytes = agent.recentBytes / Math.min(TRAFFIC_ROUNDS, this.#scenario.rounds) / ROUND;
       return { ...agent.counters, ack: median(agent.ackTimes), traffic: Math.round(kilobytes * 10) / 10 };
     });
+    const log = this.#log.toSorted((a, b) => a.at - b.at);
+    return { log, counters, holdings: this.#holdings, metrics: this.#metrics.finish(this.#scenario.bandwidth) };
+  }
+
+  #readHoldings(stores: readonly GossipNode[]): Holding[] {
     const running = [...this.#agents.keys()].filter((node) => !this.#agents[node]!.isDown);
-    const holdings = [...this.#keys].flatMap((key): Holding[] => {
+    return [...this.#keys].flatMap((key): Holding[] => {
       const groups = new Map<string, NodeId[]>();
       for (const node of running) {
-        const update = read(node, key);
+        const update = stores[node]!.read(key);
         const text = update === undefined ? `nothing for ${key}` : describeUpdate(update);
         groups.set(text, [...(groups.get(text) ?? []), node]);
       }
       return [...groups].map(([text, nodes]) => ({ key, text, nodes }));
     });
-    return { log: this.#log, counters, holdings };
   }
 
   #add(node: NodeId, text: string, isDebug = false): void {
@@ -97,7 +144,8 @@ export class EvidenceCollector {
     const agent = this.#agents[from]!;
     const { type, seq, origin, target } = message as Probe;
     agent.counters.sent++;
-    if (round > this.#rounds - TRAFFIC_ROUNDS) agent.recentBytes += bytesOf(message);
+    this.#metrics.addMessage(from, round, message);
+    if (round > this.#scenario.rounds - TRAFFIC_ROUNDS) agent.recentBytes += bytesOf(message);
     if (type === 'ping' && origin === from) agent.pings.set(`${to} ${seq}`, this.#now);
     if (type === 'digest') this.#add(from, `starts a sync with node ${to}`, true);
     if (type !== 'ping-req' || agent.lastIndirectProbe === seq) return;
@@ -105,18 +153,23 @@ export class EvidenceCollector {
     this.#add(from, `ping to node ${target} timed out; asks proxies`, true);
   }
 
-  #onDelivered({ from, to, message }: EventOf<'delivered'>): void {
+  #onDelivered({ from, to, message, round }: EventOf<'delivered'>): void {
     const agent = this.#agents[to]!;
     const { type, seq, origin } = message as Probe;
     this.#isHearing = true;
     agent.counters.received++;
+    this.#metrics.add(to, round, 'received');
     const sentAt = type === 'ack' && origin === to ? agent.pings.get(`${from} ${seq}`) : undefined;
-    if (sentAt !== undefined) agent.ackTimes.push(this.#now - sentAt);
+    if (sentAt === undefined) return;
+    agent.ackTimes.push(this.#now - sentAt);
+    this.#metrics.add(to, round, 'acks');
+    this.#metrics.add(to, round, 'ackTime', this.#now - sentAt);
   }
 
   #onDropped({ from, round }: EventOf<'lost'>): void {
     const agent = this.#agents[from]!;
     agent.counters.dropped++;
+    this.#metrics.add(from, round, 'dropped');
     if (agent.lastDropRound !== round) this.#add(from, 'send queue is full; drops messages', true);
     agent.lastDropRound = round;
   }
@@ -130,10 +183,11 @@ export class EvidenceCollector {
     this.#add(node, `refutes a suspicion that it heard from node ${from}`);
   }
 
-  #onBelief({ node, peer, belief }: EventOf<'believes'>): void {
+  #onBelief({ node, peer, belief, round }: EventOf<'believes'>): void {
     const agent = this.#agents[node]!;
     if (belief === 'dead') {
       agent.deadPeers.add(peer);
+      agent.deathRounds.set(peer, round);
       if (this.#isHearing) this.#add(node, `hears that node ${peer} is dead`, true);
       else this.#add(node, `declares node ${peer} dead: the suspicion timed out`);
       return;
@@ -141,13 +195,17 @@ export class EvidenceCollector {
     if (agent.deadPeers.delete(peer)) this.#add(node, `hears that node ${peer} is back`, true);
     if (belief !== 'suspect' || this.#isHearing) return;
     agent.counters.suspicions++;
+    this.#metrics.add(node, round, 'suspicions');
     this.#add(node, `suspects node ${peer}: no ack, direct or indirect`);
   }
 
   #onProcess({ type, node }: EventOf<'crashed' | 'recovered' | 'restarted'>): void {
     const agent = this.#agents[node]!;
     agent.isDown = type === 'crashed';
-    if (type === 'restarted') agent.deadPeers.clear();
+    if (type === 'restarted') {
+      agent.deadPeers.clear();
+      agent.tombstones.clear();
+    }
     this.#add(node, { crashed: 'stops', recovered: 'starts with its saved state', restarted: 'starts empty' }[type]);
   }
 }

@@ -5,6 +5,7 @@ import { UsageError } from '../../terminal/usage.ts';
 import { isMet, type Reading } from '../claims/claims.ts';
 import type { Figure } from '../claims/measures.ts';
 import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';
+import { HEADINGS, type IncidentPage } from './pages.ts';
 import { fillIn, type Evidence, type Table } from './tables.ts';
 import { swapFor, withSwap, type Swap } from './variants.ts';
 
@@ -28,7 +29,7 @@ export interface Observation {
 /** Rejects if the code fails. Undefined if a student edition has neither the reference nor this run's results. */
 export type Observe = (query: Query, isReference: boolean) => Promise<Observation | undefined>;
 
-export interface Verdict {
+export interface Verdict extends IncidentPage {
   readonly isRight: boolean;
   readonly paragraphs: readonly string[];
 }
@@ -36,7 +37,7 @@ export interface Verdict {
 export interface RemedyResult extends Observation {
   readonly remedy: Remedy;
   readonly title: string;
-  readonly paragraphs: readonly string[];
+  readonly page: IncidentPage;
 }
 
 /** A remedy with these words in its title acts on the node that the learner names. */
@@ -44,6 +45,10 @@ const TARGET = 'the faulty node';
 const AVOIDS_SYMPTOM = 'Your code avoids this symptom, so this incident uses the reference solution.';
 const ONLY_FIRST_VARIANT = 'Other variants need your own step 07, so this is variant 1.';
 export const NOT_PUBLISHED = 'This run needs your own step 07, because its solution is not released.';
+
+function verdict(isRight: boolean, paragraphs: readonly string[], praise: string = HEADINGS.right): Verdict {
+  return { isRight, title: isRight ? praise : HEADINGS.wrong, tone: isRight ? 'good' : 'bad', paragraphs };
+}
 
 function actsOnNode({ title }: Remedy): boolean {
   return title.includes(TARGET);
@@ -94,15 +99,15 @@ export async function investigate(
 export class Investigation {
   readonly attempt: Attempt;
   readonly evidence: Evidence;
-  /** An incident without a diagnosis begins solved. */
-  isSolved: boolean;
+  /** What the learner is asked next. An incident without a diagnosis begins with its remedies. */
+  stage: 'diagnosis' | 'follow-up' | 'remedies';
   readonly #observe: Observe;
   readonly #tried = new Map<string, RemedyResult>();
 
   constructor(attempt: Attempt, observe: Observe) {
     this.attempt = attempt;
     this.evidence = attempt.symptom.evidence!;
-    this.isSolved = attempt.incident.diagnosis === undefined;
+    this.stage = attempt.incident.diagnosis === undefined ? 'remedies' : 'diagnosis';
     this.#observe = observe;
   }
 
@@ -110,6 +115,27 @@ export class Investigation {
     const { incident, variant } = this.attempt;
     const isVariant = variant > 1 && incident.diagnosis?.culprit !== undefined;
     return `Incident ${incident.number}: ${incident.title}${isVariant ? ` (variant ${variant})` : ''}`;
+  }
+
+  get briefing(): IncidentPage {
+    return { title: this.title, paragraphs: this.attempt.incident.briefing };
+  }
+
+  get causeQuestion(): IncidentPage {
+    return { title: HEADINGS.cause, choices: this.attempt.incident.diagnosis?.causes.map(({ text }) => text) };
+  }
+
+  get followUpQuestion(): IncidentPage {
+    const { question = '', choices = [] } = this.attempt.incident.followUp ?? {};
+    return { title: question, choices: choices.map(({ text }) => text) };
+  }
+
+  get remedies(): IncidentPage {
+    return { title: HEADINGS.remedies, table: this.comparison() };
+  }
+
+  get explanation(): IncidentPage {
+    return { title: HEADINGS.explanation, paragraphs: this.attempt.incident.explanation };
   }
 
   /** Runs a query on the same code as the symptom. */
@@ -123,14 +149,21 @@ export class Investigation {
     const fill = (text: string): string => fillIn(text, this.evidence, node);
     if (node === culprit) {
       const { isRight, response } = causes[causeIndex]!;
-      this.isSolved ||= isRight;
-      return { isRight, paragraphs: [fill(response)] };
+      const next = this.attempt.incident.followUp === undefined ? 'remedies' : 'follow-up';
+      if (isRight && this.stage === 'diagnosis') this.stage = next;
+      return verdict(isRight, [fill(response)]);
     }
-    if (node === undefined) return { isRight: false, paragraphs: [fill(againstNone)] };
+    if (node === undefined) return verdict(false, [fill(againstNone)]);
     const remedy = this.attempt.incident.remedies.find(actsOnNode);
     const control = remedy && (await this.tryRemedy(remedy, node));
-    const tried = control === undefined ? [] : [`A test of your answer: ${control.title}. ${control.paragraphs[0]}`];
-    return { isRight: false, paragraphs: [fill(againstNode), ...tried] };
+    const tried = control && `A test of your answer: ${control.title}. ${control.page.paragraphs![0]}`;
+    return verdict(false, [fill(againstNode), ...(tried === undefined ? [] : [tried])]);
+  }
+
+  answerFollowUp(index: number): Verdict {
+    const { isRight, response } = this.attempt.incident.followUp!.choices[index]!;
+    if (isRight) this.stage = 'remedies';
+    return verdict(isRight, [fillIn(response, this.evidence, undefined)], HEADINGS.rightFollowUp);
   }
 
   /** The result for another node than the culprit has only figures, because the remedy's text names the culprit. */
@@ -140,17 +173,20 @@ export class Investigation {
     const target = isElsewhere ? { node: named, symptom: incident.run } : undefined;
     const observation = await this.observe({ ...queryFor(incident, remedy), swap, target });
     if (observation === undefined) return undefined;
-    const result = { ...observation, remedy, title: this.#titleOf(remedy, named) };
+    const title = this.#titleOf(remedy, named);
+    const resultWith = (paragraphs: readonly string[]): RemedyResult => {
+      return { ...observation, remedy, title, page: { title: `Remedy ${remedy.letter}: ${title}`, paragraphs } };
+    };
     const measured = incident.comparison.map(({ label }, index) => {
       return `${label}: ${observation.figures[index]}, against ${this.attempt.symptom.figures[index]} with no remedy.`;
     });
-    if (isElsewhere) return { ...result, paragraphs: [measured.join(' ')] };
+    if (isElsewhere) return resultWith([measured.join(' ')]);
     const caveat = meetsClaims(incident, remedy, observation)
       ? []
       : ['Your code responds differently to this remedy. The rest describes the reference solution.'];
-    const paragraphs = [measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== '');
-    this.#tried.set(remedy.letter, { ...result, paragraphs });
-    return { ...result, paragraphs };
+    const result = resultWith([measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== ''));
+    this.#tried.set(remedy.letter, result);
+    return result;
   }
 
   /** Has figures only for the remedies that were tried. */

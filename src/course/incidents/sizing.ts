@@ -1,22 +1,20 @@
-/** The sizing exercise after the overload: two predictions about the learner's code, and three for memberlist. */
+/** The sizing exercise after the overload: three predictions about the learner's code, and three for memberlist. */
+import { KILOBYTES_PER_SECOND, PER_SECOND, SECONDS, type Quantity } from '../../platform/text/read-number.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.ts';
+import { HEADINGS, type IncidentPage } from './pages.ts';
 import type { Table } from './tables.ts';
 
 export interface SizingQuestion {
   /** The release record keeps each question's number under this name. */
   readonly name: string;
   readonly text: string;
+  readonly quantity: Quantity;
   /** The answers that count as right, both included. */
   readonly range: readonly [number, number];
   readonly working: string;
   /** For a prediction, the runs that test it. */
   readonly measure?: () => Promise<Table>;
-}
-
-export interface SizingResult {
-  readonly paragraphs: readonly string[];
-  readonly table: Table | undefined;
 }
 
 const SCENARIO = 'incidents/6-after-the-deploy/scenario.json';
@@ -29,8 +27,10 @@ const MEMBERLIST = { peers: 3, interval: 0.2, packet: 1400, retransmitMult: 4, s
 const MEMBERS = 5000;
 const UPDATE_BYTES = 200;
 const TOLERANCE = 0.25;
+/** The median of 21 simulated runs with independent timers. docs/real-systems.md has the method. */
+const SPREAD_SECONDS = 1.2;
 
-export const SIZING_QUESTIONS = 5;
+export const SIZING_QUESTIONS = 6;
 
 function loadQuery(nodes: number, rate: number): Query {
   const run = `7 --scenario ${SCENARIO} --rounds 40 --nodes ${nodes} --write-rate ${rate}`;
@@ -54,18 +54,20 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       rows.push([rate, ...(await figuresOf(nodes, rate))]);
       if (rows.at(-1)![1]! > BANDWIDTH) break;
     }
-    const headings = [`Writes/s on ${nodes} nodes`, 'kB/s per node', 'Declared dead'];
+    const headings = [`Writes/s on ${nodes} nodes`, 'kB/s per node', 'Dead in the last 10 s'];
     return { headings, rows: rows.map((row) => row.map(String)) };
   };
   const [idle = 0] = await figuresOf(NODES, 0);
   const [busy = 0] = await figuresOf(NODES, 1);
   const ceiling = (BANDWIDTH - idle) / (busy - idle);
+  const doubled = idle + 2 * (busy - idle);
   return [
     {
       name: 'write ceiling',
       text:
         `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one ` +
         `write per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
+      quantity: PER_SECOND,
       range: [0.45 * ceiling, 1.1 * ceiling],
       working:
         `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +
@@ -75,6 +77,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
     {
       name: 'write ceiling after doubling',
       text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
+      quantity: PER_SECOND,
       range: [0.4 * ceiling, 1.1 * ceiling],
       working:
         `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. To ` +
@@ -82,13 +85,33 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       measure: () => ladder(MORE_NODES),
     },
     ...memberlistQuestions(),
+    {
+      name: 'traffic after doubling',
+      text:
+        `Back to your ${NODES} nodes. Each publishes its own CPU load every ${NODES} s, and sends ${busy} kB/s, of ` +
+        `which ${idle} are idle traffic. The cluster doubles, and the new nodes publish too. How many kB/s does each ` +
+        'node send now?',
+      quantity: KILOBYTES_PER_SECOND,
+      range: around(doubled),
+      working:
+        'Twice the nodes make twice the writes, and every node passes on every write. So the traffic of each node ' +
+        `about doubles, to ${idle} + 2 x ${rounded(busy - idle)} = ${rounded(doubled)} kB/s, and that of the ` +
+        'cluster quadruples. Only the cost of one write stays the same as a cluster grows.',
+      async measure() {
+        const [after] = await figuresOf(MORE_NODES, 2);
+        const rows = [
+          [NODES, 1, busy],
+          [MORE_NODES, 2, after],
+        ];
+        return { headings: ['Nodes', 'Writes/s', 'kB/s per node'], rows: rows.map((row) => row.map(String)) };
+      },
+    },
   ];
 }
 
 function memberlistQuestions(): SizingQuestion[] {
   const { peers, interval, packet, retransmitMult, suspicionMult } = MEMBERLIST;
   const members = MEMBERS.toLocaleString('en-US');
-  const around = (answer: number): [number, number] => [answer * (1 - TOLERANCE), answer * (1 + TOLERANCE)];
   const growing = Math.log(MEMBERS) / Math.log(peers + 1);
   const finishing = Math.log(MEMBERS) / peers;
   const spread = (growing + finishing) * interval;
@@ -102,45 +125,67 @@ function memberlistQuestions(): SizingQuestion[] {
       text:
         `Now size ${members} members with memberlist's defaults. Each gossips to ${peers} peers every ` +
         `${interval} s. About how many seconds does an update take to reach all of them?`,
-      range: [0.6 * spread, 1.4 * spread],
+      quantity: SECONDS,
+      range: [0.6 * SPREAD_SECONDS, 1.4 * spread],
       working:
-        `The informed members grow fourfold per round, which takes log4(${members}) = ${rounded(growing)} rounds. ` +
-        `The last few take about ln(${members}) / ${peers} = ${rounded(finishing)} more. At ${interval} s a round, ` +
-        `that is ${rounded(spread)} s.`,
+        `It takes about ${SPREAD_SECONDS} s. In shared rounds, as in your simulator, it would be ` +
+        `${rounded(spread)} s: log4(${members}) = ${rounded(growing)} rounds of fourfold growth, and ` +
+        `${rounded(finishing)} for the last few. But real members have their own timers, so an update waits only ` +
+        'half an interval for its first send.',
     },
     {
       name: 'memberlist timeout',
       text:
-        `memberlist waits ${suspicionMult} probe intervals of 1 s for a refutation in a cluster of 10, and scales ` +
-        `that by log10 of the size. How many seconds does it wait with ${members} members?`,
+        `memberlist waits at least ${suspicionMult} probe intervals of 1 s for a refutation in a cluster of 10, ` +
+        `and scales that by log10 of the size. What is its minimum wait with ${members} members, in seconds?`,
+      quantity: SECONDS,
       range: around(timeout),
       working:
-        `${suspicionMult} x log10(${members}) x 1 s = ${rounded(timeout)} s. That is the minimum: a suspicion that ` +
-        'no other member confirms lasts six times as long.',
+        `${suspicionMult} x log10(${members}) x 1 s = ${rounded(timeout)} s. That applies once two other members ` +
+        'confirm the suspicion. One that no other member confirms lasts six times as long.',
     },
     {
       name: 'memberlist ceiling',
       text:
         `A member sends at most ${peers} packets of ${packet} bytes every ${interval} s, and sends each update ` +
-        `${copies} times at this size. How many ${UPDATE_BYTES}-byte writes per second can the whole cluster take?`,
+        `${copies} times at this size. How many ${UPDATE_BYTES}-byte updates per second can the whole cluster gossip?`,
+      quantity: PER_SECOND,
       range: around(ceiling),
       working:
-        `A member can send ${peers} x ${packet} / ${interval} = ${budget} bytes per second. Each write costs it ` +
-        `${copies} x ${UPDATE_BYTES} = ${copies * UPDATE_BYTES} bytes, so the ceiling is ${rounded(ceiling)} writes ` +
-        'per second, even on a fast network. Beyond it, updates queue up or reach fewer members.',
+        `A member can send ${peers} x ${packet} / ${interval} = ${budget} bytes per second. Each update costs it ` +
+        `${copies} x ${UPDATE_BYTES} = ${copies * UPDATE_BYTES} bytes, so the ceiling is ${rounded(ceiling)} updates ` +
+        'per second, even with a fast network or compression. Beyond it, the queue grows, and every 30 s Serf drops ' +
+        "all but 4,096 messages. Consul's key-value writes are not gossiped: they go through Raft.",
     },
   ];
 }
 
-export async function checkSizing({ range, working, measure }: SizingQuestion, answer: number): Promise<SizingResult> {
+export function isEstimate(value: number): boolean {
+  return value >= 0 && Number.isFinite(value);
+}
+
+export function sizingPage(questions: readonly SizingQuestion[], index: number): IncidentPage {
+  const title = `${HEADINGS.sizing}: question ${index + 1} of ${questions.length}`;
+  return { title, paragraphs: [questions[index]!.text] };
+}
+
+export async function checkSizing(
+  { quantity, range, working, measure }: SizingQuestion,
+  answer: number,
+): Promise<Pick<IncidentPage, 'paragraphs' | 'table'>> {
   const table = await measure?.();
-  const overloadedAt = Number(table?.rows.find(([, traffic]) => Number(traffic) > BANDWIDTH)?.[0] ?? Infinity);
+  const ladder = quantity === PER_SECOND ? table?.rows : undefined;
+  const overloadedAt = Number(ladder?.find(([, traffic]) => Number(traffic) > BANDWIDTH)?.[0] ?? Infinity);
   let verdict = 'is a good estimate';
   if (answer >= overloadedAt)
     verdict = `fits the arithmetic, but needs a margin: this run overloads at ${overloadedAt}`;
   if (answer < range[0]) verdict = 'is too low';
   if (answer > range[1]) verdict = 'is too high';
   return { paragraphs: [`${answer} ${verdict}. ${working}`], table };
+}
+
+function around(answer: number): [number, number] {
+  return [answer * (1 - TOLERANCE), answer * (1 + TOLERANCE)];
 }
 
 function rounded(value: number): number {

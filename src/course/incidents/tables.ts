@@ -1,11 +1,14 @@
 /** The evidence of an incident, and its wording in both editions. */
 import type { NodeId, Update } from '../../gossip/types.ts';
+import { chartsOf, EARLY_SECOND, formatValue } from './dashboard.ts';
+import type { Metrics } from './metrics.ts';
 
 export interface Evidence {
   readonly log: readonly LogEntry[];
   /** By node. */
   readonly counters: readonly Counters[];
   readonly holdings: readonly Holding[];
+  readonly metrics: Metrics;
 }
 
 export interface LogEntry {
@@ -31,7 +34,7 @@ export const COUNTERS = {
   ack: 'median ms from its ping to the ack',
   sent: 'messages that it sent',
   received: 'messages that it received',
-  traffic: 'kB/s that it tried to send, at the end',
+  traffic: 'kB/s that it tried to send in the last 10 s',
   dropped: 'messages that its full send queue dropped',
   writes: 'writes that began on it',
   downtime: 'seconds that it was stopped',
@@ -61,11 +64,15 @@ export function median(values: readonly number[]): number {
   return values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
 }
 
+export function describeValue(value: string): string {
+  if (value === '') return 'tombstone';
+  return value.length > MAX_VALUE_LENGTH ? `${value.length} bytes` : JSON.stringify(value);
+}
+
 export function describeUpdate({ key, value, version, writer }: Update): string {
-  const shown = value.length > MAX_VALUE_LENGTH ? `${value.length} bytes` : JSON.stringify(value);
   // A membership update names the member as its writer, whichever node made it.
   const source = key.startsWith('member/') ? '' : `, writer ${writer}`;
-  return `${key} = ${value === '' ? 'tombstone' : shown} (version ${version}${source})`;
+  return `${key} = ${describeValue(value)} (version ${version}${source})`;
 }
 
 /** The counters that are not zero on every node. */
@@ -111,12 +118,19 @@ export function keyLines({ holdings, counters }: Evidence, node?: NodeId): strin
   });
 }
 
-/** Replaces `{node}`, and counters such as `{sent}`, `{median sent}`, `{min sent}`, `{max sent}` and `{total sent}`. */
-export function fillIn(text: string, { counters }: Evidence, node: NodeId | undefined): string {
+/**
+ * Replaces `{node}`, counters such as `{sent}`, `{median sent}`, `{min sent}`, `{max sent}` and `{total sent}`, and the
+ * cluster's charts such as `{early data}` and `{final data}`.
+ */
+export function fillIn(text: string, { counters, metrics }: Evidence, node: NodeId | undefined): string {
   return text.replaceAll(
-    /\{(?:(median|min|max|total) )?(\w+)\}/g,
+    /\{(?:(median|min|max|total|early|final) )?(\w+)\}/g,
     (field, summary: string | undefined, name: string) => {
       if (name === 'node') return String(node);
+      if (summary === 'early' || summary === 'final') {
+        const chart = chartsOf(metrics).find((each) => each.name === name);
+        return formatValue(chart?.values.at(summary === 'early' ? EARLY_SECOND - 1 : -1));
+      }
       if (!Object.hasOwn(COUNTERS, name)) return field;
       const values = counters.map((each) => each[name as Counter]);
       if (summary === undefined) return String(values[node ?? 0]);

@@ -1,28 +1,41 @@
-/** An incident as terminal text, for both the `incident` command and watch mode. */
-import type { Incident } from '../../course/content/incidents.ts';
-import type { Verdict } from '../../course/incidents/investigation.ts';
-import {
-  activeCounters,
-  COUNTERS,
-  counterTable,
-  describeZeros,
-  keyLines,
-  type Evidence,
-  type Order,
-  type Table,
-} from '../../course/incidents/tables.ts';
-import type { NodeId } from '../../gossip/types.ts';
-import { inline, line, type Line } from '../../terminal/line.ts';
+/** Lays out an incident's pages as terminal text, for both the `incident` command and watch mode. */
+import { EARLY_SECOND, formatValue, peakOf, type Chart } from '../../course/incidents/dashboard.ts';
+import type { IncidentPage } from '../../course/incidents/pages.ts';
+import type { Table } from '../../course/incidents/tables.ts';
+import { inline, join, line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 
-export const CAUSE_QUESTION = 'What is wrong?';
+interface Layout {
+  readonly columns: number;
+  readonly unicode: boolean;
+}
 
-export function listLines(incidents: readonly Incident[]): Line[] {
-  return incidents.map(({ number, title }) => line(`  ${number}  ${title}`));
+/** From zero to the top of a chart's scale. */
+const BLOCKS = '_▁▂▃▄▅▆▇█';
+const ASCII_BLOCKS = '_.:-=+*#@';
+const MAX_LABEL_WIDTH = 30;
+const READING_WIDTH = 6;
+/** A pipe has no width, but its reader usually has this. */
+const DEFAULT_COLUMNS = 80;
+const MIN_CHART_WIDTH = 20;
+const TICK_SECONDS = [10, 20, 50, 100, 1_000];
+
+/** Everything but the title. */
+export function pageLines(page: IncidentPage, layout: Layout): Line[] {
+  const { paragraphs = [], choices = [], charts, table, lines = [], notes = [] } = page;
+  const parts = [
+    proseLines(paragraphs, layout.columns),
+    choices.map((text, index) => line(`  ${index + 1}  ${text}`)),
+    charts === undefined ? [] : chartLines(charts, layout),
+    table === undefined ? [] : tableLines(table),
+    lines.map((text) => line(` ${inline(text)}`)),
+    notes.filter((text) => text !== '').map((text) => line(` ${text}`, 'dim')),
+  ];
+  return parts.flatMap((part) => (part.length === 0 ? [] : [[], ...part])).slice(1);
 }
 
 /** Markdown paragraphs as plain text. A link's address follows its paragraph, so that wrapping keeps it whole. */
-export function proseLines(paragraphs: readonly string[], columns: number): Line[] {
+function proseLines(paragraphs: readonly string[], columns: number): Line[] {
   const link = /\[([^\]]+)\]\(([^)]+)\)/g;
   const rows = paragraphs.flatMap((paragraph) => {
     const addresses = [...paragraph.matchAll(link)].map(([, , address]) => address!);
@@ -32,39 +45,54 @@ export function proseLines(paragraphs: readonly string[], columns: number): Line
   return rows.slice(1).map((row) => line(row));
 }
 
-/** The first `count` hints. */
-export function hintLines({ hints }: Incident, count: number, columns: number): Line[] {
-  const shown = hints.slice(0, count).map((text, index) => `Hint ${index + 1} of ${hints.length}: ${text}`);
-  return proseLines(shown.length === 0 ? ['This incident has no hints.'] : shown, columns);
-}
-
-export function causeLines({ diagnosis }: Incident): Line[] {
-  return (diagnosis?.causes ?? []).map(({ text }, index) => line(`  ${index + 1}  ${text}`));
-}
-
-export function verdictLines({ isRight, paragraphs }: Verdict, columns: number): Line[] {
-  const heading = isRight ? line('  That is the cause.', 'good') : line('  The evidence does not fit.', 'bad');
-  return [heading, ...proseLines(paragraphs, columns)];
-}
-
 /** The first column is aligned left, and the others right. */
-export function tableLines({ headings, rows }: Table): Line[] {
+function tableLines({ headings, rows }: Table): Line[] {
   const cells = [headings, ...rows].map((row) => row.map(inline));
   const widths = headings.map((_, column) => Math.max(...cells.map((row) => row[column]!.length)));
   const pad = (cell: string, column: number): string => cell[column === 0 ? 'padEnd' : 'padStart'](widths[column]!);
   return cells.map((row, index) => line(` ${row.map(pad).join('  ')}`, index === 0 ? 'bold' : 'plain'));
 }
 
-export function counterLines(evidence: Evidence, order: Order): Line[] {
-  const legend = activeCounters(evidence).map((name) => `${name}: ${COUNTERS[name]}`);
-  const notes = [...legend, describeZeros(evidence)].map((text) => line(` ${text}`, 'dim'));
-  return [...tableLines(counterTable(evidence, order)), [], ...notes];
+/** One row per chart, on a common time axis. In a narrow window, each label has a row of its own. */
+function chartLines(charts: readonly Chart[], { columns, unicode }: Layout): Line[] {
+  const seconds = charts[0]?.values.length ?? 0;
+  const labels = charts.map(({ label }) => inline(label));
+  const longest = Math.min(MAX_LABEL_WIDTH, Math.max(0, ...labels.map(({ length }) => length)));
+  const available = (Number.isFinite(columns) ? columns : DEFAULT_COLUMNS) - 3 * READING_WIDTH - 2;
+  const labelWidth = available - longest - 1 >= MIN_CHART_WIDTH ? longest + 1 : 0;
+  const width = Math.max(1, Math.min(seconds, available - labelWidth));
+  const readings = (...cells: string[]): string => cells.map((cell) => cell.padStart(READING_WIDTH)).join('');
+  const indent = ' '.repeat(labelWidth + 1);
+  const heading = indent + timeAxis(seconds, width) + readings(`${EARLY_SECOND} s`, 'peak', `${seconds} s`);
+  const rows = charts.flatMap((chart, index) => {
+    const { values } = chart;
+    const label = labels[index]!;
+    const figures = readings(...[values[EARLY_SECOND - 1], peakOf(values), values.at(-1)].map(formatValue));
+    const curve = join(...sparkline(chart, width, unicode ? BLOCKS : ASCII_BLOCKS), line(figures));
+    if (label.length >= labelWidth) return [line(` ${label}`), join(line(indent), curve)];
+    return [join(line(` ${label.padEnd(labelWidth)}`), curve)];
+  });
+  return [line(heading, 'bold'), ...rows];
 }
 
-export function holdingLines(evidence: Evidence, node?: NodeId): Line[] {
-  return evidenceLines(keyLines(evidence, node), 'No keys are stored.');
+function timeAxis(seconds: number, width: number): string {
+  const interval = TICK_SECONDS.find((each) => (each * width) / seconds >= 4) ?? seconds;
+  let axis = '0s';
+  for (let second = interval; second < seconds; second += interval) {
+    const column = Math.floor(((second - 1) * width) / seconds);
+    if (column + String(second).length < width) axis = axis.padEnd(column) + String(second);
+  }
+  return axis.padEnd(width).slice(0, width);
 }
 
-export function evidenceLines(rows: readonly string[], ifNone: string): Line[] {
-  return (rows.length === 0 ? [ifNone] : rows).map((row) => line(` ${inline(row)}`));
+/** A column shows the highest of its seconds, so that a brief event is never lost. */
+function sparkline({ values, top, limit = Infinity }: Chart, width: number, blocks: string): Line[] {
+  const columnOf = (index: number): number => Math.floor((index * width) / values.length);
+  return Array.from({ length: width }, (_, column) => {
+    const measured = values.filter((value, index) => value !== undefined && columnOf(index) === column);
+    if (measured.length === 0) return line(' ');
+    const value = peakOf(measured);
+    const level = value === 0 ? 0 : Math.max(1, Math.round((value / top) * (blocks.length - 1)));
+    return line(blocks[level]!, value > limit ? 'bad' : value === 0 ? 'dim' : 'accent');
+  });
 }

@@ -25,9 +25,9 @@ const edited = (from: string, to: string) =>
 test('a pipe gets the evidence, and a right answer gets the remedies, on code without bonus tasks', async () => {
   const run = async (flags: string) =>
     (await rumorHere(['incident', '2', '--code', 'plain', ...flags.split(' ')])).stdout;
-  expect(await run('--plain')).toMatch(/node 13: suspects node \d[^]*^ median /m);
-  expect(await run('--node 4 --answer 2')).toMatch(/does not fit[^]*Stop node 4 in round 12/);
-  expect(await run('--node 13 --answer 2')).toMatch(/That is the cause[^]*c\) Stop node 13 in round 12 +\?/);
+  expect(await run('--plain')).toMatch(/node 13: suspects node \d[^]*^ median [^]*suspicions raised.s +[_.]/m);
+  expect(await run('--node 4 --answer 2')).toMatch(/does not fit[^]*Stop node 4 at 12 s/);
+  expect(await run('--node 13 --answer 2')).toMatch(/That is the cause[^]*c\) Stop node 13 at 12 s +\?/);
 });
 
 test('says so and runs the reference when the code avoids the symptom', async () => {
@@ -59,7 +59,9 @@ test.each([
   ['--play', `expected an incident number from 1 to ${incidents.length}`],
   ['1 --remedy z', '--remedy z: expected one of a, b, c, d'],
   ['2 --answer 1', '--answer needs --node: the faulty node, or none'],
-  ['2 --show packets', '--show packets: expected logs, counters or keys'],
+  ['2 --show packets', '--show packets: expected dashboard, counters, logs or keys'],
+  ['2 --why 1', '--why: this incident has no question after its diagnosis'],
+  ['6 --question 4 --answer 15kB', '--answer 15kB: expected a number of seconds, such as 2.5'],
   ['2 --question 1', '--question applies only to incident 6'],
   ['1 --play --hint 1', 'use --hint without --play, --remedy and --explain'],
   ['1 --play --explain', 'use only one of --play, --remedy and --explain'],

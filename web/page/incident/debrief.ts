@@ -4,12 +4,20 @@ import { withFlag, withScenario } from '../../../src/canvas/model/play-command.t
 import type { Remedy } from '../../../src/course/content/incidents.ts';
 import { standardScenario } from '../../../src/course/content/steps.ts';
 import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../src/course/incidents/investigation.ts';
-import { checkSizing, sizingQuestions, type SizingQuestion } from '../../../src/course/incidents/sizing.ts';
+import { HEADINGS } from '../../../src/course/incidents/pages.ts';
+import {
+  checkSizing,
+  isEstimate,
+  sizingPage,
+  sizingQuestions,
+  type SizingQuestion,
+} from '../../../src/course/incidents/sizing.ts';
+import { describeRefusal, readNumber } from '../../../src/platform/text/read-number.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { play } from '../simulation/simulation.ts';
 import { renderTable } from './evidence.ts';
-import { renderProse, showEvidence, whileSimulating } from './panel.ts';
+import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
 
 export function renderDebrief(investigation: Investigation, lesson: Lesson, signal: AbortSignal): HTMLElement {
   const { incident, symptom, swap, isReference } = investigation.attempt;
@@ -32,8 +40,7 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
       const tried = await investigation.tryRemedy(remedy);
       if (tried === undefined) throw new Error(NOT_PUBLISHED);
       showComparison();
-      const title = el('h3', {}, `${remedy.letter}) ${tried.title}`);
-      return [title, renderProse(tried.paragraphs), button('Watch this run', () => watch(tried))];
+      return [...renderPage(tried.page), button('Watch this run', () => watch(tried))];
     });
   }
 
@@ -52,19 +59,18 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
   const sizing = el('div', { class: 'sizing', role: 'status' });
   const size = (): void =>
     void whileSimulating(sizing, signal, async () => [renderQuestion(await sizingQuestions(investigation), 0, signal)]);
-  if (incident.hasSizing) sizing.append(button('Size a cluster', size, 'primary'));
+  if (incident.hasSizing) sizing.append(button(HEADINGS.sizing, size, 'primary'));
   showComparison();
-  const story = el('details', {}, el('summary', {}, 'What really happened'), renderProse(incident.explanation));
-  return el('div', {}, el('h3', {}, 'Which remedy would you ship? Try one.'), comparison, outcome, story, sizing);
+  const story = el('details', {}, el('summary', {}, HEADINGS.explanation), renderProse(incident.explanation));
+  return el('div', {}, el('h3', {}, `${HEADINGS.remedies} Try one.`), comparison, outcome, story, sizing);
 }
 
 function renderQuestion(questions: readonly SizingQuestion[], index: number, signal: AbortSignal): HTMLElement {
   const question = questions[index]!;
-  const input = el('input', { type: 'number', min: '0', step: 'any', required: '', 'aria-label': 'Your estimate' });
+  const input = el('input', { inputmode: 'decimal', autocomplete: 'off', 'aria-label': 'Your estimate' });
   const form = el('form', { class: 'row' }, input, el('button', { class: 'primary' }, 'Check'));
   const result = el('div', { role: 'status' });
-  const heading = el('h3', {}, `Size a cluster: question ${index + 1} of ${questions.length}`);
-  const root = el('div', {}, heading, el('p', {}, question.text), form, result);
+  const root = el('div', {}, ...renderPage(sizingPage(questions, index)), form, result);
   const showNext = (): void => {
     const next = renderQuestion(questions, index + 1, signal);
     root.replaceWith(next);
@@ -72,9 +78,15 @@ function renderQuestion(questions: readonly SizingQuestion[], index: number, sig
   };
   form.onsubmit = (event) => {
     event.preventDefault();
+    const answer = readNumber(input.value, question.quantity);
+    if (!isEstimate(answer)) {
+      const refusal = `"${input.value}": ${describeRefusal(input.value, question.quantity)}.`;
+      result.replaceChildren(el('p', { class: 'bad' }, refusal));
+      return result.scrollIntoView({ block: 'nearest' });
+    }
     form.remove();
     void whileSimulating(result, signal, async () => {
-      const { paragraphs, table } = await checkSizing(question, input.valueAsNumber);
+      const { paragraphs = [], table } = await checkSizing(question, answer);
       const next = index + 1 < questions.length ? [button('Next question', showNext, 'primary')] : [];
       return [renderProse(paragraphs), ...(table ? [renderTable(table)] : []), ...next];
     });

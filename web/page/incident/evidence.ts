@@ -1,19 +1,10 @@
-/** An incident's counters, logs and keys. Everything in them comes from learner code, so it is inserted as text. */
+/** An incident's dashboard, counters, logs and keys. They come from learner code, so they are inserted as text. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
-import {
-  BY_NODE,
-  COUNTERS,
-  counterTable,
-  describeZeros,
-  keyLines,
-  logLines,
-  type Evidence,
-  type Order,
-  type Table,
-} from '../../../src/course/incidents/tables.ts';
+import { evidencePage, VIEWS, type View } from '../../../src/course/incidents/pages.ts';
+import { BY_NODE, COUNTERS, type Evidence, type Order, type Table } from '../../../src/course/incidents/tables.ts';
+import { renderCharts } from './dashboard.ts';
 
-const SORT_HELP = 'Click a column to sort by it. Acks are in ms, and traffic is in kB/s.';
-const VIEWS = ['Counters', 'Logs', 'Keys'] as const;
+const SORT_HELP = 'Click a column to sort by it.';
 
 export function renderTable({ headings, rows }: Table, heading = (text: string) => el('th', {}, text)): HTMLElement {
   const body = rows.map((row) => el('tr', {}, ...row.map((cell) => el('td', {}, cell))));
@@ -28,13 +19,13 @@ export function nodeList({ counters }: Evidence, label: string, ...first: string
 }
 
 export function renderEvidence(evidence: Evidence): HTMLElement[] {
-  let view: (typeof VIEWS)[number] = 'Counters';
+  let view: View = VIEWS[0];
   let order: Order = BY_NODE;
   const content = el('div', { class: 'content' });
   const nodes = nodeList(evidence, 'Node', 'All nodes');
   const filter = el('input', { type: 'search', placeholder: 'Filter', 'aria-label': 'Filter' });
   const tabs = VIEWS.map((name) =>
-    button(name, () => {
+    button(name[0]!.toUpperCase() + name.slice(1), () => {
       view = name;
       show();
     }),
@@ -52,20 +43,21 @@ export function renderEvidence(evidence: Evidence): HTMLElement[] {
   }
 
   function show(): void {
-    for (const tab of tabs) tab.ariaPressed = String(tab.textContent === view);
-    for (const control of [nodes, filter]) control.hidden = view === 'Counters';
-    if (view === 'Counters') {
-      const meaning = order.by === 'node' ? SORT_HELP : `${order.by}: ${COUNTERS[order.by]}.`;
-      const note = el('p', { class: 'dim' }, `${meaning} ${describeZeros(evidence)}`);
-      return content.replaceChildren(note, renderTable(counterTable(evidence, order), sortable));
-    }
+    for (const [index, tab] of tabs.entries()) tab.ariaPressed = String(VIEWS[index] === view);
     const node = nodes.value === '' ? undefined : Number(nodes.value);
-    const scope = node ?? (filter.value === '' ? 'overview' : 'all');
-    const lines = view === 'Keys' ? keyLines(evidence, node) : logLines(evidence, scope);
-    const text = lines.filter((each) => each.includes(filter.value)).join('\n') || 'Nothing matches.';
-    const isOverview = view === 'Logs' && scope === 'overview';
-    const note = isOverview ? [el('p', { class: 'dim' }, 'Choose a node or a filter to see routine events too.')] : [];
-    content.replaceChildren(...note, el('pre', { tabindex: '0' }, text));
+    const page = evidencePage(evidence, view, { node, order, isWholeLog: filter.value !== '' });
+    const { charts, table, lines, notes = [] } = page;
+    const note = (text: string): HTMLElement => el('p', { class: 'dim' }, text);
+    nodes.hidden = table !== undefined;
+    filter.hidden = lines === undefined;
+    if (charts !== undefined) return content.replaceChildren(...renderCharts(charts), ...notes.map(note));
+    if (table !== undefined) {
+      const figures = renderTable(table, sortable);
+      figures.append(...notes.map(note));
+      return content.replaceChildren(note(order.by === 'node' ? SORT_HELP : page.title), figures);
+    }
+    const text = lines!.filter((each) => each.includes(filter.value)).join('\n') || 'Nothing matches.';
+    content.replaceChildren(...notes.map(note), el('pre', { tabindex: '0' }, text));
   }
 
   nodes.onchange = show;

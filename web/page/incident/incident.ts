@@ -1,8 +1,15 @@
 /** An incident's page: the briefing beside the evidence, the diagnosis, and then the debrief. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { numberField, readField } from '../../../src/canvas/draw/number-field.ts';
 import type { Incident } from '../../../src/course/content/incidents.ts';
 import { dependenciesOf } from '../../../src/course/content/steps.ts';
-import { investigate, type Investigation, type Observe } from '../../../src/course/incidents/investigation.ts';
+import {
+  investigate,
+  type Investigation,
+  type Observe,
+  type Verdict,
+} from '../../../src/course/incidents/investigation.ts';
+import { HEADINGS, type IncidentPage } from '../../../src/course/incidents/pages.ts';
 import { MAX_VARIANT } from '../../../src/course/incidents/variants.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
@@ -12,7 +19,7 @@ import { currentFiles } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
 import { nodeList, renderEvidence } from './evidence.ts';
-import { renderProse, showEvidence, whileSimulating } from './panel.ts';
+import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
 
 const recorder = createRecorder();
 const observe: Observe = (query, isReference) => recorder.call('observe', currentFiles(), query, isReference);
@@ -43,14 +50,11 @@ function renderCase(investigation: Investigation, lesson: Lesson, open: (variant
     showEvidence(true);
     revealPanel('simulation');
   };
-  const number = el('input', {
-    type: 'number',
-    min: '1',
-    max: String(MAX_VARIANT),
-    value: String(variant),
-    required: '',
-  });
-  number.onchange = () => number.reportValidity() && open(number.valueAsNumber);
+  const number = numberField(el('input', { min: '1', max: String(MAX_VARIANT), value: String(variant) }));
+  number.onchange = () => {
+    const chosen = readField(number);
+    if (number.reportValidity()) open(chosen);
+  };
   const author = notes.join(' ') || `This runs on ${isReference ? 'the reference solution' : 'your code'}.`;
   const hasVariants = incident.diagnosis!.culprit !== undefined;
   return [
@@ -67,27 +71,46 @@ function renderDiagnosis(investigation: Investigation, lesson: Lesson): HTMLElem
   const nodes = nodeList(investigation.evidence, 'The faulty node', 'Choose…');
   nodes.required = true;
   nodes.options.add(el('option', { value: 'none' }, 'No node'), 1);
-  const causes = investigation.attempt.incident.diagnosis!.causes.map(({ text }, index) =>
-    el('label', {}, el('input', { type: 'radio', name: 'cause', value: String(index), required: '' }), text),
+  const culprit = el('label', { class: 'row' }, HEADINGS.culprit, nodes);
+  const debrief = (): HTMLElement => renderDebrief(investigation, lesson, recorder.signal);
+  const { causeQuestion, followUpQuestion } = investigation;
+  const followUp = (): HTMLElement =>
+    renderQuestion(el('h3', {}, followUpQuestion.title), followUpQuestion, {
+      action: 'Commit to this answer',
+      judge: async (index) => investigation.answerFollowUp(index),
+      next: debrief,
+    });
+  return renderQuestion(culprit, causeQuestion, {
+    action: 'Commit to this diagnosis',
+    judge: (index) => investigation.diagnose(nodes.value === 'none' ? undefined : Number(nodes.value), index),
+    next: () => (investigation.stage === 'follow-up' ? followUp() : debrief()),
+  });
+}
+
+interface Answering {
+  readonly action: string;
+  readonly judge: (index: number) => Promise<Verdict>;
+  /** What follows a right answer. */
+  readonly next: () => HTMLElement;
+}
+
+function renderQuestion(lead: HTMLElement, { title, choices = [] }: IncidentPage, answering: Answering): HTMLElement {
+  const options = choices.map((text, index) =>
+    el('label', {}, el('input', { type: 'radio', name: 'choice', value: String(index), required: '' }), text),
   );
-  const form = el(
-    'form',
-    {},
-    el('label', { class: 'row' }, 'Which node is at fault?', nodes),
-    el('div', { role: 'radiogroup', 'aria-label': 'What is wrong?' }, ...causes),
-    el('button', { class: 'primary' }, 'Commit to this diagnosis'),
-  );
+  const group = el('div', { role: 'radiogroup', 'aria-label': title }, ...options);
+  const form = el('form', {}, lead, group, el('button', { class: 'primary' }, answering.action));
   const response = el('div', { role: 'status' });
   form.onsubmit = (event) => {
     event.preventDefault();
-    const node = nodes.value === 'none' ? undefined : Number(nodes.value);
-    const cause = Number(new FormData(form).get('cause'));
+    const index = Number(new FormData(form).get('choice'));
     void whileSimulating(response, recorder.signal, async () => {
-      const { isRight, paragraphs } = await investigation.diagnose(node, cause);
-      if (!isRight) return [el('h3', { class: 'bad' }, 'The evidence does not fit.'), renderProse(paragraphs)];
-      form.replaceWith(el('h3', { class: 'good' }, 'That is the cause.'));
-      response.after(renderDebrief(investigation, lesson, recorder.signal));
-      return [renderProse(paragraphs)];
+      const verdict = await answering.judge(index);
+      if (verdict.isRight && form.isConnected) {
+        form.remove();
+        response.after(answering.next());
+      }
+      return renderPage(verdict);
     });
   };
   return el('div', {}, form, response);

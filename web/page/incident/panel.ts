@@ -1,5 +1,6 @@
 /** What the parts of an incident's page share. */
 import { el } from '../../../src/canvas/draw/controls.ts';
+import type { IncidentPage } from '../../../src/course/incidents/pages.ts';
 import { byId } from '../dom.ts';
 import { renderMarkdown } from '../lesson/markdown.ts';
 import { describeError } from '../syntax-error.ts';
@@ -13,6 +14,10 @@ export function showEvidence(isShown: boolean): void {
 /** The text may quote a value from learner code, which must not become HTML. */
 export function renderProse(paragraphs: readonly string[]): HTMLElement {
   return renderMarkdown(paragraphs.join('\n\n').replaceAll('<', '&lt;'), 'incidents/page');
+}
+
+export function renderPage({ title, tone, paragraphs = [] }: IncidentPage): HTMLElement[] {
+  return [el('h3', { class: tone ?? '' }, title), renderProse(paragraphs)];
 }
 
 /** Fills `place` with what `work` returns, or with its error. */

@@ -1,33 +1,40 @@
-import { DIGITS } from '../../../terminal/bindings.ts';
+import { COUNT, describeRefusal, readNumber, type Quantity } from '../../../platform/text/read-number.ts';
 import type { Session } from '../session/page.ts';
 
-const MAX_LENGTH = 8;
 /** Terminals send DEL, and the Windows console sends BS. */
 const BACKSPACE = ['\x7f', '\b'];
 
 export interface NumberQuestion {
   readonly text: string;
+  /** A count, by default. */
+  readonly quantity?: Quantity;
   /** Returns false to refuse the number, which asks again. */
   onNumber(value: number): boolean | void;
-  /** Other answers, by key. */
+  /** Other answers, by their first key. */
   readonly keys?: Readonly<Record<string, () => void>>;
 }
 
 /** Reads a number in place of the menu, until Enter. Escape or q cancels it. */
 export function askNumber(session: Session, question: NumberQuestion, typed = ''): void {
   const again = (text: string): void => askNumber(session, question, text);
+  function submit(): void {
+    const { quantity = COUNT } = question;
+    const value = readNumber(typed, quantity);
+    if (!(value >= 0 && Number.isFinite(value))) session.notify(`"${typed}": ${describeRefusal(typed, quantity)}.`);
+    else if (question.onNumber(value) !== false) return;
+    again('');
+  }
   function onKey(key: string): boolean {
-    const other = question.keys?.[key];
+    const other = typed === '' ? question.keys?.[key] : undefined;
     if (other !== undefined) {
       other();
     } else if (key === 'return') {
-      const value = typed === '' ? NaN : Number(typed);
-      if (Number.isNaN(value) || question.onNumber(value) === false) again('');
+      submit();
     } else if (BACKSPACE.includes(key)) {
       again(typed.slice(0, -1));
     } else if (key !== 'q' && key !== 'escape') {
-      const character = key === ',' ? '.' : key;
-      again(([...DIGITS, '.'].includes(character) ? typed + character : typed).slice(0, MAX_LENGTH));
+      const character = key === 'space' ? ' ' : key;
+      again(/^\P{C}$/u.test(character) ? typed + character : typed);
     }
     return true;
   }

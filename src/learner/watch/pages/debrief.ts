@@ -1,8 +1,6 @@
 /** What follows a right diagnosis: the remedies, the picture of the run, the real story, and the sizing exercise. */
 import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../course/incidents/investigation.ts';
-import { checkSizing, sizingQuestions, type SizingQuestion } from '../../../course/incidents/sizing.ts';
-import type { Line } from '../../../terminal/line.ts';
-import { proseLines, tableLines } from '../../incidents/pages.ts';
+import { checkSizing, sizingPage, sizingQuestions, type SizingQuestion } from '../../../course/incidents/sizing.ts';
 import { pictureOf } from '../../incidents/picture.ts';
 import { askNumber } from '../actions/ask-number.ts';
 import { viewRun } from '../actions/view-run.ts';
@@ -25,19 +23,14 @@ export function showDebrief(session: Session, investigation: Investigation, clos
     });
   const showResult = (tried: RemedyResult | undefined): void => {
     if (tried === undefined) return session.notify(NOT_PUBLISHED);
-    const lines = (columns: number): Line[] => proseLines(tried.paragraphs, columns);
-    showIncidentPage(session, `Remedy ${tried.remedy.letter}: ${tried.title}`, lines, [
-      remedyKey,
-      viewKey(tried),
-      back,
-    ]);
+    showIncidentPage(session, tried.page, [remedyKey, viewKey(tried), back]);
   };
   const letters = incident.remedies.map(({ letter }) => letter);
   const remedyKey = pageKey(letters, 'try', (_, key) => {
     simulate(session, () => investigation.tryRemedy(incident.remedies[letters.indexOf(key)]!), showResult);
   });
   const explain = (): void => {
-    showIncidentPage(session, 'What really happened', (columns) => proseLines(incident.explanation, columns), [back]);
+    showIncidentPage(session, investigation.explanation, [back]);
   };
   const size = (): void => {
     simulate(
@@ -46,7 +39,7 @@ export function showDebrief(session: Session, investigation: Investigation, clos
       (questions) => showQuestion(session, questions, 0, back),
     );
   };
-  showIncidentPage(session, 'Which remedy would you ship?', () => tableLines(investigation.comparison()), [
+  showIncidentPage(session, investigation.remedies, [
     remedyKey,
     viewKey(),
     pageKey(['e'], 'what really happened', explain),
@@ -57,24 +50,18 @@ export function showDebrief(session: Session, investigation: Investigation, clos
 
 function showQuestion(session: Session, questions: readonly SizingQuestion[], index: number, back: Shortcut): void {
   const question = questions[index]!;
-  const title = `Size a cluster: question ${index + 1} of ${questions.length}`;
+  const page = sizingPage(questions, index);
   const next = pageKey(['return'], 'next question', () => showQuestion(session, questions, index + 1, back));
-  const onNumber = (answer: number): void =>
+  const onward = index + 1 < questions.length ? [next, back] : [back];
+  const onNumber = (answer: number): void => {
     simulate(
       session,
       () => checkSizing(question, answer),
-      ({ paragraphs, table }) => {
-        const lines = (columns: number): Line[] => [
-          ...proseLines(paragraphs, columns),
-          ...(table ? tableLines(table) : []),
-        ];
-        showIncidentPage(session, title, lines, index + 1 < questions.length ? [next, back] : [back]);
-      },
+      (result) => showIncidentPage(session, { title: page.title, ...result }, onward),
     );
-  const ask = (): void => askNumber(session, { text: 'Type a number and press enter:', onNumber });
-  showIncidentPage(session, title, (columns) => proseLines([question.text], columns), [
-    pageKey(['return'], 'answer', ask),
-    back,
-  ]);
+  };
+  const { quantity } = question;
+  const ask = (): void => askNumber(session, { text: 'Type a number and press enter:', quantity, onNumber });
+  showIncidentPage(session, page, [pageKey(['return'], 'answer', ask), back]);
   ask();
 }

@@ -1,16 +1,19 @@
 /** What all pages of an incident have in common. */
+import type { IncidentPage } from '../../../course/incidents/pages.ts';
 import { menuOf } from '../../../terminal/bindings.ts';
-import { line, type Line } from '../../../terminal/line.ts';
+import { line } from '../../../terminal/line.ts';
+import { pageLines } from '../../incidents/pages.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Session, type Shortcut } from '../session/page.ts';
 
-/** Of two bindings for one key, the first counts. */
+/** Of two bindings for one key, the first counts. `keyHelp` names keys that the menu has no room for. */
 export function showIncidentPage(
   session: Session,
-  title: string,
-  lines: (columns: number) => Line[],
+  page: IncidentPage,
   bindings: readonly Shortcut[],
+  keyHelp?: string,
 ): void {
+  const title = keyHelp === undefined ? page.title : `${page.title}   (${keyHelp})`;
   const unique = bindings.filter((binding) => binding === bindings.find(({ keys }) => keys[0] === binding.keys[0]));
   session.show({
     title,
@@ -18,11 +21,11 @@ export function showIncidentPage(
     isModal: true,
     isExclusive: true,
     staysOpen: () => true,
-    content(state, { columns, plain }) {
+    content(state, { columns, plain, unicode }) {
       // Plain mode prints no titles, and a narrow menu has no room for all the keys.
       const heading = plain ? [line(title, 'bold')] : [];
       const keys = plain || columns >= 80 ? [] : [[], line(`  Keys: ${menuOf(unique, state).join(', ')}`, 'dim')];
-      return [textBlock([...heading, ...lines(columns), ...keys])];
+      return [textBlock([...heading, ...pageLines(page, { columns, unicode: unicode && !plain }), ...keys])];
     },
   });
 }

@@ -1,23 +1,12 @@
 /** The incidents: a list, then each incident's evidence and diagnosis. `debrief.ts` has what follows. */
 import { readIncidents, type Incident } from '../../../course/content/incidents.ts';
 import { investigate, type Investigation } from '../../../course/incidents/investigation.ts';
-import { activeCounters, BY_NODE, COUNTERS, logLines, type Order } from '../../../course/incidents/tables.ts';
+import { evidencePage, HEADINGS, hintPage, type IncidentPage, type View } from '../../../course/incidents/pages.ts';
+import { activeCounters, BY_NODE, type Order } from '../../../course/incidents/tables.ts';
 import { MAX_VARIANT } from '../../../course/incidents/variants.ts';
 import type { NodeId } from '../../../gossip/types.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { DIGITS } from '../../../terminal/bindings.ts';
-import type { Line } from '../../../terminal/line.ts';
-import {
-  CAUSE_QUESTION,
-  causeLines,
-  counterLines,
-  evidenceLines,
-  hintLines,
-  holdingLines,
-  listLines,
-  proseLines,
-  verdictLines,
-} from '../../incidents/pages.ts';
 import { askNumber } from '../actions/ask-number.ts';
 import { pageKey, type Session, type Shortcut } from '../session/page.ts';
 import { isPassing, stepOf } from '../session/state.ts';
@@ -37,7 +26,7 @@ export const incidentsShortcut: Shortcut = {
 
 function showList(session: Session, all: readonly Incident[]): void {
   const keys = all.map(({ number }) => String(number));
-  showIncidentPage(session, 'Incidents: each one is a production failure on your step 07.', () => listLines(all), [
+  showIncidentPage(session, { title: HEADINGS.list, choices: all.map(({ title }) => title) }, [
     pageKey(keys, 'open an incident', (_, key) => open(session, all, all[keys.indexOf(key)]!)),
     backTo(() => session.show(undefined)),
   ]);
@@ -80,34 +69,35 @@ class Desk {
   }
 
   showBriefing(): void {
-    const { title, attempt } = this.#investigation;
-    const variant = pageKey(['n'], undefined, () => this.#askVariant());
+    const { briefing, attempt } = this.#investigation;
     const hasVariants = attempt.incident.diagnosis?.culprit !== undefined;
-    const lines = (columns: number): Line[] => proseLines(attempt.incident.briefing, columns);
-    this.#show(hasVariants ? `${title}   (n: another variant)` : title, lines, [
-      ...(hasVariants ? [variant] : []),
-      backTo(this.#close),
-    ]);
+    const variant = hasVariants ? [pageKey(['n'], undefined, () => this.#askVariant())] : [];
+    const dashboard = {
+      ...pageKey(['return', 'b'], 'dashboard', () => this.#showEvidence('dashboard')),
+      isHighlighted: true,
+    };
+    this.#show(briefing, [dashboard, ...variant, backTo(this.#close)], hasVariants ? 'n: another variant' : undefined);
   }
 
-  #show(title: string, lines: (columns: number) => Line[], own: readonly Shortcut[] = []): void {
-    const { isSolved, attempt } = this.#investigation;
-    const onward = isSolved
-      ? pageKey(['r'], 'remedies', () => this.#showDebrief())
-      : pageKey(['d'], 'diagnose', () => this.#askCulprit());
-    const showHint = (): void => {
-      const count = ++this.#hintsShown;
-      this.#show('Hints', (columns) => hintLines(attempt.incident, count, columns));
-    };
-    showIncidentPage(this.#session, title, lines, [
+  #show(page: IncidentPage, own: readonly Shortcut[] = [], keyHelp?: string): void {
+    const { stage, attempt } = this.#investigation;
+    const onward = {
+      diagnosis: pageKey(['d'], 'diagnose', () => this.#askCulprit()),
+      'follow-up': pageKey(['d'], 'next question', () => this.#askFollowUp()),
+      remedies: pageKey(['r'], 'remedies', () => this.#showDebrief()),
+    }[stage];
+    const hasDashboardKey = own.some(({ keys }) => keys.includes('b'));
+    const bindings = [
       ...own,
+      ...(hasDashboardKey ? [] : [pageKey(['b'], 'dashboard', () => this.#showEvidence('dashboard'))]),
       pageKey(['c'], 'counters', () => this.#showCounters()),
-      pageKey(['l'], 'logs', () => this.#showLog()),
-      pageKey(['k'], 'keys', () => this.#showKeys()),
+      pageKey(['l'], 'logs', () => this.#showEvidence('logs')),
+      pageKey(['k'], 'keys', () => this.#showEvidence('keys')),
       onward,
-      pageKey(['h'], 'hint', showHint),
+      pageKey(['h'], 'hint', () => this.#show(hintPage(attempt.incident.hints, ++this.#hintsShown))),
       backTo(() => this.showBriefing()),
-    ]);
+    ];
+    showIncidentPage(this.#session, page, bindings, keyHelp);
   }
 
   #showCounters(): void {
@@ -122,26 +112,18 @@ class Desk {
       const by = columns.at((columns.indexOf(order.by) + (key === 'left' ? -1 : 1)) % columns.length)!;
       sort({ by, isAscending: by === 'node' });
     };
-    const title =
-      order.by === 'node'
-        ? 'Counters   (left/right: sort by a column, s: reverse)'
-        : `By ${order.by}: ${COUNTERS[order.by]}   (s: reverse)`;
-    this.#show(title, () => counterLines(evidence, order), [
+    const keys = [
       pageKey(['left', 'right'], undefined, move),
       pageKey(['s'], undefined, () => sort({ ...order, isAscending: !order.isAscending })),
-    ]);
+    ];
+    const keyHelp = order.by === 'node' ? 'left/right: sort by a column, s: reverse' : 's: reverse';
+    this.#show(evidencePage(evidence, 'counters', { order }), keys, keyHelp);
   }
 
-  #showLog(node?: NodeId): void {
-    const lines = evidenceLines(logLines(this.#investigation.evidence, node ?? 'overview'), 'Nothing is logged.');
-    const title = node === undefined ? "Main events on all nodes   (type a number for one node's whole log)" : '';
-    this.#show(title || `Log of node ${node}`, () => lines, [this.#nodeKey((chosen) => this.#showLog(chosen))]);
-  }
-
-  #showKeys(node?: NodeId): void {
-    const lines = holdingLines(this.#investigation.evidence, node);
-    const title = node === undefined ? 'Stored keys at the end   (type a number for one node)' : `Keys on node ${node}`;
-    this.#show(title, () => lines, [this.#nodeKey((chosen) => this.#showKeys(chosen))]);
+  #showEvidence(view: View, node?: NodeId): void {
+    const page = evidencePage(this.#investigation.evidence, view, { node });
+    const keys = [this.#nodeKey((chosen) => this.#showEvidence(view, chosen))];
+    this.#show(page, keys, node === undefined ? 'type a number for one node' : undefined);
   }
 
   #nodeKey(onNode: (node: NodeId) => void): Shortcut {
@@ -153,7 +135,7 @@ class Desk {
   #ifNode(onNode: (node: NodeId) => void): (value: number) => boolean {
     const { length } = this.#investigation.evidence.counters;
     return (value) => {
-      const isNode = Number.isInteger(value) && value < length;
+      const isNode = Number.isInteger(value) && value >= 0 && value < length;
       if (isNode) onNode(value);
       else this.#session.notify(`The nodes are numbered from 0 to ${length - 1}.`);
       return isNode;
@@ -162,7 +144,7 @@ class Desk {
 
   #askCulprit(): void {
     askNumber(this.#session, {
-      text: 'Which node is at fault? Type it and press enter, or n for none:',
+      text: `${HEADINGS.culprit} Type it and press enter, or n for none:`,
       onNumber: this.#ifNode((node) => this.#askCause(node)),
       keys: { n: () => this.#askCause(undefined) },
     });
@@ -171,16 +153,31 @@ class Desk {
   #askCause(node: NodeId | undefined): void {
     const session = this.#session;
     const investigation = this.#investigation;
-    const lines = causeLines(investigation.attempt.incident);
-    const keys = lines.map((_, index) => String(index + 1));
+    const question = investigation.causeQuestion;
+    const keys = keysOf(question);
     const answer = (_: Session, key: string): void =>
       simulate(
         session,
         () => investigation.diagnose(node, keys.indexOf(key)),
-        (verdict) => this.#show(investigation.title, (columns) => verdictLines(verdict, columns)),
+        (verdict) => this.#show(verdict),
       );
-    const title = `You blame ${node === undefined ? 'no node' : `node ${node}`}. ${CAUSE_QUESTION}`;
-    showIncidentPage(session, title, () => lines, [pageKey(keys, 'answer', answer), backTo(() => this.showBriefing())]);
+    const title = `You blame ${node === undefined ? 'no node' : `node ${node}`}. ${question.title}`;
+    showIncidentPage(session, { ...question, title }, [
+      pageKey(keys, 'answer', answer),
+      backTo(() => this.showBriefing()),
+    ]);
+  }
+
+  /** The dashboard keeps its key, because the answer is in the charts. */
+  #askFollowUp(): void {
+    const investigation = this.#investigation;
+    const keys = keysOf(investigation.followUpQuestion);
+    const answer = (_: Session, key: string): void => this.#show(investigation.answerFollowUp(keys.indexOf(key)));
+    showIncidentPage(this.#session, investigation.followUpQuestion, [
+      pageKey(keys, 'answer', answer),
+      pageKey(['b'], 'dashboard', () => this.#showEvidence('dashboard')),
+      backTo(() => this.showBriefing()),
+    ]);
   }
 
   #askVariant(): void {
@@ -196,4 +193,8 @@ class Desk {
   #showDebrief(): void {
     showDebrief(this.#session, this.#investigation, () => this.showBriefing());
   }
+}
+
+function keysOf({ choices = [] }: IncidentPage): string[] {
+  return choices.map((_, index) => String(index + 1));
 }

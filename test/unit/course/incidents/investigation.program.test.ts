@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/07-anti-entropy/anti-entropy.ts';
 import { observeRun } from '../../../../src/course/claims/claims.ts';
 import { readIncidents } from '../../../../src/course/content/incidents.ts';
+import { chartsOf } from '../../../../src/course/incidents/dashboard.ts';
 import { investigate, queryFor, type Observe } from '../../../../src/course/incidents/investigation.ts';
 import { planRun } from '../../../../src/course/incidents/queries.ts';
 import { checkSizing, sizingQuestions } from '../../../../src/course/incidents/sizing.ts';
@@ -32,9 +33,14 @@ test.each(incidents)('only the right answer solves a variant of incident $number
   for (const index of [...causes.keys()].filter((each) => each !== right)) {
     expect((await investigation.diagnose(culprit, index)).paragraphs.join()).not.toMatch(/[{}]|undefined/);
   }
-  expect(investigation.isSolved).toBe(false);
+  expect(investigation.stage).toBe('diagnosis');
   await investigation.diagnose(culprit, right);
-  expect(investigation.isSolved).toBe(true);
+  const choices = investigation.attempt.incident.followUp?.choices ?? [];
+  for (const index of [...choices.keys()].sort((a, b) => Number(choices[a]!.isRight) - Number(choices[b]!.isRight))) {
+    expect(investigation.stage).toBe('follow-up');
+    expect(investigation.answerFollowUp(index).paragraphs.join()).not.toMatch(/[{}]| - |undefined/);
+  }
+  expect(investigation.stage).toBe('remedies');
 });
 
 test('every node is the culprit in one of the first 24 variants of incident 2', () => {
@@ -47,6 +53,23 @@ test.each([1, 2, 3])('the culprit of variant %i of incident 2 raises the most su
   const [, first] = counterTable(evidence, { by: 'suspicions', isAscending: false }).rows;
   expect(first![0]).toBe(String(attempt.incident.diagnosis!.culprit));
   expect(logLines(evidence, 'all').join()).not.toMatch(/lost|drop/);
+});
+
+test.each([1, 7])('the log, the replies and the scores of variant %i of incident 2 agree', async (variant) => {
+  const investigation = await open(2, variant);
+  const { evidence, attempt } = investigation;
+  const deaths = evidence.log.flatMap(({ text }) => /declares node (\d+) dead/.exec(text)?.[1] ?? []);
+  const timesDead = evidence.counters.map((_, node) => deaths.filter((each) => each === String(node)).length);
+  expect(timesDead.indexOf(Math.max(...timesDead))).toBe(attempt.incident.diagnosis!.culprit);
+  expect(evidence.log.at(-1)!.at).toBeLessThan(61_000);
+  const rarer = await investigation.tryRemedy(attempt.incident.remedies[0]!);
+  expect(rarer!.figures[0]).toBeLessThan(Number(attempt.symptom.figures[0]));
+});
+
+test('incident 3 logs each discarded tombstone, but none for a node that restarts empty', async () => {
+  const lines = logLines((await open(3)).evidence, 'overview').filter((each) => each.includes('discards'));
+  expect(lines).toHaveLength(14);
+  expect(lines.join()).not.toMatch(/node (0|11):/);
 });
 
 test('the log and the keys tell the story of the stale address', async () => {
@@ -90,16 +113,34 @@ describe('the overload', () => {
     expect(observeRun(paused, createNode).figures[0]).toBeGreaterThan(10);
   });
 
+  test('shows on the dashboard that the same writes cost more, and that membership adds to them', async () => {
+    const { evidence, attempt } = await open(6);
+    const values = (name: string) =>
+      chartsOf(evidence.metrics).find((chart) => chart.name === name)!.values as number[];
+    const [writes, data, membership] = [values('writes'), values('data'), values('membership')];
+    expect([writes[8], writes[9], writes[24], writes[25]]).toEqual([1, 5, 5, 1]);
+    expect(data.at(-1)).toBeGreaterThan(2 * data[8]!);
+    expect(values('hot').at(-1)).toBeGreaterThan(2 * values('hot')[8]!);
+    expect([membership[8], membership.at(-1)! > 3]).toEqual([0, true]);
+    // Two five-second means cover the ten seconds that the remedies are compared on.
+    expect((values('traffic').at(-1)! + values('traffic').at(-6)!) / 2).toBeCloseTo(
+      Number(attempt.symptom.figures[0]),
+      0,
+    );
+  });
+
   test('is followed by estimates that are checked', async () => {
     const questions = await sizingQuestions(await open(6));
     const verdicts = async (answers: number[]) => {
       const results = questions.map((each, index) => checkSizing({ ...each, measure: undefined }, answers[index]!));
-      return (await Promise.all(results)).map(({ paragraphs }) => /good|low|high/.exec(paragraphs[0]!)![0]);
+      return (await Promise.all(results)).map(({ paragraphs }) => /good|low|high/.exec(paragraphs![0]!)![0]);
     };
-    expect(await verdicts([4, 4, 2, 15, 6])).toEqual(['good', 'good', 'good', 'good', 'good']);
-    expect(await verdicts([1, 8, 10, 4, 100])).toEqual(['low', 'high', 'high', 'low', 'high']);
+    expect(await verdicts([4, 4, 1, 15, 6, 4])).toEqual(['good', 'good', 'good', 'good', 'good', 'good']);
+    expect(await verdicts([1, 8, 10, 4, 100, 2.5])).toEqual(['low', 'high', 'high', 'low', 'high', 'low']);
+    const measured = Number((await questions[5]!.measure!()).rows[1]![2]);
+    expect((await checkSizing(questions[5]!, measured)).paragraphs![0]).toContain('good estimate');
     const { paragraphs, table } = await checkSizing(questions[0]!, 4);
-    expect(paragraphs[0]).toContain('needs a margin: this run overloads at 4');
+    expect(paragraphs![0]).toContain('needs a margin: this run overloads at 4');
     expect(table!.rows.map(([, , dead]) => Number(dead) > 0)).toEqual([false, false, false, true]);
   });
 });

@@ -1,0 +1,66 @@
+/** Draws an incident's charts. One cursor, moved by the pointer or the slider, reads all of them at the same second. */
+import { el, setText } from '../../../src/canvas/draw/controls.ts';
+import { svg } from '../../../src/canvas/draw/scene.ts';
+import { formatValue, type Chart } from '../../../src/course/incidents/dashboard.ts';
+
+const HEIGHT = 100;
+
+export function renderCharts(charts: readonly Chart[]): HTMLElement[] {
+  const seconds = charts[0]?.values.length ?? 1;
+  const slider = el('input', { type: 'range', min: '1', max: String(seconds), value: String(seconds) });
+  const time = el('span');
+  const panels = charts.map(drawChart);
+
+  function showSecond(second: number): void {
+    slider.value = String(second);
+    setText(time, `At ${slider.value} s`);
+    for (const { show } of panels) show(slider.valueAsNumber);
+  }
+
+  for (const { plot } of panels) {
+    plot.onpointermove = ({ clientX }) => {
+      const { left, width } = plot.getBoundingClientRect();
+      showSecond(Math.round(((clientX - left) / width) * seconds));
+    };
+  }
+  slider.oninput = () => showSecond(slider.valueAsNumber);
+  showSecond(seconds);
+  const grid = el('div', { class: 'dashboard', tabindex: '0' }, ...panels.map(({ figure }) => figure));
+  return [el('label', { class: 'row second' }, time, slider), grid];
+}
+
+function drawChart({ label, values, top, limit }: Chart): {
+  figure: HTMLElement;
+  plot: SVGElement;
+  show: (second: number) => void;
+} {
+  const seconds = values.length;
+  const y = (value: number): number => HEIGHT * (1 - value / top);
+  // A second without a measurement leaves a gap.
+  const bars = values.map((value, index) =>
+    value === undefined ? '' : `M${index} ${HEIGHT}V${y(value)}h1V${HEIGHT}z`,
+  );
+  const cursor = svg('path', { class: 'cursor' });
+  const plot = svg(
+    'svg',
+    { viewBox: `0 0 ${seconds} ${HEIGHT}`, preserveAspectRatio: 'none', 'aria-hidden': 'true' },
+    svg('path', { class: 'samples', d: bars.join('') }),
+    ...(limit === undefined ? [] : [svg('path', { class: 'limit', d: `M0 ${y(limit)}H${seconds}` })]),
+    cursor,
+  );
+  const reading = el('b');
+  const ticks = [0, 0.5, 1].map((share) => el('span', {}, `${share * seconds} s`));
+  const figure = el(
+    'figure',
+    {},
+    el('figcaption', {}, el('span', {}, label), reading),
+    el('small', {}, formatValue(top)),
+    el('div', { class: 'drawing' }, plot),
+    el('div', { class: 'ticks', 'aria-hidden': 'true' }, ...ticks),
+  );
+  function show(second: number): void {
+    setText(reading, formatValue(values[second - 1]));
+    cursor.setAttribute('d', `M${second - 0.5} 0V${HEIGHT}`);
+  }
+  return { figure, plot, show };
+}
