@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
@@ -161,8 +162,10 @@ function checkThreshold(args: Arguments, report: Pick<Report, 'steps'>): void {
 function pointsFlag(args: Arguments, flag: string): number | undefined {
   const text = args.text(flag);
   if (text === undefined) return undefined;
-  if (!/^\d+(\.\d+)?$/.test(text) || Number(text) === 0) throw new UsageError(`--${flag} ${text}: expected a positive number, such as 40 or 12.5`);
-  return Number(text);
+  const quantity = { expected: 'a positive number, such as 40 or 12.5', units: { points: 1 } };
+  const points = readNumber(text, quantity);
+  if (!(points > 0 && Number.isFinite(points))) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
+  return points;
 }
 
 function mergeParts(args: Arguments): Report {

@@ -30,16 +30,17 @@ export function graderRelease({ release }: Report): string {
   return release ?? releaseOf(ROOT);
 }
 
-/** Names the grader's version, and the submissions that came from another. */
+/** Names the grader's version, and the submissions that came from another, or name none. */
 export function describeReleases(report: Report): string {
   const grader = graderRelease(report);
-  const others = new Map<string, string[]>();
-  for (const { name, release = grader } of report.results) {
+  const others = new Map<string | undefined, string[]>();
+  for (const { name, release } of report.results) {
     if (release !== grader) others.set(release, [...(others.get(release) ?? []), name]);
   }
   const submitted = [...others].map(([release, names]) => {
     const who = names.length > MAX_NAMES ? `${names.length} submissions` : names.join(', ');
-    return `Submitted from version ${release}: ${who}.`;
+    if (release !== undefined) return `Submitted from version ${release}: ${who}.`;
+    return `No version is named by ${who}. Version 0.1.0 could leave a file out, so ask about any missing step.`;
   });
   return [`Graded with version ${grader}.`, ...submitted].join(' ');
 }
