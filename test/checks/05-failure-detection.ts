@@ -448,7 +448,7 @@ check('starts an indirect probe after the timeout, and not before', () => {
       because: ignored
         ? whyTimerIgnored(one, ping.seq, { isUnrecorded, isMisnamed })
         : ids === ''
-          ? `a node has no clock, only timers. Does ${sets} one, with after: this.setup.pingTimeout?`
+          ? `if an ack is late, ping-reqs ask others to try. Does ${sets} a timer, with after: this.setup.pingTimeout?`
           : whyNoPingReq(sent, target),
     });
   }
