@@ -20,7 +20,7 @@ jobs:
       image: node:${{ matrix.node }}-bookworm
       # Firefox and WebKit run in a network namespace that has only loopback.
       options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
-    # .ci/run takes 50 to 65 minutes on two cores, and longer with everything on Node 20.
+    # .ci/run takes 45 to 65 minutes on two cores, and longer with everything on Node 20.
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
