@@ -4,7 +4,7 @@ import { startWatchdog, WATCHDOG } from '../../cluster/watchdog.ts';
 import type { StoringNode, World } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { SocketError } from '../../wire/udp.ts';
-import { parseFields } from './badge.ts';
+import { parseFields, type Badge } from './badge.ts';
 import type { CodeFault } from './blame-step.ts';
 import { startParticipant, type RunningParticipant } from './start-participant.ts';
 import { countPeers, type MemberConfig, type MemberCommand, type MemberReport } from './member-messages.ts';
@@ -24,6 +24,8 @@ const UDP_JOIN_ATTEMPTS = 3;
 
 const setCpuLimit = startWatchdog(WATCHDOG, LOAD_CPU_LIMIT_MS);
 let participant: RunningParticipant | undefined;
+/** Badge changes that arrived while the learner's code was loading. */
+let pendingChanges: Partial<Badge> = {};
 let hasFailed = false;
 
 const report = reportToParent<MemberReport>;
@@ -43,7 +45,7 @@ async function start({ id, code: file, host, projector, secret, badge, hasOwnPus
     secret,
     transports,
     seeds,
-    badge,
+    badge: { ...badge, ...pendingChanges },
     hasOwnPush,
   });
   // A node that has just restarted has no news yet, which must not clear the learner's screen.
@@ -55,6 +57,11 @@ async function start({ id, code: file, host, projector, secret, badge, hasOwnPus
     reported = JSON.stringify(news);
   }, NEWS_INTERVAL_MS);
   setInterval(() => report({ type: 'beliefs', ...countPeers(participant!.node) }), REPORT_INTERVAL_MS);
+}
+
+function updateBadge(changes: Partial<Badge>): void {
+  if (participant === undefined) pendingChanges = { ...pendingChanges, ...changes };
+  else participant.updateBadge(changes);
 }
 
 /** Wraps `world` to report exceptions in learner code and to enforce the rate limit. */
@@ -107,6 +114,6 @@ function fail(fault: CodeFault): void {
 
 serveMember<MemberCommand>((command) => {
   if ('config' in command) return void start(command.config).catch(failWithError);
-  if ('updateBadge' in command) return participant?.updateBadge(command.updateBadge);
+  if ('updateBadge' in command) return updateBadge(command.updateBadge);
   void (participant?.leave() ?? Promise.resolve()).then(() => process.exit(0));
 }, failWithError);

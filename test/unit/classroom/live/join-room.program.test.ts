@@ -24,6 +24,24 @@ function codeWith(line: string, files = {} as Record<string, string | Buffer>): 
   return folder;
 }
 
+async function openProjector() {
+  const relay = await openRelay({ host: '127.0.0.1', port: 0 });
+  onTestFinished(() => relay.close());
+  const projector = { host: '127.0.0.1', port: relay.port };
+  // No UDP socket listens on the relay's port, so the node has to reach the projector through the relay.
+  const transports = await openTransports({ host: '127.0.0.1', port: 0 }, projector, PROJECTOR_RELAY_NAME);
+  const other = startParticipant({
+    id: 1,
+    code: CODE,
+    secret: 'secret',
+    transports,
+    seeds: [],
+    badge: { name: 'the wall' },
+  });
+  onTestFinished(() => other.leave());
+  return { projector, node: other.node };
+}
+
 test.each<[string, string, string, Record<string, string | Buffer>?]>([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
   ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
@@ -34,20 +52,7 @@ test.each<[string, string, string, Record<string, string | Buffer>?]>([
 ])(
   'if step 04 %s, the learner is notified and the reference solution takes over',
   async (_what, line, reason, files) => {
-    const relay = await openRelay({ host: '127.0.0.1', port: 0 });
-    onTestFinished(() => relay.close());
-    const projector = { host: '127.0.0.1', port: relay.port };
-    // No UDP socket listens on the relay's port, so the node has to reach the projector through the relay.
-    const transports = await openTransports({ host: '127.0.0.1', port: 0 }, projector, PROJECTOR_RELAY_NAME);
-    const other = startParticipant({
-      id: 1,
-      code: CODE,
-      secret: 'secret',
-      transports,
-      seeds: [],
-      badge: { name: 'the wall' },
-    });
-    onTestFinished(() => other.leave());
+    const { projector } = await openProjector();
     const changes: string[] = [];
     await new Promise<void>((done) => {
       const connection = joinWithOwnCode({
@@ -82,4 +87,24 @@ test('an edit to a step that was already written is loaded', async () => {
   onTestFinished(() => connection.leave());
   appendFileSync(join(code, '04-rumor-decay', 'rumor-decay.ts'), "throw new Error('the edit ran');\n");
   await expect.poll(() => changes.join()).toContain('the edit ran');
+});
+
+test('solved steps, a vote and a help request reach the room, even if the node was still loading', async () => {
+  const { projector, node } = await openProjector();
+  const connection = joinWithOwnCode({
+    host: '127.0.0.1',
+    projector,
+    secret: 'secret',
+    name: 'Ann',
+    code: codeWith(''),
+    onNews: () => {},
+    onPeerCounts: () => {},
+    onChanged: () => {},
+  });
+  onTestFinished(() => connection.leave());
+  connection.updateBadge({ steps: '12' });
+  connection.updateBadge({ guess: '7a', help: true });
+  const badge = () => node.readAll().find(({ value }) => value.includes('Ann'))?.value;
+  await expect.poll(badge).toBeDefined();
+  expect(JSON.parse(badge()!)).toEqual({ name: 'Ann', steps: '12', guess: '7a', help: true });
 });
