@@ -74,7 +74,7 @@ test('a counterexample has events too', async () => {
 test('fixing a counterexample shows the pass', async () => {
   await replaceCode(page, SOLUTION);
   await expectText(page, '#tests:visible', 'Step 4 is done');
-  await page.waitForSelector('#guide .author.learner');
+  await page.waitForSelector('#guide .run:not(.spread) .author.learner');
   expect(await page.isVisible('#events-tab')).toBe(false);
 });
 

@@ -130,10 +130,11 @@ test.each([
   const before = await layout();
   await replaceCode(fresh, mistakesOf(ROOT, ALL_STEPS[0]!)[0]!.source!);
   await fresh.waitForSelector('.failure');
+  // The wrong code's run has the same label and button, and stays for a moment after the pass.
+  await fresh.waitForSelector('#guide .spread .author.learner');
   expect(await layout()).toEqual(before);
   await replaceCode(fresh, solutionOf(ROOT, ALL_STEPS[0]!));
-  await fresh.waitForSelector('#guide .author.learner');
-  expect(await fresh.textContent('#guide .toggle')).toBe(toggle);
+  expect(await fresh.textContent('#guide .run:not(.spread):has(.author.learner) .toggle')).toBe(toggle);
   expect(await fresh.isVisible('.cm-content:focus')).toBe(true);
   expect(await layout()).toEqual(before);
   await fresh.close();
