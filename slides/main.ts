@@ -108,7 +108,10 @@ ANSWERS.forEach((keyCode, answer) => {
 });
 // A poll numbers its answers, as learners see them.
 for (const answer of ANSWERS.keys()) deck.addKeyBinding(DIGIT_1 + answer, () => shownTally()?.raise(answer));
-deck.addKeyBinding({ keyCode: KEYS.backspace, key: 'Backspace', description: 'On a question: undo the last vote' }, () => shownTally()?.takeBack());
+deck.addKeyBinding(
+  { keyCode: KEYS.backspace, key: 'Backspace', description: 'On a question: undo the last vote' },
+  () => shownTally()?.takeBack(),
+);
 deck.registerKeyboardShortcut('R', 'Twice, on a poll: discard the votes, and ask again');
 deck.addKeyBinding({ keyCode: 77, key: 'M', description: 'Show more simulation controls' }, () => currentSims().forEach((sim) => sim.toggleAttribute('more')));
 deck.addKeyBinding({ keyCode: 84, key: 'T', description: 'Switch between the light and dark themes' }, () => theme.toggle());
@@ -194,7 +197,10 @@ function connectToRoom(): RoomDisplay {
   for (const [slide, { tally }] of demonstrations) tallies.set(slide, tally);
   const display = new RoomDisplay(deck, { tallies, demonstrations }, send);
   if (remote !== undefined) {
-    intercept = (event) => remote.press(event, display.takesWords || (display.isDemonstrating && event.keyCode === KEYS.escape));
+    intercept = (event) => {
+      const endsDemonstration = display.isDemonstrating && event.keyCode === KEYS.escape;
+      return remote.press(event, display.takesWords || endsDemonstration);
+    };
     showNextPress(deck, display);
     showBoardInSpeakerView();
   } else if (!isCopy && !onPaper) {
@@ -221,7 +227,9 @@ function addCountdowns(): void {
 }
 
 function addTallies(): void {
-  for (const answers of document.querySelectorAll('.answers')) tallies.set(answers.closest('.slides section')!, new Tally(answers));
+  for (const answers of document.querySelectorAll('.answers')) {
+    tallies.set(answers.closest('.slides section')!, new Tally(answers));
+  }
 }
 
 /** A demonstration's slide shows its question only while a class is asked. */

@@ -14,7 +14,7 @@ export interface RoomState {
   readonly qr?: string | undefined;
   /** The index of the slide that the other fields describe. */
   readonly slide: number;
-  /** Of a demonstration. Once the instructor has declined it, presses play the slide's simulation. */
+  /** The demonstration's stage. Once the instructor has declined it, presses play the slide's simulation. */
   readonly stage: 'instructions' | 'poll' | 'run' | 'declined';
   readonly hasRunBegun?: boolean;
   /** Undefined until the instructor types a rumor. */

@@ -69,7 +69,7 @@ export class Tally implements Shared {
     this.#draw();
   }
 
-  /** By answer. Undefined if none were counted here, so that a reloaded deck does not erase the room's. */
+  /** The hands for each answer. Undefined if none were counted here, so that a reload does not erase the room's. */
   get countedHands(): number[] | undefined {
     return this.#votes.raised && this.#hands;
   }

@@ -13,10 +13,20 @@ export interface Kind<T> {
 }
 
 export function whole(least: number, most: number, quantity = COUNT): Kind<number> {
-  return { check: (field, value) => wholeNumber(field, value, least, most), read: (text) => readNumber(text, quantity), write: String, quantity };
+  return {
+    check: (field, value) => wholeNumber(field, value, least, most),
+    read: (text) => readNumber(text, quantity),
+    write: String,
+    quantity,
+  };
 }
 
-export const fraction: Kind<number> = { check: probability, read: (text) => readNumber(text, PROBABILITY), write: String, quantity: PROBABILITY };
+export const fraction: Kind<number> = {
+  check: probability,
+  read: (text) => readNumber(text, PROBABILITY),
+  write: String,
+  quantity: PROBABILITY,
+};
 
 export function choice<T extends string>(...allowed: readonly T[]): Kind<T> {
   return { check: (field, value) => oneOf(field, value, allowed), read: (text) => text, write: String };
@@ -48,7 +58,11 @@ export function span(least: number, most: number): Kind<number | readonly [least
 export type Schedule = number | readonly { readonly at: number; readonly value: number }[];
 
 const MAX_CHANGES = 100;
-const RATE: Quantity = { ...PER_SECOND, expected: 'a number of writes per second, such as 1.5, or changes such as 1,5@10', isSmall: true };
+const RATE: Quantity = {
+  ...PER_SECOND,
+  expected: 'a number of writes per second, such as 1.5, or changes such as 1,5@10',
+  isSmall: true,
+};
 
 /** A number from 0 to `most`. A flag lists its changes as `1,5@10,1@26`. */
 export function schedule(most: number): Kind<Schedule> {

@@ -68,8 +68,17 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
     text: (flag) => values[flag] as string | undefined,
     texts: (flag) => (values[flag] as string[] | undefined) ?? [],
     on: (flag) => values[flag] === true,
-    wholeNumber: (flag, least, most, quantity) => (values[flag] === undefined ? undefined : wholeNumberOf(flag, values[flag] as string, least, most, quantity)),
-    wholeNumbers: (flag, least, most) => ((values[flag] as string[] | undefined) ?? []).map((text) => wholeNumberOf(flag, withoutList(flag, text), least, most)),
+    wholeNumber(flag, least, most, quantity) {
+      const text = values[flag] as string | undefined;
+      return text === undefined ? undefined : wholeNumberOf(flag, text, least, most, quantity);
+    },
+    wholeNumbers(flag, least, most) {
+      const texts = (values[flag] as string[] | undefined) ?? [];
+      return texts.map((text) => {
+        refuseCommas(flag, text);
+        return wholeNumberOf(flag, text, least, most);
+      });
+    },
   };
 }
 
@@ -83,9 +92,10 @@ export function describeUnused(command: Command, args: Arguments): string | unde
 }
 
 /** For a flag that can be repeated, 100,200 may be two values or one. */
-function withoutList(flag: string, text: string): string {
-  if (text.includes(',')) throw new UsageError(`--${flag} ${text}: write one number without commas, and repeat --${flag} for more`);
-  return text;
+function refuseCommas(flag: string, text: string): void {
+  if (text.includes(',')) {
+    throw new UsageError(`--${flag} ${text}: write one number without commas, and repeat --${flag} for more`);
+  }
 }
 
 function wholeNumberOf(flag: string, text: string, least: number, most: number, quantity?: Quantity): number {

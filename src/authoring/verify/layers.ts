@@ -59,7 +59,10 @@ function wrongArrows({ where, imports }: Module): Finding[] {
   if (room === undefined || allowed === undefined) return [{ where, problem: `is outside the modules of src: ${Object.keys(ROOMS).join(', ')}` }];
   return imports.flatMap(({ target, line }): Finding[] => {
     if (/^(steps|solutions)\//.test(target)) return [{ where: `${where}:${line}`, problem: `imports ${target}; step code must be loaded by folder, not imported` }];
-    if (room === 'classroom' && target.startsWith('slides/')) return [{ where: `${where}:${line}`, problem: `imports ${target}; the slides import classroom, so it may not import them` }];
+    if (room === 'classroom' && target.startsWith('slides/')) {
+      const problem = `imports ${target}; the slides import classroom, so it may not import them`;
+      return [{ where: `${where}:${line}`, problem }];
+    }
     const other = roomOf(target);
     if (other === undefined || other === room || allowed.includes(other)) return [];
     return [{ where: `${where}:${line}`, problem: `imports ${target}; ${room} may import ${allowed.length === 0 ? 'no other module' : allowed.join(', ')}` }];

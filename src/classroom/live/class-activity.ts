@@ -161,9 +161,9 @@ export class ClassActivity {
     return new Demonstration(act, this.#options.nextRun(), poll, this.#options.now);
   }
 
-  #pollFor({ text, answers }: Asked, isAfresh = false): Poll {
+  #pollFor({ text, answers }: Asked, discardsVotes = false): Poll {
     const { now, nextQuestionNumber } = this.#options;
-    const known = isAfresh ? undefined : this.polls.get(text);
+    const known = discardsVotes ? undefined : this.polls.get(text);
     const poll = known ?? new Poll({ number: nextQuestionNumber(), text, answers }, now, this.polls.has(text));
     this.polls.set(text, poll);
     return poll;

@@ -47,12 +47,16 @@ export function projectorRoutes(
     '/wall/events': {
       open(query, send) {
         if (!query.has(key)) return undefined;
-        let [lastView, lastQr] = ['', ''];
+        let lastView = '';
+        let lastQr = '';
         const sendChanges = (): void => {
           const view = projector.view();
-          if (qrFor(view.phone) !== lastQr) send(JSON.stringify({ qr: (lastQr = qr.svg) }));
+          const svg = qrFor(view.phone);
           const json = JSON.stringify(view);
-          if (json !== lastView) send((lastView = json));
+          if (svg !== lastQr) send(JSON.stringify({ qr: svg }));
+          if (json !== lastView) send(json);
+          lastQr = svg;
+          lastView = json;
         };
         sendChanges();
         const timers = [

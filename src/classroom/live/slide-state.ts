@@ -16,7 +16,7 @@ export interface SlideState {
   readonly isHidden?: boolean | undefined;
   readonly question?: Asked | undefined;
   readonly isClosed?: boolean | undefined;
-  /** By answer. */
+  /** The raised hands for each answer. */
   readonly hands?: readonly number[] | undefined;
   /** The correct answer, once the slide marks it. */
   readonly right?: number | undefined;

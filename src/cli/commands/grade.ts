@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { availableParallelism } from 'node:os';
 import { dirname, join, resolve, sep } from 'node:path';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { grade as gradeAll } from '../../grade/grade.ts';
 import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
@@ -164,8 +164,8 @@ function pointsFlag(args: Arguments, flag: string): number | undefined {
   if (text === undefined) return undefined;
   const quantity = { expected: 'a positive number, such as 40 or 12.5', units: { points: 1 } };
   const points = readNumber(text, quantity);
-  if (!(points > 0 && Number.isFinite(points))) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
-  return points;
+  if (points > 0 && Number.isFinite(points)) return points;
+  throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
 }
 
 function mergeParts(args: Arguments): Report {

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { describeIdleFlags } from '../../course/scenario/idle-flags.ts';
 import { join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { describeIdleFlags } from '../../course/scenario/idle-flags.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import { isKnownToPass } from '../../learner/progress/listed-results.ts';
 import { orCurrentStep } from '../../learner/progress/store.ts';
@@ -55,7 +55,9 @@ export const play: Command = {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
     const { request, spot } = chooseRun(args);
-    for (const warning of describeIdleFlags(ALL_STEPS[request.step - 1]!, request.scenario, args)) process.stderr.write(`${warning}\n`);
+    for (const warning of describeIdleFlags(ALL_STEPS[request.step - 1]!, request.scenario, args)) {
+      process.stderr.write(`${warning}\n`);
+    }
     const isUnfinished = trace || (request.isPreview !== true && !isKnownToPass(ROOT, args.text('code') ?? 'steps', request.step));
     const about = args.wholeNumber('about', 0, request.scenario.nodes - 1);
     if (about !== undefined && spot.node === undefined) throw new UsageError('--about needs --node N');

@@ -1,5 +1,6 @@
 /** Samples what each node would export to a metrics system, once a second. */
 import type { Message, NodeId } from '../../gossip/types.ts';
+import { memberOfKey } from '../../host/node/membership.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
 
 /** `hot` counts the writes that a node is still spreading. `acks` and `ackTime` give the mean time of an ack. */
@@ -79,7 +80,8 @@ export class MetricsCollector {
     const total = entries.reduce((sum, { size }) => sum + size, 0);
     this.add(node, second, 'traffic', bytes);
     for (const { key, size } of entries) {
-      this.add(node, second, key.startsWith('member/') ? 'membership' : 'data', Math.round((bytes * size) / total));
+      const metric = memberOfKey(key) === undefined ? 'data' : 'membership';
+      this.add(node, second, metric, Math.round((bytes * size) / total));
     }
   }
 
