@@ -95,8 +95,9 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   // The README offers --plain for every command.
   const isAsked = !('plain' in command.flags) && argv.includes('--plain');
   if (isAsked) process.env.ACCESSIBLE = '1';
-  const args = parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv);
+  const print = (warning: string): void => void process.stderr.write(`${warning}\n`);
+  const args = parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv, print);
   const warning = describeUnused(command, args);
-  if (warning !== undefined) process.stderr.write(`${warning}\n`);
+  if (warning !== undefined) print(warning);
   return command.run(args, COMMANDS);
 }

@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { Refusal } from '../platform/refusal.ts';
-import { COUNT, describeRefusal, readNumber, type Quantity } from '../platform/text/read-number.ts';
+import { COUNT, describeDoubt, describeRefusal, readFlagNumber, readNumber, type Quantity } from '../platform/text/read-number.ts';
 
 /** Something was asked for that does not exist or makes no sense. The message is one clear sentence. */
 export class UsageError extends Refusal {
@@ -51,10 +51,14 @@ export interface Arguments {
   wholeNumber(flag: string, least: number, most: number, quantity?: Quantity): number | undefined;
   /** The same for a flag that may be given several times. */
   wholeNumbers(flag: string, least: number, most: number): readonly number[];
+  /** A finite number that may have decimals. Throws a {@link UsageError} unless it is allowed. */
+  decimal(flag: string, quantity: Quantity, isAllowed: (value: number) => boolean): number | undefined;
+  /** Reports an argument that is accepted, but may not be what was meant. Each message is reported once. */
+  warn(message: string): void;
 }
 
 /** Reads the command line of `command`. Throws a {@link UsageError} at an unknown or incomplete flag. */
-export function parse(command: Grammar, argv: readonly string[]): Arguments {
+export function parse(command: Grammar, argv: readonly string[], onWarning?: (warning: string) => void): Arguments {
   const options: NonNullable<ParseArgsConfig['options']> = {};
   for (const [name, { type, short, multiple }] of Object.entries(command.flags)) {
     options[name] = { type, ...(short === undefined ? {} : { short }), ...(multiple === undefined ? {} : { multiple }) };
@@ -62,6 +66,11 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
   const { values, positionals, tokens } = parseStrictly(command, argv, options);
   const given = tokens.filter((token) => token.kind === 'option');
   const overridden = given.filter(({ name, value }) => typeof values[name] === 'string' && values[name] !== value);
+  const warned = new Set<string>();
+  const warn = (message: string): void => {
+    if (!warned.has(message)) onWarning?.(`Warning: ${message}`);
+    warned.add(message);
+  };
   return {
     positionals,
     overridden: overridden.map(({ name, value }) => `--${name} ${value}`),
@@ -79,6 +88,18 @@ export function parse(command: Grammar, argv: readonly string[]): Arguments {
         return wholeNumberOf(flag, text, least, most);
       });
     },
+    decimal(flag, quantity, isAllowed) {
+      const text = values[flag] as string | undefined;
+      if (text === undefined) return undefined;
+      const value = readFlagNumber(text, quantity);
+      if (!Number.isFinite(value) || !isAllowed(value)) {
+        throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
+      }
+      const doubt = describeDoubt(text, quantity);
+      if (doubt !== undefined) warn(`--${flag} ${text} ${doubt}`);
+      return value;
+    },
+    warn,
   };
 }
 

@@ -5,7 +5,6 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { grade as gradeAll } from '../../grade/grade.ts';
 import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
@@ -160,12 +159,8 @@ function checkThreshold(args: Arguments, report: Pick<Report, 'steps'>): void {
 }
 
 function pointsFlag(args: Arguments, flag: string): number | undefined {
-  const text = args.text(flag);
-  if (text === undefined) return undefined;
   const quantity = { expected: 'a positive number, such as 40 or 12.5', units: { points: 1 } };
-  const points = readNumber(text, quantity);
-  if (points > 0 && Number.isFinite(points)) return points;
-  throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
+  return args.decimal(flag, quantity, (points) => points > 0);
 }
 
 function mergeParts(args: Arguments): Report {

@@ -25,7 +25,6 @@ import { pageLines } from '../../learner/incidents/pages.ts';
 import { pictureOf } from '../../learner/incidents/picture.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { describeRefusal, readNumber } from '../../platform/text/read-number.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
 import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -223,15 +222,13 @@ class Inquiry {
   async #size(): Promise<Line[]> {
     if (!this.#written.hasSizing) throw new UsageError('--question applies only to incident 6');
     const number = this.#args.wholeNumber('question', 1, SIZING_QUESTIONS)!;
-    const typed = this.#args.text('answer');
     const questions = await sizingQuestions(await this.#open());
     const question = questions[number - 1]!;
     const page = sizingPage(questions, number - 1);
-    if (typed === undefined) {
+    const answer = this.#args.decimal('answer', question.quantity, isEstimate);
+    if (answer === undefined) {
       return [...this.#page(page), [], ...this.#commands({ Answer: `--question ${number} --answer N` })];
     }
-    const answer = readNumber(typed, question.quantity);
-    if (!isEstimate(answer)) throw new UsageError(`--answer ${typed}: ${describeRefusal(typed, question.quantity)}`);
     const { paragraphs = [], table } = await checkSizing(question, answer);
     const next = number < SIZING_QUESTIONS ? [[], ...this.#commands({ Next: `--question ${number + 1}` })] : [];
     return [...this.#page({ title: page.title, paragraphs: [question.text, ...paragraphs], table }), ...next];

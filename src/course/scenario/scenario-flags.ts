@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ScenarioError } from '../../sim/checks.ts';
-import { UNLIMITED, type Kind } from '../../sim/kinds.ts';
-import { checkKnobs, KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
+import { UNLIMITED } from '../../sim/kinds.ts';
+import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { defineScenario, hasSteadyWrites, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
+import { COUNT, describeDoubt, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
@@ -33,9 +33,8 @@ function flagDefinitions(fault: FaultFlag): [string, Flag][] {
 export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   const changes: { -readonly [K in keyof Scenario]?: unknown } = {};
   for (const name of KNOB_NAMES) {
-    const { flag, kind } = knobRow(name);
-    const text = args.text(flag);
-    if (text !== undefined) changes[name] = knobIn(name, flag, text, kind);
+    const text = args.text(knobRow(name).flag);
+    if (text !== undefined) changes[name] = knobIn(name, text, args);
   }
   const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
   const nodes = (changes.nodes ?? base.nodes) as number;
@@ -52,6 +51,9 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   if (hasSteadyWrites(scenario) && (!hasDecay(step) || kindOf(step).hasApplications)) {
     throw new UsageError('--write-rate applies only to steps 04 to 09');
   }
+  const { writeRate, rounds } = scenario;
+  const isCutShort = typeof writeRate !== 'number' && writeRate.some(({ at }) => at > rounds);
+  if (isCutShort && changes.writeRate !== undefined) args.warn(`--write-rate has no effect after round ${rounds}, where this run ends.`);
   return scenario;
 }
 
@@ -73,25 +75,29 @@ function checkForget(step: Step, { faults, writes }: Scenario): void {
 
 /** The scenario would refuse these too, but by the name of a field that nobody has typed. */
 function checkRounds(args: Arguments, rounds: number): void {
-  for (const flag of ['write', 'write-rate', ...FAULT_FLAGS.flatMap(flagNames)]) {
-    for (const text of flag === 'write-rate' ? [args.text(flag) ?? ''] : args.texts(flag)) {
+  for (const flag of ['write', ...FAULT_FLAGS.flatMap(flagNames)]) {
+    for (const text of args.texts(flag)) {
       const round = Number(/@(\d+)[^@]*$/.exec(text)?.[1] ?? 1);
       if (round < 1 || round > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);
     }
   }
 }
 
-function knobIn(name: string, flag: string, text: string, kind: Kind<unknown>): unknown {
+function knobIn(name: keyof Knobs, text: string, args: Arguments): unknown {
+  const { flag, kind } = knobRow(name);
   const { quantity = COUNT } = kind;
   const value = kind.read(text);
   if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
+  const doubt = describeDoubt(text, quantity);
   try {
     kind.check(name, value);
   } catch (error) {
+    if (doubt !== undefined) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
     // A value that is out of range is often in another unit.
     if (!(error instanceof ScenarioError) || quantity === COUNT || quantity === ROUNDS) throw error;
     throw new ScenarioError(`${error.message} (${quantity.expected})`);
   }
+  if (doubt !== undefined) args.warn(`--${flag} ${text} ${doubt}`);
   return value;
 }
 

@@ -13,6 +13,7 @@ import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { treeWith } from '../authoring/verify/copied-tree.ts';
 import { ROOT, rumor, rumorHere, type Finished } from '../support/cli.ts';
 import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
+import { acceptedForms, flagsWithoutProbe } from './accepted-forms.ts';
 import { acceptedValues } from './accepted-values.ts';
 import { commandsAndFlags, exportedNames, keysIn, membersIn, scripts, slideAttributes } from './public-interface.ts';
 
@@ -42,6 +43,7 @@ function submissions(): string {
 const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
   command: commandsAndFlags,
   value: acceptedValues,
+  form: () => acceptedForms(recorded().flatMap((entry) => /^form: (.*)/.exec(entry)?.[1] ?? [])),
   script: scripts,
   export: exportedNames,
   member: () => [
@@ -101,6 +103,10 @@ test('every recorded section, and every command with --json, is checked', async 
   const withJson = (await commandsAndFlags()).filter((entry) => entry.endsWith(' --json'));
   const needed = new Set([...withJson, ...recorded().map((entry) => entry.split(': ')[0]!)]);
   expect([...needed].filter((section) => !Object.hasOwn(SECTIONS, section))).toEqual([]);
+});
+
+test('the forms of every flag that has a syntax are checked', async () => {
+  expect(await flagsWithoutProbe()).toEqual([]);
 });
 
 test.runIf(existsSync(join(ROOT, '.git')))('no entry was ever removed from the record', () => {

@@ -14,3 +14,19 @@ test.each([
   const args = parse({ name: 'play', flags: SCENARIO_FLAGS }, flags.split(' '));
   expect(describeIdleFlags(step, scenarioFromFlags(step, args), args)).toEqual(warnings);
 });
+
+test.each([
+  ['--latency 50.000', { latency: 50 }, ['Warning: --latency 50.000 is read as 50; if you meant 50000, write that.']],
+  ['--latency 50.0 --loss 0.100', { latency: 50, loss: 0.1 }, []],
+  [
+    '--write-rate 1,5@10 --rounds 9',
+    { rounds: 9 },
+    ['Warning: --write-rate has no effect after round 9, where this run ends.'],
+  ],
+  ['--write-rate 1,5@10 --rounds 10', { rounds: 10 }, []],
+])('%s runs, with a warning if it is doubtful', (flags, settings, expected) => {
+  const warnings: string[] = [];
+  const args = parse({ name: 'play', flags: SCENARIO_FLAGS }, flags.split(' '), (warning) => warnings.push(warning));
+  expect(scenarioFromFlags(ALL_STEPS[6]!, args)).toMatchObject(settings);
+  expect(warnings).toEqual(expected);
+});

@@ -8,6 +8,7 @@ import {
   PROBABILITY,
   SECONDS,
   describeRefusal,
+  readFlagNumber,
   readNumber,
 } from '../../../../src/platform/text/read-number.ts';
 
@@ -51,11 +52,11 @@ test.each([
   expect(describeRefusal(text, quantity)).toContain(`could mean ${readings};`);
 });
 
-test('what JavaScript reads as a number keeps its value, unless it may be grouped in thousands', () => {
+test('in a flag, what JavaScript reads as a number keeps its value', () => {
   const text = fc.string({ unit: fc.constantFrom(...'00112589..e+-x '.split('')), minLength: 1, maxLength: 6 });
   const keepsValue = fc.property(text, (typed) => {
-    fc.pre(typed.trim() !== '' && !Number.isNaN(Number(typed)) && !/[1-9]\d{0,2}\.\d{3}(?!\d)/.test(typed));
-    expect(readNumber(typed, COUNT)).toBe(Number(typed));
+    fc.pre(typed.trim() !== '' && !Number.isNaN(Number(typed)));
+    expect(readFlagNumber(typed, COUNT)).toBe(Number(typed));
   });
-  fc.assert(keepsValue, { seed: 1, numRuns: 2_000 });
+  fc.assert(keepsValue, { seed: 1, numRuns: 2_000, examples: [['50.000'], ['1.500e3']] });
 });
