@@ -2,7 +2,8 @@
  * Checks a typed code with the room, for watch mode and for browsers. Only hashes are sent, so the secret never travels
  * in plain HTTP.
  */
-import { sha256 } from './sha256.ts';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
 export const JOIN_PATH = '/join';
 /** The path of a link that has a ticket, and so needs no code. */
@@ -46,7 +47,7 @@ export function candidatesIn(text: string): string[] {
 }
 
 export function proofOf(spelling: string): string {
-  return sha256(`rumor has it: join ${spelling}`).slice(0, 32);
+  return bytesToHex(sha256(utf8ToBytes(`rumor has it: join ${spelling}`))).slice(0, 32);
 }
 
 export function joinRequest(candidates: readonly string[]): string {

@@ -1,9 +1,7 @@
-import { createHash } from 'node:crypto';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkCode, joinRoute } from '../../../../src/classroom/live/admission.ts';
 import { connectionAdvice, joinCode, joinCommand, parseJoinCode } from '../../../../src/classroom/live/invitation.ts';
-import { looseSpelling } from '../../../../src/classroom/live/join-client.ts';
-import { sha256 } from '../../../../src/classroom/live/sha256.ts';
+import { looseSpelling, proofOf } from '../../../../src/classroom/live/join-client.ts';
 import { startWebServer } from '../../../../src/classroom/live/web-server.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
@@ -40,7 +38,7 @@ test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
       `http://${code}`,
       `http://${pages}/${secret}`,
       `Join with: ${joinCommand(address, secret)} `,
-      `Press j, or open ${pages}. The code is ${code}.`,
+      `To join, press j, or open ${pages}. The code is ${code}.`,
       `${secret} ${address}`,
     ]) {
       expect(await check(text), text).toEqual({ result: 'accepted', address, secret });
@@ -72,11 +70,8 @@ test('a room of an earlier release cannot check a code, and gets its usual spell
   expect(parseJoinCode('10.0.0.1  K7F39QMX 2WTB')!.secrets).toContain('k7f3-9qmx-2wtb');
 });
 
-test("the browser's SHA-256 agrees with Node's across block boundaries", () => {
-  for (let length = 0; length < 200; length++) {
-    const text = 'é€a'.repeat(length).slice(0, length % 7) + 'x'.repeat(length);
-    expect(sha256(text)).toBe(createHash('sha256').update(text).digest('hex'));
-  }
+test('the proof of a code is the one that every release sends', () => {
+  expect(proofOf('café')).toBe('4dca385101c52657e18dc837c47d7414');
 });
 
 test('warns the instructor about anything that may keep learners from joining', () => {
