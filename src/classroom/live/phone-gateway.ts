@@ -11,6 +11,7 @@ import { machineClock } from '../../wire/transport.ts';
 import { openWorld, ROOM, type WiredWorld } from '../../wire/world.ts';
 import { parseFields } from './badge.ts';
 import { MAX_SEATS, SEAT_KEY, seatId, type SeatsOptions } from './hosted-seats.ts';
+import { NOTICE_KEY } from './notice.ts';
 import { hasTicket } from './session.ts';
 import { KNOBS, LABEL } from './start-participant.ts';
 import type { Route } from './web-server.ts';
@@ -47,7 +48,7 @@ export function openGateway({ secret, ticket, seeds, node, openTransports }: Gat
     const world = openWorld({ id, transport, clock: machineClock, seal, random: new SeededRandom(id), life });
     const client: Client = { world };
     world.listen((from, bytes) => {
-      for (const { key, value, version } of node.readAll().filter(isAddress)) {
+      for (const { key, value, version } of node.readAll().filter((update) => update.key.startsWith(ADDRESS_PREFIX))) {
         world.addresses.stated(Number(key.slice(ADDRESS_PREFIX.length)), value, version);
       }
       client.send?.(`${from} ${Buffer.from(bytes).toString('base64')}`);
@@ -82,7 +83,8 @@ export function openGateway({ secret, ticket, seeds, node, openTransports }: Gat
           if (!limit.allows(id)) return;
           const space = line.indexOf(' ');
           const to = space === 0 ? seeds[0]! : Number(line.slice(0, space));
-          client?.world.send(to, withoutAddresses(line.slice(space + 1)));
+          const message = restrict(line.slice(space + 1));
+          if (message !== undefined) client?.world.send(to, message);
         }
       });
       return true;
@@ -96,14 +98,19 @@ export function openGateway({ secret, ticket, seeds, node, openTransports }: Gat
   };
 }
 
-/** A client may name members but not addresses, so that it cannot make this machine send to other hosts. */
-function withoutAddresses(text: string): Uint8Array {
+/**
+ * A ticket can be overheard, so a client may not act as the projector, whose bulletins and notices ask questions and
+ * inject faults. Nor may it name addresses, which would make this machine send to other hosts.
+ */
+function restrict(text: string): Uint8Array | undefined {
   const message = parseFields(text);
-  const updates = Array.isArray(message.updates) ? message.updates.filter((each) => !isAddress(each)) : message.updates;
-  return Buffer.from(JSON.stringify({ ...message, updates }));
+  if (message.type === 'bulletin') return undefined;
+  return Buffer.from(
+    JSON.stringify(message, (_name, value: unknown) => (Array.isArray(value) ? value.filter(isAllowed) : value)),
+  );
 }
 
-function isAddress(update: unknown): boolean {
+function isAllowed(update: unknown): boolean {
   const { key } = Object(update) as { readonly key?: unknown };
-  return typeof key === 'string' && key.startsWith(ADDRESS_PREFIX);
+  return typeof key !== 'string' || !(key === NOTICE_KEY || key.startsWith(ADDRESS_PREFIX));
 }
