@@ -3,6 +3,10 @@ declare module 'virtual:course' {
   /** Each lesson's prediction question, by step number. */
   export const questions: Readonly<Record<number, import('./question.ts').Question>>;
   export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
+  /** The rows of WORKSHOP.md. */
+  export const timetables: Readonly<
+    Record<import('./slides.ts').Path, readonly import('../src/classroom/deck/timetable.ts').Row[]>
+  >;
   /** The repository that learners clone, and the folder that cloning creates. */
   export const repository: import('./slides.ts').Course['repository'];
   /** Loads the standalone protocol file, without its driver. Undefined if the file is withheld. */

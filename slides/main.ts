@@ -3,8 +3,9 @@ import Markdown from 'reveal.js/plugin/markdown';
 import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
-import { questions, repository } from 'virtual:course';
-import { parseActName } from '../src/classroom/live/slide-state.ts';
+import { questions, repository, timetables } from 'virtual:course';
+import { partOf, planClass } from '../src/classroom/deck/timetable.ts';
+import { parseActName, type Part } from '../src/classroom/live/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
 import { GossipPlayground } from './element/gossip-playground.ts';
 import { GossipReplicas } from './element/gossip-replicas.ts';
@@ -16,7 +17,7 @@ import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
 import { DemonstrationSlide } from './stage/demonstration-slide.ts';
 import { highlightListings } from './stage/highlights.ts';
-import { KEYS, type KeyPress } from './stage/keys.ts';
+import { KEYS, replayKey, type KeyPress } from './stage/keys.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
 import { playgrounds, runPlaygrounds } from './stage/playgrounds.ts';
@@ -47,9 +48,11 @@ const windows = new Windows(isCopy);
 const countdowns = new Map<Element, Countdown>();
 const tallies = new Map<Element, Tally>();
 const theme = new Theme();
+const clicker = new Clicker(!isCopy);
 const remote = isPreview ? new SpeakerRemote((command) => windows.tellProjector(command)) : undefined;
 /** Returns whether the room or the projector's window took a key before this deck. */
 let intercept: (event: KeyPress) => boolean = () => false;
+let timetable: readonly Part[] = [];
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
@@ -64,7 +67,7 @@ releaseClickedControls();
 if (run === undefined && !isCopy) hideControlsWhileIdle();
 
 const deck = new Reveal({
-  plugins: [Markdown, ...(onPaper ? [] : [new Clicker(!isCopy)]), ...(remote === undefined ? [] : [remote]), Notes],
+  plugins: [Markdown, ...(onPaper ? [] : [clicker]), ...(remote === undefined ? [] : [remote]), Notes],
   width: 1280,
   height: 720,
   margin: 0,
@@ -81,7 +84,6 @@ const deck = new Reveal({
   pdfSeparateFragments: false,
   // Reveal shows the pace only if this is set; every slide has a time of its own. Its types say null.
   defaultTiming: 120 as unknown as null,
-  // What is pressed in the speaker's page comes as the number of a key, and nothing else.
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
     if (event.keyCode === KEYS.space && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
     return !intercept(event);
@@ -153,7 +155,9 @@ void deck.initialize();
 function fill(into: Element): void {
   const byName = Object.fromEntries(Object.entries(texts).map(([file, text]) => [file.replace(/^.*\/|\.md$/g, ''), text]));
   try {
-    deckOf(path, byName).forEach((slide) => into.append(sectionOf(slide)));
+    const slides = deckOf(path, byName);
+    into.append(...slides.map(sectionOf));
+    timetable = planClass(slides, timetables[path], path);
   } catch (error) {
     // Whoever has just saved a section would look at an empty page.
     document.body.replaceChildren((error as Error).message);
@@ -169,6 +173,8 @@ function sectionOf(slide: Slide): HTMLElement {
   section.setAttribute('data-separator', '(?!)');
   section.setAttribute('data-timing', String(minutes * 60));
   section.dataset['section'] = slide.section;
+  section.dataset['slide'] = `${slide.section}/${slide.index + 1}`;
+  section.dataset['part'] = partOf(slide);
   section.className = slide.classes === 'exercise' && !isExercise(slide, path) ? 'idea' : slide.classes;
   const template = document.createElement('script');
   template.type = 'text/template';
@@ -192,10 +198,15 @@ function connectToRoom(): RoomDisplay {
   const demonstrations = new Map<Element, DemonstrationSlide>();
   for (const slide of deck.getSlides()) {
     const act = parseActName(slide.querySelector<HTMLElement>('[data-room]')?.dataset['room']);
-    if (act !== undefined) demonstrations.set(slide, new DemonstrationSlide(slide, act, send));
+    if (act === undefined) continue;
+    // The room's own keys share the poll of a demonstration's first slide.
+    const isRepeat = [...demonstrations.values()].some((each) => each.act === act);
+    demonstrations.set(slide, new DemonstrationSlide(slide, act, isRepeat ? slide.dataset['slide']! : act, send));
   }
   for (const [slide, { tally }] of demonstrations) tallies.set(slide, tally);
   const display = new RoomDisplay(deck, { tallies, demonstrations }, send);
+  // Once it knows of a room, a frame of the speaker view no longer reloads when that room restarts.
+  if (isCopy) void link.findRoom();
   if (remote !== undefined) {
     intercept = (event) => {
       const endsDemonstration = display.isDemonstrating && event.keyCode === KEYS.escape;
@@ -204,16 +215,24 @@ function connectToRoom(): RoomDisplay {
     showNextPress(deck, display);
     showBoardInSpeakerView();
   } else if (!isCopy && !onPaper) {
-    const slides = new RoomSlides(deck, link, display, { tallies, demonstrations });
+    const slides = new RoomSlides(deck, link, display, { tallies, demonstrations }, timetable);
+    slides.onNewClass = startOver;
     slides.onChange = () => windows.tellClock(display);
     intercept = (event) => slides.press(event);
     windows.onRemote = (command) => {
       if ('slide' in command) deck.slide(command.slide, 0, command.fragment);
-      else if (!slides.press(command.press)) deck.triggerKey(command.press.keyCode);
+      else replayKey(command.press);
     };
     void link.connect(slides);
   }
   return display;
+}
+
+/** Nothing of the previous class stays on the slides: no vote, no answer and no countdown. */
+function startOver(): void {
+  windows.startOver();
+  clicker.rewind();
+  for (const each of [...tallies.values(), ...countdowns.values()]) each.reset();
 }
 
 function addCountdowns(): void {
@@ -228,7 +247,8 @@ function addCountdowns(): void {
 
 function addTallies(): void {
   for (const answers of document.querySelectorAll('.answers')) {
-    tallies.set(answers.closest('.slides section')!, new Tally(answers));
+    const slide = answers.closest<HTMLElement>('.slides section')!;
+    tallies.set(slide, new Tally(answers, slide.dataset['slide']!));
   }
 }
 

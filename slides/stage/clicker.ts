@@ -34,6 +34,16 @@ export class Clicker {
     document.addEventListener(MOVED, () => this.#catchUp());
   }
 
+  /** Makes every slide unplayed. */
+  rewind(): void {
+    this.#deck.navigateFragment(-1);
+    for (const slide of this.#deck.getSlides()) {
+      const played = simsOn(slide).filter((sim) => sim.position > 0 || sim.state?.touched === true);
+      for (const sim of played) sim.showBeat(-1);
+    }
+    this.#followed.clear();
+  }
+
   /** After a reload, the URL says how many fragments are shown. */
   #resume(): void {
     const slide = this.#deck.getCurrentSlide();

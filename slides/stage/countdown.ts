@@ -61,7 +61,11 @@ export class Countdown implements Shared {
   leave(): void {
     const { left, since } = this.#state;
     if (since === undefined || left !== this.#duration || Date.now() - since >= PAGED_PAST_MS) return;
-    this.adopt({ left, since: undefined, started: false });
+    this.reset();
+  }
+
+  reset(): void {
+    this.adopt({ left: this.#duration, since: undefined, started: false });
     this.onUse(this);
   }
 

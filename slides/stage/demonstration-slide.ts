@@ -28,7 +28,7 @@ export class DemonstrationSlide {
   readonly #picture: ClassPicture;
   #drawn = '';
 
-  constructor(slide: Element, act: ActName, send: (command: object) => void) {
+  constructor(slide: Element, act: ActName, id: string, send: (command: object) => void) {
     const { question, answers, rumorAt } = ACTS[act];
     const { before, asked } = splitQuestion(question);
     const list = el('ol', { class: 'answers' }, ...answers.map((answer) => el('li', {}, answer)));
@@ -39,7 +39,7 @@ export class DemonstrationSlide {
     const legend = el('div', { class: 'class-legend' }, this.#picture.legend.list, this.#aside);
     const run = el('div', { class: 'run' }, this.#caption, scene, legend);
     this.#element.append(run, el('p', { class: 'before' }, before), el('h2', {}, asked), list);
-    this.tally = new Tally(list);
+    this.tally = new Tally(list, id);
     if (rumorAt === undefined) return;
     const label = 'Type your own rumor';
     this.wordsField = el('input', { 'aria-label': label, placeholder: label, maxlength: String(MAX_RUMOR_LENGTH) });

@@ -1,4 +1,4 @@
-/** Shows how to join the room: in full on the slide with a `data-invitation` element, and in small on each exercise. */
+/** Shows how to join the room: in full in a `data-invitation` element, and in small on exercises and polls. */
 import type { RevealApi } from 'reveal.js';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import type { View } from '../../src/classroom/live/projector-view.ts';
@@ -31,7 +31,7 @@ export class Invitation {
     for (const { id } of view?.dots ?? []) this.#arrivals.add(id);
     const place = slide.querySelector('[data-invitation]');
     if (place !== null) this.#invite(place, view, qr);
-    if (slide.matches('.exercise')) this.#remind(slide, view?.dots.length === 0 ? undefined : view);
+    if (slide.matches('.exercise')) this.remind(slide, view?.dots.length === 0 ? undefined : view);
   }
 
   /** Redraws only on a change, so that a click is never lost. */
@@ -43,10 +43,11 @@ export class Invitation {
 
   #invite(place: Element, view: View | undefined, qr: string): void {
     if (view?.code === undefined) return place.replaceChildren();
-    if (this.#hasChanged(place, [view.code, qr]) || !place.hasChildNodes()) {
+    if (this.#hasChanged(place, [view.code, qr, view.hasEdition]) || !place.hasChildNodes()) {
       const image = el('img', { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: 'QR code for phones' });
+      const offer = view.hasEdition === true ? 'No Node.js? Open' : 'To vote in a browser, open';
       place.replaceChildren(
-        el('p', {}, 'Then press ', el('code', {}, 'j'), '. No Node.js? Open ', el('code', {}, view.browser ?? '')),
+        el('p', {}, 'Then press ', el('code', {}, 'j'), `. ${offer} `, el('code', {}, view.browser ?? '')),
         el('p', {}, 'Either way, type this code:'),
         el('code', { class: 'code' }, view.code),
         this.#names,
@@ -81,12 +82,14 @@ export class Invitation {
     }
   }
 
-  #remind(slide: Element, view: View | undefined): void {
+  /** Tells latecomers how to join. Pass undefined to remove the line. */
+  remind(slide: Element, view: View | undefined): void {
     const step = Number(/Step\s(\d+)/.exec(slide.querySelector('.eyebrow')?.textContent ?? '')?.[1]);
     const positions = view?.positions ?? [];
     const finished = positions.filter((position) => position >= step).length;
-    const count = step > 0 && positions.length > 0 ? `${finished} of ${positions.length} finished` : '';
-    const ways = view?.code === undefined ? '' : `Press j, or open ${view.browser}. The code is ${view.code}`;
+    const isCounted = slide.matches('.exercise') && step > 0 && positions.length > 0;
+    const count = isCounted ? `${finished} of ${positions.length} finished` : '';
+    const ways = view?.code === undefined ? '' : `To join, press j, or open ${view.browser}. The code is ${view.code}`;
     if (!this.#hasChanged(slide, [count, ways])) return;
     for (const old of slide.querySelectorAll('.finished, .latecomers')) old.remove();
     if (count !== '') slide.querySelector('.eyebrow')!.append(el('span', { class: 'finished' }, ` · ${count}`));

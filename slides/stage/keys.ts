@@ -1,4 +1,4 @@
-/** Key codes, which are all that Reveal passes on from the speaker view. */
+/** Key codes, by which Reveal identifies keys. */
 export const KEYS = {
   backspace: 8,
   enter: 13,
@@ -15,7 +15,7 @@ export const KEYS = {
 } as const;
 
 /** The keys that move the deck forward or backward. */
-export const PRESSES: Readonly<Record<number, 1 | -1>> = {
+const PRESSES: Readonly<Record<number, 1 | -1>> = {
   [KEYS.space]: 1,
   [KEYS.pageDown]: 1,
   [KEYS.right]: 1,
@@ -25,8 +25,30 @@ export const PRESSES: Readonly<Record<number, 1 | -1>> = {
   [KEYS.up]: -1,
 };
 
-type Details = 'key' | 'repeat' | 'shiftKey' | 'ctrlKey' | 'metaKey' | 'altKey' | 'target' | 'timeStamp';
+/** What identifies a key press. It can be posted to another window. */
+export const KEY_FIELDS = ['key', 'code', 'keyCode', 'repeat', 'shiftKey', 'ctrlKey', 'metaKey', 'altKey'] as const;
+export type KeyFields = Pick<KeyboardEvent, (typeof KEY_FIELDS)[number]>;
 
-export interface KeyPress extends Partial<Pick<KeyboardEvent, Details | 'preventDefault'>> {
+/** Reveal's `triggerKey` supplies only the code. */
+export interface KeyPress extends Partial<Omit<KeyboardEvent, 'keyCode'>> {
   readonly keyCode: number;
+}
+
+/** Undefined for a key that does not turn the page. */
+export function directionOf({ keyCode, shiftKey }: KeyPress): 1 | -1 | undefined {
+  return keyCode === KEYS.space && shiftKey === true ? -1 : PRESSES[keyCode];
+}
+
+/** A browser's shortcut, such as Ctrl+L. Windows reports AltGr, which types a character, as Ctrl and Alt. */
+export function isShortcut({ ctrlKey = false, altKey = false, metaKey = false }: KeyPress): boolean {
+  return metaKey || (ctrlKey && !altKey);
+}
+
+export function fieldsOf(event: KeyPress): KeyFields {
+  return Object.fromEntries(KEY_FIELDS.map((name) => [name, event[name]])) as KeyFields;
+}
+
+/** Handles another window's key press as if it had happened in this one. */
+export function replayKey(fields: KeyFields): void {
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { ...fields, bubbles: true, cancelable: true }));
 }

@@ -71,6 +71,11 @@ export class RoomDisplay implements Shared {
     tallies.get(slide)?.showRoom({ poll: view?.poll, hasClass: hasClass(view), isRunning, hint });
     for (const each of demonstrations.values())
       each.show(each === demonstration && this.isDemonstrating ? state : undefined);
+    const tally = demonstration === undefined || this.isDemonstrating ? tallies.get(slide) : undefined;
+    if (tally !== undefined || demonstration !== undefined) {
+      const isAsking = tally?.isPoll === true && !tally.isRevealed;
+      this.#invitation.remind(slide, isAsking ? view : undefined);
+    }
     slide.classList.toggle('live', demonstration !== undefined && hasClass(view) && stage !== 'declined');
     document.dispatchEvent(new Event(ROOM_CHANGED));
   }

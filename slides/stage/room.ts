@@ -1,20 +1,20 @@
 import type { RevealApi } from 'reveal.js';
+import { breakNear } from '../../src/classroom/deck/timetable.ts';
 import { Confirmation, STILL_RUNNING } from '../../src/classroom/live/confirmation.ts';
 import type { DeckAnswer, View } from '../../src/classroom/live/projector-view.ts';
 import type { Part, SlideState } from '../../src/classroom/live/slide-state.ts';
 import { SHOWN, type GossipSim } from '../element/gossip-sim.ts';
 import type { DemonstrationSlide } from './demonstration-slide.ts';
-import { KEYS, PRESSES, type KeyPress } from './keys.ts';
+import { directionOf, isShortcut, KEYS, type KeyPress } from './keys.ts';
 import { hasClass, type RoomDisplay, type RoomElements, type RoomState } from './room-display.ts';
 import type { RoomClient, RoomLink } from './room-link.ts';
 import { RumorTyping } from './rumor-typing.ts';
-import { partOf, timetableOf } from './timetable.ts';
 import type { Tally } from './vote-tally.ts';
 
 const NO_VOTES = 'No votes have arrived yet. Press again to continue without them.';
 const ASK_AGAIN = 'Press R again to discard the votes and start over.';
+const SHOWN_CLASS = 'rumor-has-it:shown-class';
 const NOT_LEADING = 'Another window of the slides controls the room. Click here to take over.';
-const BLACKED_OUT = 'screen blacked out';
 
 /**
  * Leads the room from the projector's window. Every press takes effect here at once, and the room follows the resulting
@@ -23,6 +23,8 @@ const BLACKED_OUT = 'screen blacked out';
 export class RoomSlides implements RoomClient {
   /** Called after each change of the display's state. */
   onChange = (): void => {};
+  /** Called when the room turns out to hold another class than this tab has shown. */
+  onNewClass = (): void => {};
   readonly #deck: RevealApi;
   readonly #link: RoomLink;
   readonly #display: RoomDisplay;
@@ -32,19 +34,26 @@ export class RoomSlides implements RoomClient {
   /** Merely opening the deck must not take the room from the window on the projector. */
   #isUsed = false;
   #described = '';
-  #hasSeenRoom = false;
+  /** Undefined until the room has answered. */
+  #classId: number | undefined;
   #position = 0;
   #request: SlideState['request'];
   #earlyEnd = new Confirmation();
   readonly #repeat = new Confirmation();
   readonly #typing = new RumorTyping((words) => this.#update({ words }));
 
-  constructor(deck: RevealApi, link: RoomLink, display: RoomDisplay, elements: RoomElements) {
+  constructor(
+    deck: RevealApi,
+    link: RoomLink,
+    display: RoomDisplay,
+    elements: RoomElements,
+    timetable: readonly Part[],
+  ) {
     this.#deck = deck;
     this.#link = link;
     this.#display = display;
     this.#elements = elements;
-    this.#timetable = timetableOf(deck.getSlides());
+    this.#timetable = timetable;
     // Reveal reports a slide's fragments before it has entered the slide.
     const followSoon = (): void => queueMicrotask(() => this.#followDeck());
     for (const event of ['fragmentshown', 'fragmenthidden', 'paused', 'resumed']) deck.on(event, followSoon);
@@ -59,26 +68,26 @@ export class RoomSlides implements RoomClient {
   }
 
   slideState(): SlideState | undefined {
-    if (!this.#hasSeenRoom) return undefined;
-    const origin = { changedAt: this.#changedAt, isHidden: document.hidden };
+    if (this.#classId === undefined) return undefined;
+    const origin = { classId: this.#classId, changedAt: this.#changedAt, isHidden: document.hidden };
     return { ...this.#describe(), ...origin, request: this.#request, timetable: this.#timetable };
   }
 
   receive(answer: DeckAnswer | undefined, sent: SlideState | undefined): void {
     if (answer === undefined) return this.#update({ view: undefined });
+    if (answer.view.classId !== this.#classId) return this.#enterClass(answer);
     // The answer to an earlier state would undo the presses since.
     if (sent !== undefined && sent.changedAt !== this.#changedAt) return;
     const { view, qr, isLeading } = answer;
     let { stage, hint } = this.#state;
     this.#request = undefined;
-    if (!this.#hasSeenRoom) stage = this.#resume(view);
     // The room has restarted, or its own keys have stopped the run.
     if (stage === 'run' && (view.act !== this.#demonstration?.act || !view.hasStarted)) stage = 'poll';
     const isConfirming = this.#earlyEnd.isPending(performance.now()) && view.replay === undefined;
     if (hint === STILL_RUNNING && !isConfirming) hint = undefined;
     if (hint === ASK_AGAIN && !this.#repeat.isPending(performance.now())) hint = undefined;
     if (hint === NOT_LEADING || (hint === NO_VOTES && this.#tally?.hasVotes === true)) hint = undefined;
-    const isAsked = view.poll?.text === this.#tally?.question.text;
+    const isAsked = view.poll?.id === this.#tally?.id;
     if (isLeading === false && !isAsked) hint = NOT_LEADING;
     this.#update({ view, qr, stage, hint });
   }
@@ -89,7 +98,7 @@ export class RoomSlides implements RoomClient {
     if (this.#deck.isOverview() || this.#deck.isPaused() || this.#state.view === undefined) return false;
     if (this.#state.hint === ASK_AGAIN && event.keyCode !== KEYS.r) this.#update({ hint: undefined });
     if (this.#display.takesWords && this.#typing.press(event, this.#demonstration!.wordsField!)) return true;
-    const action = event.ctrlKey === true || event.metaKey === true ? undefined : this.#actionFor(event);
+    const action = isShortcut(event) ? undefined : this.#actionFor(event);
     if (action === undefined) return false;
     event.preventDefault?.();
     if (event.repeat !== true) action();
@@ -118,15 +127,16 @@ export class RoomSlides implements RoomClient {
   /** Undefined until the slide's demonstration is over. */
   get #replayLength(): number | undefined {
     const { view } = this.#state;
-    const act = this.#demonstration?.act;
-    if (view === undefined || act === undefined || this.#request === 'reset') return undefined;
-    return (view.act === act ? view.replay?.length : undefined) ?? view.replays[act];
+    const id = this.#demonstration?.tally.id;
+    if (view === undefined || id === undefined || this.#request === 'reset') return undefined;
+    return (view.poll?.id === id ? view.replay?.length : undefined) ?? view.replays[id];
   }
 
   #describe(): Omit<SlideState, 'changedAt'> & Pick<RoomState, 'words'> {
     const { slide, stage, words } = this.#state;
     // The title slide is shown while people arrive, so it is not timed.
-    const part = slide === 0 ? undefined : this.#deck.isPaused() ? BLACKED_OUT : partOf(this.#slide);
+    let part = slide === 0 ? undefined : this.#slide.dataset['part'];
+    if (part !== undefined && this.#deck.isPaused()) part = breakNear(this.#timetable, part);
     const tally = this.#tally;
     if (tally === undefined) return { part };
     const act = this.#demonstration?.act;
@@ -135,6 +145,7 @@ export class RoomSlides implements RoomClient {
       part,
       words,
       act,
+      id: tally.id,
       question: tally.question,
       isClosed: tally.isRevealed,
       hands: tally.countedHands,
@@ -183,20 +194,34 @@ export class RoomSlides implements RoomClient {
     if (isBack && this.#replayLength !== undefined) this.#showFrame(this.#replayLength);
   }
 
+  #enterClass({ view, qr }: DeckAnswer): void {
+    const previous = swapShownClass(view.classId) ?? this.#classId;
+    this.#request = undefined;
+    if (previous !== undefined && previous !== view.classId) {
+      // Until it is reset, this tab must send the room nothing of the previous class.
+      this.#classId = undefined;
+      this.#typing.stop();
+      this.#update({ view: undefined, stage: 'instructions', hint: undefined, words: undefined });
+      this.onNewClass();
+    }
+    this.#classId = view.classId;
+    this.#update({ view, qr, stage: this.#resume(view) });
+  }
+
   /** A reloaded deck continues where the room is. */
   #resume(view: View): RoomState['stage'] {
-    this.#hasSeenRoom = true;
     const tally = this.#elements.tallies.get(this.#slide);
-    if (tally === undefined || view.poll?.text !== tally.question.text) return this.#state.stage;
+    if (tally === undefined || view.poll?.id !== tally.id) return this.#state.stage;
     if (!view.poll.isOpen) tally.setRevealed(true);
     if (this.#demonstration === undefined) return this.#state.stage;
     this.#position = view.replay?.position ?? 0;
     return view.hasStarted ? 'run' : 'poll';
   }
 
-  #actionFor({ keyCode, timeStamp = performance.now() }: KeyPress): (() => void) | undefined {
-    if (PRESSES[keyCode] === 1) return this.#forward(timeStamp)?.run;
-    if (PRESSES[keyCode] === -1) return this.#backward(timeStamp);
+  #actionFor(event: KeyPress): (() => void) | undefined {
+    const { keyCode, timeStamp = performance.now() } = event;
+    if (directionOf(event) === 1) return this.#forward(timeStamp)?.run;
+    if (directionOf(event) === -1) return this.#backward(timeStamp);
     if (keyCode === KEYS.r && this.#tally?.isPoll === true) return () => this.#askAgain();
     if (!this.#display.isDemonstrating) return undefined;
     const decline = (): void => this.#update({ stage: 'declined', hint: undefined });
@@ -269,7 +294,6 @@ export class RoomSlides implements RoomClient {
   #askAgain(): void {
     const { view, stage, hint } = this.#state;
     const tally = this.#tally!;
-    // From the speaker view, Ctrl+R cannot be told from R.
     if (hint !== ASK_AGAIN) {
       this.#repeat.press(performance.now());
       return this.#update({ hint: ASK_AGAIN });
@@ -279,6 +303,18 @@ export class RoomSlides implements RoomClient {
     this.#update({ view: { ...view!, poll: undefined }, stage: stage === 'run' ? 'poll' : stage, hint: undefined });
     tally.reset();
     this.#send('reset');
+  }
+}
+
+/** Returns the class that this tab showed last, even before a reload, whose URL still says what was played. */
+function swapShownClass(classId: number): number | undefined {
+  try {
+    const previous = sessionStorage.getItem(SHOWN_CLASS);
+    sessionStorage.setItem(SHOWN_CLASS, String(classId));
+    return previous === null ? undefined : Number(previous);
+  } catch {
+    // The browser blocks storage.
+    return undefined;
   }
 }
 

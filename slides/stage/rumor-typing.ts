@@ -1,5 +1,5 @@
 import { MAX_RUMOR_LENGTH } from '../../src/classroom/live/notice.ts';
-import { KEYS, type KeyPress } from './keys.ts';
+import { isShortcut, KEYS, type KeyPress } from './keys.ts';
 
 /** Any letter starts typing a demonstration's rumor. Digits still count hands, and a clicker's keys still work. */
 export class RumorTyping {
@@ -32,7 +32,7 @@ export class RumorTyping {
     event.preventDefault?.();
     this.#isTyping = true;
     this.#onWords(words.slice(0, MAX_RUMOR_LENGTH));
-    if (target !== undefined) field.focus();
+    if (event.isTrusted === true) field.focus();
     return true;
   }
 
@@ -44,7 +44,6 @@ export class RumorTyping {
   }
 }
 
-function characterOf({ key, keyCode, ctrlKey, metaKey }: KeyPress): string | undefined {
-  if (key !== undefined) return key.length === 1 && ctrlKey !== true && metaKey !== true ? key : undefined;
-  return /^[A-Z\d ]$/.exec(String.fromCharCode(keyCode))?.[0].toLowerCase();
+function characterOf(event: KeyPress): string | undefined {
+  return event.key?.length === 1 && !isShortcut(event) ? event.key : undefined;
 }

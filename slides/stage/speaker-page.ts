@@ -1,3 +1,5 @@
+import { KEY_FIELDS } from './keys.ts';
+
 const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<string, string>>])[] = [
   ['#current-slide iframe', { title: 'Current slide' }],
   ['#upcoming-slide iframe', { title: 'Next slide' }],
@@ -10,8 +12,20 @@ const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<s
   ['#speaker-controls', { role: 'main', tabindex: '0', 'aria-label': 'Clock, pace and notes' }],
   ['#speaker-controls h4', { role: 'heading', 'aria-level': '1' }],
 ];
-/** Where nothing counts yet: grey, and still to be read. */
-const STYLE = 'span.mute { opacity: 1 !important; color: #707070; }';
+/** A timer that has not started is gray, but legible. A click on the next slide must not move the keys there. */
+const STYLE = 'span.mute { opacity: 1 !important; color: #707070; } #upcoming-slide iframe { pointer-events: none; }';
+/**
+ * Reveal passes only a key's code to the preview, without its character or modifiers. This replaces that, except for the
+ * reload keys, which Reveal blocks. It is a script of that page, so that it outlives a reload of the projector's window.
+ */
+const FORWARD_KEYS = `
+  addEventListener('keydown', (event) => {
+    if (event.key === 'F5' || (event.metaKey && event.keyCode === 82)) return;
+    event.stopImmediatePropagation();
+    const speakerKey = Object.fromEntries(${JSON.stringify(KEY_FIELDS)}.map((name) => [name, event[name]]));
+    document.querySelector('#current-slide iframe').contentWindow.postMessage({ speakerKey }, '*');
+  }, { capture: true });
+`;
 
 /**
  * Puts what a screen reader needs into the speaker's page, which Reveal writes: names, landmarks, headings.
@@ -23,10 +37,16 @@ export function mendSpeakersPage(): void {
     if (typeof data !== 'string' || !data.includes('"reveal-notes"') || !data.includes('"connected"')) return;
     try {
       nameParts((source as Window).document);
+      forwardKeys((source as Window).document);
     } catch {
       // It belongs to the page that stood here before the reload.
     }
   });
+}
+
+function forwardKeys(page: Document): void {
+  if (page.getElementById('forward-keys') !== null) return;
+  page.head.append(Object.assign(page.createElement('script'), { id: 'forward-keys', textContent: FORWARD_KEYS }));
 }
 
 function nameParts(page: Document): void {

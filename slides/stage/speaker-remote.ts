@@ -4,14 +4,16 @@
  * what a person did: a key press, or a slide that they picked.
  */
 import type { RevealApi } from 'reveal.js';
-import { KEYS, type KeyPress } from './keys.ts';
+import { fieldsOf, isShortcut, KEYS, replayKey, type KeyFields, type KeyPress } from './keys.ts';
 
-export type RemoteCommand = { readonly press: KeyPress } | { readonly slide: number; readonly fragment?: number };
+export type RemoteCommand = { readonly press: KeyFields } | { readonly slide: number; readonly fragment?: number };
 
 type DeckState = ReturnType<RevealApi['getState']>;
 
-/** The overview, jumping to a slide, more controls and help stay off the projector: O, Escape, G, M, ? and F1. */
-const PRIVATE_KEYS = [79, KEYS.escape, 71, 77, 191, 112];
+/** The overview, jumping to a slide, more controls and help stay off the projector: O, Escape, G, M and F1. */
+const PRIVATE_KEYS = [79, KEYS.escape, 71, 77, 112];
+/** With Shift it opens the help, and without, it blacks out the screen. */
+const SLASH = 191;
 const TAB = 9;
 
 export class SpeakerRemote {
@@ -26,6 +28,9 @@ export class SpeakerRemote {
     this.#send = send;
     // A window's listeners run in the order in which they were added, and this one must precede Reveal's.
     addEventListener('message', (event) => this.#intercept(event));
+    addEventListener('message', ({ source, data }: MessageEvent<{ readonly speakerKey?: KeyFields } | null>) => {
+      if (source === parent && data?.speakerKey !== undefined) replayKey(data.speakerKey);
+    });
   }
 
   init(deck: RevealApi): void {
@@ -42,14 +47,13 @@ export class SpeakerRemote {
 
   /** Returns whether the key went to the projector. `isForRoom` says that the room needs even a private key. */
   press(event: KeyPress, isForRoom: boolean): boolean {
-    const { keyCode, key, repeat, shiftKey, target } = event;
-    const isChord = event.ctrlKey === true || event.metaKey === true || event.altKey === true;
-    const isPrivate = PRIVATE_KEYS.includes(keyCode) || keyCode === TAB || target instanceof HTMLInputElement;
-    if (this.#deck.isOverview() || isChord || (isPrivate && !isForRoom)) return false;
-    event.preventDefault?.();
-    this.#send({
-      press: { keyCode: keyCode === KEYS.space && shiftKey === true ? KEYS.pageUp : keyCode, key, repeat },
-    });
+    const { keyCode, shiftKey, target } = event;
+    const isHelp = keyCode === SLASH && shiftKey === true;
+    const isPrivate = PRIVATE_KEYS.includes(keyCode) || isHelp || target instanceof HTMLInputElement;
+    if (this.#deck.isOverview() || isShortcut(event) || keyCode === TAB || (isPrivate && !isForRoom)) return false;
+    // Alt also makes browser shortcuts.
+    if (event.altKey !== true) event.preventDefault?.();
+    this.#send({ press: fieldsOf(event) });
     return true;
   }
 

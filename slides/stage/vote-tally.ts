@@ -12,6 +12,8 @@ interface Votes {
   readonly isSettled?: boolean;
   /** A version counter, so that a stale echo from the other window cannot overwrite newer votes. */
   readonly changes: number;
+  /** When the votes were last discarded. It outranks `changes`. */
+  readonly resetAt: number;
 }
 
 interface RoomStatus {
@@ -25,6 +27,8 @@ interface RoomStatus {
 
 /** Counts the raised hands and a room's votes for each answer. The counts stay visible while the simulation runs. */
 export class Tally implements Shared {
+  /** Identifies the poll in the room. */
+  readonly id: string;
   readonly question: Asked;
   /** The index of the answer that the slide declares correct. A demonstration has none before it has run. */
   readonly right: number | undefined;
@@ -34,17 +38,18 @@ export class Tally implements Shared {
   /** The last state of this question's poll in the room. */
   #poll: PollView | undefined;
   #room: RoomStatus = { hasClass: false, isRunning: false };
-  #votes: Votes = { changes: 0 };
+  #votes: Votes = { changes: 0, resetAt: 0 };
   /** Called when a vote is added or undone in this window. */
   onUse: (tally: Tally) => void = () => {};
 
   /** Turns each item of the slide's answer list into a button. */
-  constructor(answers: Element) {
+  constructor(answers: Element, id: string) {
     const textOf = (element: Element): string => element.textContent.trim();
     const asked = answers.closest('section, .demonstration')!.querySelectorAll('.before, h2');
     const right = [...answers.children].findIndex((answer) => answer.matches('.right'));
     // `isPoll` checks that there are three.
     const labels = [...answers.children].map(textOf) as [string, string, string];
+    this.id = id;
     this.question = { text: [...asked].map(textOf).join(' '), answers: labels };
     this.right = right < 0 ? undefined : right;
     this.#list = answers;
@@ -64,7 +69,9 @@ export class Tally implements Shared {
   }
 
   adopt(votes: Votes): void {
-    if (votes.changes < this.#votes.changes) return;
+    const { resetAt, changes } = this.#votes;
+    if (votes.resetAt < resetAt || (votes.resetAt === resetAt && votes.changes < changes)) return;
+    if (votes.resetAt > resetAt) this.#poll = undefined;
     this.#votes = votes;
     this.#draw();
   }
@@ -91,10 +98,7 @@ export class Tally implements Shared {
   }
 
   showRoom(room: RoomStatus): void {
-    const { poll } = room;
-    // A room that has restarted knows none of the votes that were revealed.
-    const isForgotten = this.isRevealed && hasVotes(this.#poll) && !hasVotes(poll);
-    if (poll?.text === this.question.text) this.#poll = isForgotten ? { ...this.#poll!, right: poll.right } : poll;
+    if (room.poll?.id === this.id) this.#poll = room.poll;
     this.#room = room;
     this.#draw();
   }
@@ -108,9 +112,11 @@ export class Tally implements Shared {
     if (this.hasVotes && this.#votes.isSettled !== true) this.#change({ isSettled: true });
   }
 
+  /** Forgets this window's votes. Any that the room still has appear again. */
   reset(): void {
-    this.#poll = undefined;
-    this.#change({ raised: [], isRevealed: false, isSettled: false });
+    this.#room = { ...this.#room, poll: undefined, isRunning: false };
+    this.adopt({ changes: 1, resetAt: Date.now() });
+    this.onUse(this);
   }
 
   givesWayTo(): boolean {
@@ -154,8 +160,8 @@ export class Tally implements Shared {
       count.parentElement!.style.setProperty('--share', String(max === 0 ? 0 : totals[i]! / max));
       if (this.right === undefined) count.closest('li')!.classList.toggle('right', i === this.#poll?.right);
     });
-    const voted = `Votes: ${totals.reduce((sum, count) => sum + count, 0)}`;
-    const invitation = `Press 1, 2 or 3 in watch mode, tap an answer, or raise your hand. ${voted}`;
+    const voted = describeTurnout(this.#poll, this.#raised.length);
+    const invitation = `Press 1, 2 or 3, tap an answer, or raise your hand. ${voted}`;
     setText(this.#status, this.#room.hint ?? (isHidden ? invitation : voted));
     this.#list.classList.toggle('polled', isPoll);
     if (!isPoll) this.#status.remove();
@@ -166,6 +172,13 @@ export class Tally implements Shared {
     this.adopt({ ...this.#votes, ...changes, changes: this.#votes.changes + 1 });
     this.onUse(this);
   }
+}
+
+/** A raised hand may belong to someone without a device, so hands are not part of the fraction. */
+function describeTurnout(poll: PollView | undefined, hands: number): string {
+  const votes = poll?.counts.reduce((sum, count) => sum + count, 0) ?? 0;
+  if (poll?.eligible === undefined) return `Votes: ${votes + hands}`;
+  return `Votes: ${votes} of ${poll.eligible}${hands === 0 ? '' : `, plus ${hands} by hand`}`;
 }
 
 function hasVotes(poll: PollView | undefined): boolean {

@@ -51,6 +51,7 @@ export class Windows {
   readonly #wall: Window | undefined;
   readonly #listeners = new Set<Window>();
   readonly #clocks: Shared[] = [];
+  #hasStartedOver = false;
 
   constructor(speakers: boolean) {
     this.#wall = speakers ? ((parent.opener as Window | null) ?? undefined) : undefined;
@@ -82,6 +83,11 @@ export class Windows {
     this.#tell({ rumor: 'clock', clock: this.#clocks.indexOf(shared), state: shared.state });
   }
 
+  /** From now on, whatever the speaker view has kept across a reload is out of date. */
+  startOver(): void {
+    this.#hasStartedOver = true;
+  }
+
   tellProjector(command: RemoteCommand): void {
     this.#tell({ rumor: 'remote', command });
   }
@@ -94,7 +100,7 @@ export class Windows {
       case 'ask':
         return this.#tell({ rumor: 'done', ...this.#done() });
       case 'done':
-        this.#takeBack(word);
+        if (!this.#hasStartedOver) this.#takeBack(word);
         return this.#tellAll(from);
       case 'run':
         pictures()[word.picture]?.adopt(word.state);

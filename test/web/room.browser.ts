@@ -1,5 +1,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { rmSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -151,16 +152,22 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   expect(await home.locator('#dialog').isVisible()).toBe(false);
 });
 
-/** Opens a room with one command, and both of the instructor's windows. */
-async function teach(...args: string[]) {
-  const room = start(Workshop.fresh(), '--port', String((await freePort()) - 1), ...args);
+/** Resolves once the room's slides are served. */
+async function serveClass(workshop: Workshop, ...args: string[]) {
+  const room = start(workshop, ...args);
   let output = '';
   room.stdout!.on('data', (data: Buffer) => (output += data.toString()));
   await expect.poll(() => output).toMatch(/Open the slides: \S+\s/);
+  return { room, printed: () => output };
+}
+
+/** Opens a room with one command, and both of the instructor's windows. */
+async function teach(workshop: Workshop, ...args: string[]) {
+  const { room, printed } = await serveClass(workshop, '--port', String((await freePort()) - 1), ...args);
   const browser = await launch();
   onTestFinished(() => browser.close());
   const deck = await browser.newPage();
-  await deck.goto(/Open the slides: (\S+)/.exec(output)![1]!);
+  await deck.goto(/Open the slides: (\S+)/.exec(printed())![1]!);
   await deck.locator('.reveal.ready').waitFor();
   async function goTo(selector: string): Promise<void> {
     await deck.$$eval(
@@ -172,16 +179,20 @@ async function teach(...args: string[]) {
   }
   const openSpeakerView = async () =>
     (await Promise.all([deck.context().waitForEvent('page'), deck.keyboard.press('s')]))[0];
-  return { room, browser, deck, goTo, openSpeakerView, printed: () => output };
+  return { room, browser, deck, goTo, openSpeakerView, printed };
 }
 
-test('the deck invites a phone, which has one vote in any number of tabs, and hides the tally', async () => {
-  const { room, browser, deck, goTo, openSpeakerView, printed } = await teach('--host', '127.0.0.1');
+test('a phone has one vote in any number of tabs, which outlasts a crash but not its class', async () => {
+  const workshop = Workshop.fresh();
+  rmSync(`${workshop.root}/web/package-lock.json`);
+  const { room, browser, deck, goTo, openSpeakerView, printed } = await teach(workshop, '--host', '127.0.0.1');
+  await expect.poll(printed).toContain('There is no browser edition');
   const output = printed();
   await goTo(':has([data-invitation])');
   const invitation = deck.locator('[data-invitation]');
   await invitation.getByText(/Join with: node rumor room (.+)/.exec(output)![1]!).waitFor();
   await invitation.getByText('Other devices cannot reach this machine').waitFor();
+  expect(await invitation.textContent()).not.toContain('No Node.js?');
   const device = await browser.newContext();
   const tabs = [await device.newPage(), await device.newPage()] as const;
   const address = /edition.*: (\S+)/.exec(output)![1]!.replace('/workshop', '/');
@@ -194,6 +205,10 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await tabs[0].locator('#code').fill(code.toUpperCase().replaceAll('-', ''));
   await tabs[0].keyboard.press('Enter');
   await tabs[0].fill('#name', '<i>Phil');
+  expect(await tabs[0].isVisible('#edition')).toBe(false);
+  workshop.write('dist/workshop.html', '<!doctype html>');
+  await invitation.getByText('No Node.js?').waitFor();
+  await tabs[0].locator('#edition').waitFor();
   await tabs[0].click('#enter button');
   await deck.getByRole('button', { name: '<i>Phil' }).waitFor();
   await tabs[1].goto(address);
@@ -214,12 +229,19 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   await tabs[1].locator('.poll button').nth(1).click();
   await tabs[0].locator('.poll button:nth-of-type(2)[aria-pressed=true]').waitFor();
   await deck.keyboard.press('c');
-  await speaker.frameLocator('#current-slide iframe').locator('.voted', { hasText: 'Votes: 2' }).waitFor();
+  await speaker.frameLocator('#current-slide iframe').locator('.voted', { hasText: '1 of 1, plus 1' }).waitFor();
+  await deck.locator('section.present .latecomers', { hasText: code }).waitFor();
   const counts = () => deck.locator('section.present .answers b').allTextContents();
   expect(await counts()).toEqual(['', '', '']);
   await speaker.keyboard.press('PageDown');
   await expect.poll(counts).toEqual(['0', '1', '1']);
   await tabs[0].locator('.poll').waitFor({ state: 'detached' });
+  room.kill('SIGKILL');
+  await tabs[0].getByText('Reconnecting').waitFor();
+  const resumed = await serveClass(workshop, '--host', '127.0.0.1');
+  await tabs[0].getByText('You are in the class').waitFor();
+  await deck.waitForResponse(async (response) => (await response.text().catch(() => '')).includes('"counts":[0,1,0]'));
+  expect(await counts()).toEqual(['0', '1', '1']);
   expect(await deck.locator('section.present .beat.visible').count()).toBe(0);
   await deck.keyboard.press('PageUp');
   await tabs[0].locator('.poll').waitFor();
@@ -235,13 +257,24 @@ test('the deck invites a phone, which has one vote in any number of tabs, and hi
   expect(await counts()).toEqual(['0', '1', '1']);
   for (let press = 0; press < 2; press++) await speaker.keyboard.press('r');
   await tabs[0].locator('.poll').waitFor();
+  await deck.keyboard.press('a');
+  for (let press = 0; press < 3; press++) await deck.keyboard.press('PageDown');
+  await deck.locator('section.present [data-moment=told]').waitFor();
 
-  room.kill('SIGTERM');
-  await expect.poll(printed).toMatch(/ 1 {2}.*\n +1 {2}.*\n[^]*peer selection +26 +\d+\n[^]*Saved as/);
+  resumed.room.kill('SIGTERM');
+  await once(resumed.room, 'close');
+  expect(resumed.printed()).toMatch(/ 1 {2}.*\n +1 {2}.*\n[^]*step 01, peer selection +26 +\d+\n[^]*Total +240/);
+  const afternoon = await serveClass(workshop, '--host', '127.0.0.1', '--class', 'new');
+  expect(afternoon.printed()).not.toContain(code);
+  for (const view of [deck, speaker.frameLocator('#current-slide iframe')]) {
+    await view.locator('section.present [data-moment=waiting]').waitFor({ state: 'attached' });
+    await expect.poll(() => view.locator('section.present .answers b').allTextContents()).toEqual(['', '', '']);
+  }
+  expect(workshop.read(/Saved as (\S+)/.exec(resumed.printed())![1]!)).toContain('(asked again)');
 });
 
 test("the deck's clicker runs a demonstration, also from the speaker view, and can go back to it", async () => {
-  const { deck, goTo, openSpeakerView } = await teach('--alone', '4');
+  const { deck, goTo, openSpeakerView } = await teach(Workshop.fresh(), '--alone', '4');
   await goTo('.exercise');
   await deck.locator('.finished', { hasText: '4 of 4 finished' }).waitFor();
   await goTo('.demo');
@@ -251,9 +284,12 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
   const room = deck.locator('.demonstration');
 
   await deck.keyboard.press('PageDown');
-  await preview.locator('.voted', { hasText: 'Votes: 4' }).waitFor();
-  await deck.keyboard.type('oh, boots.');
-  await expect.poll(() => preview.locator('.demonstration input').inputValue()).toBe('Oh, boots.');
+  await preview.locator('.voted', { hasText: 'Votes: 4 of 4' }).waitFor();
+  await speaker.keyboard.type('Dr. Who?');
+  await speaker.keyboard.press('Control+v');
+  await expect.poll(() => preview.locator('.demonstration input').inputValue()).toBe('Dr. Who?');
+  await deck.keyboard.type(' oh, boots.');
+  await expect.poll(() => preview.locator('.demonstration input').inputValue()).toBe('Dr. Who? oh, boots.');
   await speaker.keyboard.press('PageDown');
   await room.locator('.answers b', { hasText: /\d/ }).first().waitFor();
   await speaker.keyboard.press('PageDown');

@@ -1,13 +1,14 @@
 /** Builds and finds the browser edition. Its source is in web/, with dependencies of its own. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { hasSolutions } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { readManifest } from '../../course/source/edition.ts';
+import { parseFields } from '../live/badge.ts';
 import { readCourse, releasedThrough } from '../publish/course.ts';
 import { hintFinder, leakFinder } from '../publish/leaks.ts';
 import { validateCourse } from '../publish/validate-course.ts';
@@ -55,10 +56,21 @@ function hasUnreleased(html: string): boolean {
 async function installTools(log: (message: string) => void): Promise<void> {
   const lock = readIfThere(join(WEB, 'package-lock.json'));
   if (lock === undefined) throw new BuildError('web/package-lock.json is missing: restore the web folder');
-  // Written last, so that an interrupted or outdated install is repeated.
-  const stamp = join(WEB, 'node_modules', '.installed-lock');
-  if (readIfThere(stamp) === lock) return;
+  // npm writes this list last, so an interrupted or outdated install is repeated.
+  const installed = packagesIn(readIfThere(join(WEB, 'node_modules', '.package-lock.json')));
+  const isInstalled = ([path, { version, optional }]: [string, Package]): boolean =>
+    path === '' || optional === true || (installed[path]?.version === version && existsSync(join(WEB, path)));
+  if (Object.entries(packagesIn(lock)).every(isInstalled) && Object.keys(installed).length > 0) return;
   log("Installing the browser edition's build tools (first use only).");
   await npm(['ci', '--prefix', WEB, '--prefer-offline', '--fetch-retries=0'], WEB);
-  replaceFile(stamp, lock);
+}
+
+interface Package {
+  readonly version?: string;
+  readonly optional?: boolean;
+}
+
+/** The packages of a lock file, by path. */
+function packagesIn(lock = ''): Readonly<Record<string, Package>> {
+  return Object(parseFields(lock).packages) as Record<string, Package>;
 }

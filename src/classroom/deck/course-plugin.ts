@@ -19,7 +19,9 @@ import { mistakesOf } from '../../course/content/variants.ts';
 import { inlineImages } from './images.ts';
 import { withoutDriver, withProtocolListings, withReliableListings } from './protocol-listing.ts';
 import { originOf, repositoryOf } from './repository.ts';
+import { PATHS } from './slide-format.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
+import { readTimetable } from './timetable.ts';
 import { ROOT } from './vite-config.ts';
 
 /** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
@@ -96,10 +98,12 @@ function courseModule(): string {
         .map((name) => `${JSON.stringify(name)}: () => import(${JSON.stringify(file)})`);
     }),
   );
+  const timetables = PATHS.map((path) => [path, readTimetable(sourceOf('WORKSHOP.md') ?? '', path)]);
   return [
     `export const standalone = ${protocolLoader(STANDALONE.file)};`,
     `export const reliable = ${protocolLoader(RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
+    `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
     `export const decisions = ${JSON.stringify(decisionsOf(ROOT))};`,
     `export const repository = ${JSON.stringify(repositoryOf(originOf(ROOT)))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,

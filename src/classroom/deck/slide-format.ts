@@ -10,6 +10,8 @@ const EXAMPLE = '<!-- minutes=4 short=2 day=5 class="step" -->';
 /** One slide: its Markdown, and what its first line says about it. */
 export interface Slide {
   readonly section: string;
+  /** Its place in the section's file, which is the same on every path. */
+  readonly index: number;
   readonly markdown: string;
   readonly classes: string;
   /** Minutes of the half-day. */
@@ -34,6 +36,7 @@ export function slidesOf(section: string, text: string): Slide[] {
     const [line, minutes, short, day = minutes, talk = 0, classes = ''] = head;
     return {
       section,
+      index,
       markdown: part.slice(line.length),
       classes,
       minutes: Number(minutes),

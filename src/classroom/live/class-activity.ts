@@ -1,21 +1,20 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { ACTS, type ActName } from './acts/acts.ts';
+import type { ActName } from './acts/acts.ts';
 import type { Bulletin } from './bulletin.ts';
-import { Confirmation } from './confirmation.ts';
 import { Demonstration } from './demonstration.ts';
 import type { Question } from './notice.ts';
-import { Poll } from './poll.ts';
-import type { Asked, SlideState } from './slide-state.ts';
+import { Poll, type SavedPoll } from './poll.ts';
+import type { Asked, Cue } from './slide-state.ts';
 
-/** The deck repeats its state several times a second, so that a poll cannot outlive a closed deck. */
-const SLIDE_LIFETIME_MS = 15_000;
 /** After a poll has ended, a few more bulletins take it off the learners' screens. */
 const CLEARING_MS = 3_000;
 
 export interface ActivityOptions {
   readonly now: () => number;
-  /** Numbers must differ from those before a restart, which members may still hold. */
-  readonly nextQuestionNumber: () => number;
+  /** The polls from before a restart. */
+  readonly polls: readonly SavedPoll[];
+  /** Members may still hold votes for the questions of an earlier class, so numbering does not start at 1. */
+  readonly firstNumber: number;
   readonly nextRun: () => number;
   readonly start: (demonstration: Demonstration) => void;
 }
@@ -26,189 +25,136 @@ interface Ended {
   readonly at: number;
 }
 
-/**
- * What the class is doing: at most one poll, and the demonstration that answers it, if there is one. The deck's slide
- * decides, until the instructor uses the keys of the projector view or the terminal.
- */
+/** What the class is doing: at most one poll, and the demonstration that answers it. Only `follow` changes that. */
 export class ClassActivity {
-  poll: Poll | undefined;
-  demonstration: Demonstration | undefined;
-  /** The frame of the replay. */
-  position = 0;
-  /** By question. A slide that is shown again still has its votes. */
-  readonly polls = new Map<string, Poll>();
-  /** The demonstrations that have ended with a replay. */
-  readonly replays = new Map<ActName, Demonstration>();
-  /** The last replay that was closed, and its frame. */
-  shelved: { readonly demonstration: Demonstration; readonly position: number } | undefined;
+  /** By ID. A slide that is shown again still has its votes. */
+  readonly #polls: Map<string, Poll>;
+  /** The demonstrations that have ended with a replay, by the ID of their poll. */
+  readonly #replays = new Map<string, Demonstration>();
   readonly #options: ActivityOptions;
-  #earlyEnd = new Confirmation();
+  /** It differs after a restart, or members would take the first bulletins for late ones. */
+  readonly #pollRun: number;
+  #poll: Poll | undefined;
+  #demonstration: Demonstration | undefined;
+  #position = 0;
   #ended: Ended | undefined;
-  #lastStarted: ActName | undefined;
-  #slide = { changedAt: -Infinity, seenAt: -Infinity };
-  #isLedByKeys = false;
 
   constructor(options: ActivityOptions) {
     this.#options = options;
+    this.#polls = new Map(options.polls.map((saved) => [saved.id, new Poll(saved, options.now)]));
+    this.#pollRun = options.nextRun();
+  }
+
+  get poll(): Poll | undefined {
+    return this.#poll;
+  }
+
+  get polls(): Poll[] {
+    return [...this.#polls.values()];
+  }
+
+  get demonstration(): Demonstration | undefined {
+    return this.#demonstration;
+  }
+
+  /** The frame of the replay. */
+  get position(): number {
+    return this.#position;
+  }
+
+  /** The number of frames of each replay. */
+  get replays(): Record<string, number> {
+    return Object.fromEntries([...this.#replays].map(([id, { outcome }]) => [id, outcome!.replay.length]));
   }
 
   /** What devices are being asked. */
   get question(): Question | undefined {
-    return this.poll?.isOpen === true ? this.poll.question : undefined;
+    return this.#poll?.isOpen === true ? this.#poll.question : undefined;
   }
 
-  get isConfirmingEnd(): boolean {
-    return this.#isRunning && this.#earlyEnd.isPending(this.#options.now());
+  get isRunning(): boolean {
+    return this.#demonstration?.startedAt !== undefined && this.#demonstration.outcome === undefined;
   }
 
-  /** Returns false if another window of the deck leads. */
-  showSlide(slide: SlideState): boolean {
-    const mayTakeOver = this.#isDeckGone && slide.isHidden !== true;
-    if (slide.changedAt < this.#slide.changedAt && !mayTakeOver) return false;
-    if (slide.changedAt !== this.#slide.changedAt) this.#isLedByKeys = false;
-    this.#slide = { changedAt: slide.changedAt, seenAt: this.#options.now() };
-    if (!this.#isLedByKeys || this.poll === undefined) this.#follow(slide);
-    return true;
-  }
-
-  /** The first call asks the demonstration's question, and the second starts it. Pass undefined to stop. */
-  act(name: ActName | undefined): void {
-    const { demonstration } = this;
-    this.#isLedByKeys = true;
-    if (name === undefined) return this.#select(undefined, undefined);
-    if (demonstration?.act === name && demonstration.startedAt === undefined) return this.#start(demonstration);
-    const asked = { text: ACTS[name].question, answers: ACTS[name].answers };
-    this.#reset(asked, name);
-    const poll = this.#pollFor(asked);
-    this.#select(poll, this.#prepare(name, poll));
-  }
-
-  /**
-   * A clicker's press in the projector view. It leads through the poll, run and replay of `name`, or else of the next
-   * demonstration. Once a replay has ended, a press backward reopens it.
-   */
-  press(by: 1 | -1, name = this.demonstration?.act): void {
-    const { demonstration } = this;
-    this.#isLedByKeys = true;
-    if (demonstration === undefined || demonstration.act !== name) {
-      const names = Object.keys(ACTS) as ActName[];
-      if (by > 0) this.act(name ?? names[(names.indexOf(this.#lastStarted!) + 1) % names.length]);
-      else this.#reopenReplay(name);
-    } else if (demonstration.startedAt === undefined) {
-      this.act(by > 0 ? name : undefined);
-    } else if (demonstration.outcome !== undefined) {
-      this.position = Math.max(0, this.position + by);
-      if (this.position > demonstration.outcome.replay.length) this.act(undefined);
-    } else if (this.#earlyEnd.press(this.#options.now())) {
-      if (by > 0) demonstration.conclude();
-      else this.act(undefined);
-    }
-  }
-
-  /** Ends what a closed deck has left behind. A run continues, because the deck may only be reloading. */
-  expire(): void {
-    if (!this.#isLedByKeys && this.#isDeckGone && !this.#isRunning) this.#select(undefined, undefined);
+  follow(cue: Cue): void {
+    const { question, act, request, position = 0 } = cue;
+    if (question === undefined) return this.#select(undefined, undefined);
+    // The decks of earlier releases send no ID.
+    const id = cue.id ?? act ?? question.text;
+    const known = this.#polls.get(id);
+    const isNew = known === undefined || request === 'reset' || !isRewording(known.question, question);
+    const poll = isNew ? this.#ask(id, question) : known;
+    poll.question = { number: poll.question.number, ...question };
+    const demonstration = act && this.#demonstrationFor(act, poll, cue);
+    this.#select(poll, demonstration);
+    poll.hands = cue.hands ?? poll.hands;
+    if (cue.right !== undefined) poll.settle(cue.right);
+    else if (cue.isClosed === true) poll.close();
+    else poll.reopen();
+    if (demonstration === undefined) return;
+    if (request === 'start' && demonstration.startedAt === undefined) this.#options.start(demonstration);
+    if (request === 'conclude' && demonstration.outcome === undefined) demonstration.conclude();
+    this.#position = Math.min(position, demonstration.outcome?.replay.length ?? 0);
   }
 
   /** Undefined if members need no bulletin. */
   bulletinFor(id: NodeId): Bulletin | undefined {
     const sentAt = this.#options.now();
-    if (this.poll !== undefined) {
-      return { ...bulletinOf(id, this.poll, this.demonstration), sentAt, question: this.question };
+    if (this.#poll !== undefined) {
+      return { ...this.#partOf(id, this.#poll, this.#demonstration), sentAt, question: this.question };
     }
     if (this.#ended === undefined || sentAt >= this.#ended.at + CLEARING_MS) return undefined;
     const { poll, demonstration } = this.#ended;
-    const { run, lines } = bulletinOf(id, poll, demonstration);
+    const { run, lines } = this.#partOf(id, poll, demonstration);
     // A result stays on the learner's screen for a while, but nothing that was cut short does.
     const hasResult = poll.view.right !== undefined || demonstration?.outcome !== undefined;
     return hasResult ? { run, sentAt, lines } : { run: 0, sentAt, lines: [] };
   }
 
-  get #isDeckGone(): boolean {
-    return this.#options.now() - this.#slide.seenAt >= SLIDE_LIFETIME_MS;
+  #partOf(id: NodeId, poll: Poll, demonstration: Demonstration | undefined): Omit<Bulletin, 'sentAt'> {
+    const part = demonstration?.bulletinFor(id) ?? { run: this.#pollRun, lines: [] };
+    const awaitsAnswer = demonstration?.startedAt === undefined;
+    return { ...part, lines: [...part.lines, ...poll.linesFor(id, awaitsAnswer)] };
   }
 
-  get #isRunning(): boolean {
-    return this.demonstration?.startedAt !== undefined && this.demonstration.outcome === undefined;
+  #demonstrationFor(act: ActName, poll: Poll, { position }: Cue): Demonstration {
+    const prepare = (): Demonstration => new Demonstration(act, this.#options.nextRun(), poll, this.#options.now);
+    const current = this.#demonstration?.poll === poll ? this.#demonstration : undefined;
+    if (current?.startedAt !== undefined) return position === undefined ? prepare() : current;
+    const replay = position === undefined ? undefined : this.#replays.get(poll.id);
+    return replay ?? current ?? prepare();
   }
 
-  #follow(slide: SlideState): void {
-    const { question, act, request, position = 0 } = slide;
-    this.#isLedByKeys = false;
-    if (question === undefined) return this.#select(undefined, undefined);
-    if (request === 'reset') this.#reset(question, act);
-    const poll = this.#pollFor(question);
-    const demonstration = act && this.#demonstrationFor(act, poll, slide);
-    this.#select(poll, demonstration);
-    poll.hands = slide.hands ?? poll.hands;
-    if (slide.right !== undefined) poll.settle(slide.right);
-    else if (slide.isClosed === true) poll.close();
-    else poll.reopen();
-    if (demonstration === undefined) return;
-    if (request === 'start' && demonstration.startedAt === undefined) this.#start(demonstration);
-    if (request === 'conclude' && demonstration.outcome === undefined) demonstration.conclude();
-    this.position = Math.min(position, demonstration.outcome?.replay.length ?? 0);
-  }
-
-  #demonstrationFor(act: ActName, poll: Poll, { position }: SlideState): Demonstration {
-    const current = this.demonstration?.poll === poll ? this.demonstration : undefined;
-    if (current?.startedAt !== undefined) return position === undefined ? this.#prepare(act, poll) : current;
-    const replay = position === undefined ? undefined : this.replays.get(act);
-    return replay ?? current ?? this.#prepare(act, poll);
-  }
-
-  #prepare(act: ActName, poll: Poll): Demonstration {
-    return new Demonstration(act, this.#options.nextRun(), poll, this.#options.now);
-  }
-
-  #pollFor({ text, answers }: Asked, discardsVotes = false): Poll {
-    const { now, nextQuestionNumber } = this.#options;
-    const known = discardsVotes ? undefined : this.polls.get(text);
-    const poll = known ?? new Poll({ number: nextQuestionNumber(), text, answers }, now, this.polls.has(text));
-    this.polls.set(text, poll);
-    return poll;
-  }
-
-  #reset(asked: Asked, act: ActName | undefined): void {
+  /** Replaces the slide's poll and its replay. */
+  #ask(id: string, asked: Asked): Poll {
+    const { now, firstNumber } = this.#options;
+    const number = Math.max(firstNumber, ...this.polls.map(({ question }) => question.number + 1));
+    const poll = new Poll({ id, question: { number, ...asked } }, now);
     this.#select(undefined, undefined);
-    this.#pollFor(asked, true);
-    if (act !== undefined) this.replays.delete(act);
+    this.#replays.delete(id);
+    this.#polls.set(id, poll);
+    return poll;
   }
 
   /** Ends whatever else the class was doing. */
   #select(poll: Poll | undefined, demonstration: Demonstration | undefined): void {
-    const previous = this.demonstration;
-    if (poll === this.poll && demonstration === previous) return;
-    if (previous?.outcome !== undefined) {
-      const { length } = previous.outcome.replay;
-      this.shelved = { demonstration: previous, position: Math.min(this.position, length) };
-      if (length > 0) this.replays.set(previous.act, previous);
+    const previous = this.#demonstration;
+    if (poll === this.#poll && demonstration === previous) return;
+    if (previous?.outcome !== undefined && previous.outcome.replay.length > 0) {
+      this.#replays.set(previous.poll.id, previous);
     }
-    this.#ended = this.poll && { poll: this.poll, demonstration: previous, at: this.#options.now() };
-    this.poll = poll;
-    this.demonstration = demonstration;
-    this.position = 0;
+    this.#ended = this.#poll && { poll: this.#poll, demonstration: previous, at: this.#options.now() };
+    this.#poll = poll;
+    this.#demonstration = demonstration;
+    this.#position = 0;
     // A name may have been hidden since the replay was last shown.
     if (demonstration?.outcome !== undefined) demonstration.conclude();
   }
-
-  #start(demonstration: Demonstration): void {
-    this.#lastStarted = demonstration.act;
-    this.#earlyEnd = new Confirmation();
-    this.#options.start(demonstration);
-  }
-
-  #reopenReplay(name: ActName | undefined): void {
-    if (this.shelved === undefined || this.demonstration !== undefined) return;
-    const { demonstration, position } = this.shelved;
-    if (name !== undefined && name !== demonstration.act) return;
-    this.#select(demonstration.poll, demonstration);
-    this.position = position;
-  }
 }
 
-function bulletinOf(id: NodeId, poll: Poll, demonstration: Demonstration | undefined): Omit<Bulletin, 'sentAt'> {
-  const part = demonstration?.bulletinFor(id) ?? { run: poll.question.number, lines: [] };
-  const awaitsAnswer = demonstration?.startedAt === undefined;
-  return { ...part, lines: [...part.lines, ...poll.linesFor(id, awaitsAnswer)] };
+/** Votes still apply to a question that was edited, unless its answers have moved or nothing of it is left. */
+function isRewording(before: Asked, after: Asked): boolean {
+  const kept = after.answers.filter((answer) => before.answers.includes(answer));
+  const hasMoved = kept.some((answer) => before.answers.indexOf(answer) !== after.answers.indexOf(answer));
+  return !hasMoved && (before.text === after.text || kept.length > 0);
 }

@@ -21,6 +21,8 @@ export interface SeatRequest {
 }
 
 export interface SeatView extends PeerCounts, News {
+  /** Whether the room serves the browser edition. Only a page without a name is told. */
+  readonly hasEdition?: boolean;
   /** The instructor has cleared the help request, so the learner's page should withdraw it. */
   readonly isHelpCleared?: boolean;
   /** The latest rumor, and the name of the peer that sent it, for pages that do not show `headline`. */

@@ -33,6 +33,7 @@ export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'se
   readonly ticket: string;
   readonly nameOf: NameOf;
   readonly board: ProgressBoard;
+  readonly hasEdition?: () => boolean;
   readonly openTransports: (id: NodeId) => Promise<Transports>;
 }
 
@@ -48,10 +49,8 @@ export function seatId(key: string): NodeId {
   return FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
 }
 
-export function openSeats({ ticket, board, nameOf, openTransports, clock = machineClock, ...setup }: SeatsOptions): {
-  route: Route;
-  close(): Promise<void>;
-} {
+export function openSeats(options: SeatsOptions): { route: Route; close(): Promise<void> } {
+  const { ticket, board, nameOf, hasEdition, openTransports, clock = machineClock, ...setup } = options;
   const seats = new Map<string, Seat>();
   const allows = reportLimiter(() => clock.now());
 
@@ -117,7 +116,7 @@ export function openSeats({ ticket, board, nameOf, openTransports, clock = machi
       const badge = parseBadge(fields.badge);
       if (!hasTicket(query, ticket)) return false;
       // A page checks its ticket before it asks for a name.
-      if (seat === '') return { status: 200, json: NOT_JOINED };
+      if (seat === '') return { status: 200, json: { ...NOT_JOINED, hasEdition: hasEdition?.() } };
       if (typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
       if (!allows(seat)) return { status: 429 };
       const report = { learner: seat, name: badge.name, help: badge.help === true };

@@ -9,7 +9,9 @@ import { openRelay } from '../../wire/relay.ts';
 import { builtEdition } from '../browser/edition.ts';
 import { joinRoute } from './admission.ts';
 import { JOIN_PATH } from './join-client.ts';
-import { Summary } from './summary.ts';
+import { SavedPolls } from './saved-polls.ts';
+import type { SlideState } from './slide-state.ts';
+import type { Summary } from './summary.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
 import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
 import { buildPages } from './pages.ts';
@@ -31,10 +33,14 @@ import { serveBoard } from './board/server.ts';
 const ADDRESS_POLL_INTERVAL_MS = 2_000;
 /** A crash loses at most this much of the summary. */
 const SUMMARY_INTERVAL_MS = 2_000;
+const OUTDATED_DECK =
+  'A deck from an earlier version has connected, so its invitation or its polls will be wrong. Open the slides ' +
+  'that this room serves, or run node rumor slides build and reload the deck.';
 
 export interface RoomOptions {
   readonly host: string;
   readonly session: Session;
+  readonly summary: Summary;
   /** The number of members to simulate on this machine. */
   readonly alone: number;
   /** Whether learners can join. If so, the projector shows the invitation. */
@@ -47,14 +53,17 @@ export interface Room {
   readonly page: string;
   /** The instructor's private progress board. */
   readonly boardPage: string;
-  /** Warnings about the invitation, for the instructor. */
+  /** Whether learners can get the browser edition here. It is built in another process, or by hand. */
+  readonly hasEdition: () => boolean;
+  /** Warnings about the invitation and the deck, for the instructor. */
   readonly advice: () => readonly string[];
+  /** Ends the class. */
   summarize(): Pick<Summary, 'text' | 'file'>;
   close(): Promise<void>;
 }
 
 /** Opens the room on the instructor's machine: the projector node, its page, and the servers for laptops and phones. */
-export async function openRoom({ host, session, alone, open }: RoomOptions): Promise<Room> {
+export async function openRoom({ host, session, summary, alone, open }: RoomOptions): Promise<Room> {
   const { port, secret, nodeId: projectorId, projectorKey: key } = session;
   const code = await loadClusterCode(join(ROOT, 'solutions', fileOf(STEPS.at(-1)!)));
   const pages = await buildPages();
@@ -69,6 +78,8 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     let ownAddresses = addressesOf(host, relay.port);
     let hasNetwork = !ownAddresses.every((address) => isHere(address));
     let isReached = false;
+    let isDeckOutdated = false;
+    let hasEdition = builtEdition() !== undefined;
     const invitations = (): Invitation => {
       if (!open) return {};
       const [address = ''] = ownAddresses;
@@ -80,6 +91,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
         browser,
         phone: `http://${browser}/?${ticket}`,
         workshop: `http://${browser}/workshop?${ticket}`,
+        hasEdition,
         reach: isReached ? 'reached' : unreached,
       };
     };
@@ -104,16 +116,36 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       // While the machine is switching networks, keep the last known address.
       hasNetwork = !now.every((address) => isHere(address));
       if (hasNetwork) ownAddresses = now;
+      hasEdition ||= builtEdition() !== undefined;
     }, ADDRESS_POLL_INTERVAL_MS);
     closers.push(async () => clearInterval(addressTimer));
     const seeds = [transports.transport.address.replace('0.0.0.0', '127.0.0.1')];
     const transportsFor = (id: NodeId): Promise<Transports> =>
       openTransports({ host, port: 0 }, relayAddress, String(id));
-    const summary = new Summary({ root: ROOT, room: projectorId, kind: alone > 0 ? 'rehearsal' : 'class' });
-    const updateSummary = (): void => {
+    const savedPolls = new SavedPolls(join(ROOT, '.workshop', `${summary.kind}-polls.json`));
+    projector.openClass(summary.startedAt, savedPolls.load(summary.startedAt));
+    const recordResults = (): void => {
+      // A room that was left open overnight begins a new class by itself.
+      const classId = summary.startedAt;
+      projector.openClass(classId, []);
       const { polls, members } = projector.results();
-      summary.recordResults(polls, members);
+      summary.recordResults(
+        polls.map(({ view }) => view),
+        members,
+      );
+      savedPolls.save(
+        classId,
+        polls.map((poll) => poll.saved),
+      );
+    };
+    const updateSummary = (): void => {
+      recordResults();
       summary.save();
+    };
+    // Saving with each slide means that a crash loses no vote that the class has seen.
+    const onSlide = (slide: SlideState): void => {
+      summary.recordSlide(slide);
+      recordResults();
     };
     const summaryTimer = setInterval(updateSummary, SUMMARY_INTERVAL_MS);
     closers.push(async () => clearInterval(summaryTimer));
@@ -124,6 +156,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
       seeds,
       board,
       nameOf: projector.nameOf,
+      hasEdition: () => hasEdition,
       openTransports: transportsFor,
     });
     closers.push(() => phones.close());
@@ -131,8 +164,8 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const gateway = openGateway({ secret, ticket, seeds, node, openTransports: transportsFor });
     closers.push(() => gateway.close());
     const routes = {
-      ...projectorRoutes(projector, key, (slide) => summary.recordSlide(slide)),
-      [JOIN_PATH]: joinRoute(secret, () => builtEdition() !== undefined),
+      ...projectorRoutes(projector, key, { onSlide, onOutdatedDeck: () => (isDeckOutdated = true) }),
+      [JOIN_PATH]: joinRoute(secret, () => hasEdition),
       [SEAT_PATH]: (query: URLSearchParams) => (query.has('seat') ? gateway.route : phones.route),
       [REPORT_PATH]: reportRoute(board, secret),
     };
@@ -142,6 +175,7 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     const page = `http://${relayAddress.host}:${web.port}/wall?${key}`;
     saved = { ...session, boardPort: boardServer.port, pid: process.pid, page, boardPage: boardServer.url };
     saveSession(saved);
+    updateSummary();
     closers.push(() => boardServer.close());
     simulated.push(
       ...(await simulateClass({
@@ -159,14 +193,18 @@ export async function openRoom({ host, session, alone, open }: RoomOptions): Pro
     }
     const starvationMonitor = new Want(() => projector.warnOverloaded(), false);
     closers.push(async () => starvationMonitor.stop(), ...simulated.map((participant) => () => participant.leave()));
-    const advice = (): string[] => (open ? connectionAdvice(addressesOf(host, relay.port), secret) : []);
+    const advice = (): string[] => [
+      ...(open ? connectionAdvice(addressesOf(host, relay.port), secret) : []),
+      ...(isDeckOutdated ? [OUTDATED_DECK] : []),
+    ];
     return {
       projector,
       advice,
+      hasEdition: () => hasEdition,
       boardPage: boardServer.url,
       page,
       summarize() {
-        summary.stopClock();
+        summary.end();
         updateSummary();
         return summary;
       },

@@ -5,23 +5,38 @@ import type { PollView } from './projector-view.ts';
 /** A vote that was cast just before the poll closed needs this long to arrive. */
 const GRACE_MS = 3_000;
 
-/** The votes on one question, at most one per member. */
-export class Poll {
+/** What a poll keeps across a restart. */
+export interface SavedPoll {
+  /** Identifies the poll's slide. */
+  readonly id: string;
   readonly question: Question;
+  readonly votes?: readonly (readonly [member: NodeId, answer: number])[];
+  readonly hands?: readonly number[];
+  readonly isClosed?: boolean;
+  readonly right?: number | undefined;
+}
+
+/** The votes on one slide's question, at most one per member. */
+export class Poll {
+  readonly id: string;
+  /** Its words follow the slide, which the instructor may edit during the class. */
+  question: Question;
   /** By answer, the raised hands that the instructor has counted. */
-  hands: readonly number[] = [];
+  hands: readonly number[];
   readonly #now: () => number;
-  readonly #votes = new Map<NodeId, number>();
+  readonly #votes: Map<NodeId, number>;
   readonly #reporters = new Set<NodeId>();
-  readonly #isRepeat: boolean;
-  #closedAt = Infinity;
+  #closedAt: number;
   #right: number | undefined;
 
-  /** `isRepeat`: the instructor has discarded an earlier poll on this question. */
-  constructor(question: Question, now: () => number, isRepeat: boolean) {
-    this.#isRepeat = isRepeat;
+  constructor({ id, question, votes = [], hands = [], isClosed = false, right }: SavedPoll, now: () => number) {
+    this.id = id;
     this.question = question;
+    this.hands = hands;
     this.#now = now;
+    this.#votes = new Map(votes);
+    this.#closedAt = isClosed ? -Infinity : Infinity;
+    this.#right = right;
   }
 
   get isOpen(): boolean {
@@ -33,7 +48,17 @@ export class Poll {
     const votes = [...this.#votes.values()];
     const counts = answers.map((_, index) => votes.filter((vote) => vote === index).length);
     const hands = answers.map((_, index) => this.hands[index] ?? 0);
-    return { number, text, answers, counts, hands, isOpen: this.isOpen, right: this.#right, isRepeat: this.#isRepeat };
+    return { id: this.id, number, text, answers, counts, hands, isOpen: this.isOpen, right: this.#right };
+  }
+
+  get saved(): SavedPoll {
+    const { id, question, hands } = this;
+    return { id, question, hands, votes: [...this.#votes], isClosed: !this.isOpen, right: this.#right };
+  }
+
+  /** The size of the class for this poll: the members who are present, and any others who have voted. */
+  countEligible(present: readonly NodeId[]): number {
+    return new Set([...present, ...this.#votes.keys()]).size;
   }
 
   /** `guess` comes from the member's report, and may belong to an earlier question. */
@@ -83,6 +108,7 @@ export class Poll {
 
   #count(id: NodeId, guess: string | undefined): void {
     const vote = this.question.answers.findIndex((_, index) => guess === guessFor(this.question, index));
-    if (vote >= 0 && this.#now() <= this.#closedAt + GRACE_MS) this.#votes.set(id, vote);
+    const isInTime = this.#now() <= this.#closedAt + GRACE_MS && this.#right === undefined;
+    if (vote >= 0 && isInTime) this.#votes.set(id, vote);
   }
 }

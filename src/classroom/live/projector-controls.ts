@@ -11,11 +11,16 @@ const REPEAT_INTERVAL_MS = 3_000;
 /** The deck has another origin, or is a file. Only a page that knows the key gets this header. */
 const ANY_ORIGIN = { 'access-control-allow-origin': '*' };
 
+interface DeckListeners {
+  readonly onSlide: (slide: SlideState) => void;
+  readonly onOutdatedDeck: () => void;
+}
+
 /** The projector page's event stream, and the commands of that page and the deck. Both require `key` in the URL. */
 export function projectorRoutes(
   projector: Projector,
   key: string,
-  onSlide: (slide: SlideState) => void,
+  { onSlide, onOutdatedDeck }: DeckListeners,
 ): Readonly<Record<string, Route>> {
   let qr = { url: '', svg: qrSvg('') };
 
@@ -35,9 +40,12 @@ export function projectorRoutes(
     if (command === 'choose') projector.select(Number.isSafeInteger(id) ? (id as number) : undefined);
     if (command === 'step') projector.moveSelection(step === -1 ? -1 : 1);
     if (command === 'hide') projector.toggleName();
+    if (command === 'framed') onOutdatedDeck();
     // A slide's state is a superset of what `poll` has always taken.
     if (command !== 'slide' && command !== 'poll') return undefined;
     const slide = parseSlideState(fields);
+    // The deck of 0.3.0 cannot tell one class from the next.
+    if (slide.timetable !== undefined && slide.classId === undefined) onOutdatedDeck();
     const isLeading = projector.showSlide(slide);
     if (isLeading) onSlide(slide);
     return isLeading;

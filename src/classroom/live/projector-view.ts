@@ -4,6 +4,8 @@ import type { Dot, Picture } from './view-types.ts';
 import type { StepTotal } from './board/board.ts';
 
 export interface PollView {
+  /** Identifies the poll's slide. */
+  readonly id: string;
   readonly number: number;
   readonly text: string;
   readonly answers: readonly string[];
@@ -11,8 +13,8 @@ export interface PollView {
   readonly counts: readonly number[];
   readonly hands: readonly number[];
   readonly isOpen: boolean;
-  /** It replaces a poll that the instructor has discarded. */
-  readonly isRepeat?: boolean;
+  /** How many members could vote. Only the current poll has this. */
+  readonly eligible?: number;
   /** The index of the correct answer, once the projector has marked it. */
   readonly right?: number | undefined;
 }
@@ -28,12 +30,16 @@ export interface Invitation {
   /** Links that need no code: for the QR code, and to the browser edition. */
   readonly phone?: string | undefined;
   readonly workshop?: string | undefined;
+  /** Whether the room can serve the browser edition. */
+  readonly hasEdition?: boolean;
   /** Whether another machine has connected, or else whether one could. */
   readonly reach?: 'reached' | 'waiting' | 'no network' | undefined;
 }
 
 /** The state of the projector view, which both the web page and the terminal render. */
 export interface View extends Invitation {
+  /** Changes with each new class, but not when the same class resumes. */
+  readonly classId: number;
   /** All members except the projector node, sorted by ID so that a partition splits the ring into two arcs. */
   readonly dots: readonly Dot[];
   /** The caption: either the question, or what is happening and what to watch for. */
@@ -55,8 +61,8 @@ export interface View extends Invitation {
   /** For each learner who is coding, the last step that they have finished or passed over, in ascending order. */
   readonly positions: readonly number[];
   readonly poll?: PollView | undefined;
-  /** The number of frames of each earlier demonstration's replay. */
-  readonly replays: Readonly<Partial<Record<ActName, number>>>;
+  /** The number of frames of each earlier demonstration's replay, by the ID of its poll. */
+  readonly replays: Readonly<Partial<Record<string, number>>>;
   /** The demonstration whose replay a press backward would reopen. */
   readonly lastAct?: ActName | undefined;
   /** The selected dot, which keyboard commands apply to. */
@@ -70,7 +76,7 @@ export interface View extends Invitation {
 /** What the room answers the deck. */
 export interface DeckAnswer {
   readonly view: View;
-  /** False if the slide's state was ignored, because another window of the deck was used more recently. */
+  /** False if the slide's state was ignored, because it belongs to another class, or another window leads. */
   readonly isLeading: boolean | undefined;
   /** The QR code for phones, as SVG. */
   readonly qr: string;

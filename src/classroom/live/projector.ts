@@ -5,11 +5,13 @@ import { ACTS, type ActName } from './acts/acts.ts';
 import { PROJECTOR_NAME, sanitizeName } from './badge.ts';
 import { BULLETIN_INTERVAL_MS, encodeMessage, type RoomMessage } from './bulletin.ts';
 import { ClassActivity } from './class-activity.ts';
+import { ClassController } from './class-controller.ts';
 import { STILL_RUNNING } from './confirmation.ts';
 import type { Demonstration } from './demonstration.ts';
 import { Dots } from './member-dots.ts';
 import { MAX_RUMOR_LENGTH, NOTICE_KEY, RUMOR_KEY } from './notice.ts';
-import type { Invitation, PollView, View } from './projector-view.ts';
+import type { Poll, SavedPoll } from './poll.ts';
+import type { Invitation, View } from './projector-view.ts';
 import type { SimulatedMember } from './simulated-class.ts';
 import type { SlideState } from './slide-state.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
@@ -21,12 +23,14 @@ const BUSY = 'This machine is overloaded, so live nodes may appear dead.';
 const HINT_DURATION_MS = 4_000;
 const DEFAULT_RUMOR = 'The coffee has been decaf all day.';
 
-export interface Projector extends Pick<ClassActivity, 'showSlide' | 'act' | 'press'> {
+export interface Projector extends Pick<ClassController, 'showSlide' | 'act' | 'press'> {
   readonly participant: RunningParticipant;
   readonly nameOf: NameOf;
   view(): View;
   /** Every poll so far, and the live members under their own names, even if those are hidden. */
-  results(): { readonly polls: readonly PollView[]; readonly members: readonly Dot[] };
+  results(): { readonly polls: readonly Poll[]; readonly members: readonly Dot[] };
+  /** Continues a class with its polls. It has no effect if that class is the current one. */
+  openClass(id: number, polls: readonly SavedPoll[]): void;
   /** Sets the words of later rumors. An empty string restores the default. */
   setRumor(words: string): void;
   /** Selects the dot that keyboard commands apply to. `moveSelection` moves the selection to a neighbor. */
@@ -61,24 +65,25 @@ export function openProjector({
 }: ProjectorOptions): Projector {
   const startTime = Date.now();
   let lastVersion = startTime;
-  // Start from the time, because badges may still hold guesses from before a restart.
-  let questionNumber = Math.floor(startTime / 1_000) % 100_000;
   let announced = '';
   let closed: SimulatedMember | undefined;
   let words = DEFAULT_RUMOR;
   let noSelectionAt = -Infinity;
   let isBusy = false;
 
-  const activity = new ClassActivity({
-    now: () => clock.now(),
-    nextQuestionNumber: () => ++questionNumber,
-    nextRun: () => ++lastVersion,
-    start,
-  });
+  let classId = 0;
+  let { activity, controller } = prepareClass([]);
   const participant = startParticipant({ ...setup, clock, badge: { name: PROJECTOR_NAME }, onMessage: receive });
   const { node, wired, id: self } = participant;
   const dots = new Dots(node, hidden);
   const nameOf: NameOf = (id) => dots.nameOf(id);
+
+  function prepareClass(polls: readonly SavedPoll[]): { activity: ClassActivity; controller: ClassController } {
+    const now = (): number => clock.now();
+    const firstNumber = Math.floor(Date.now() / 1_000) % 100_000;
+    const prepared = new ClassActivity({ now, polls, firstNumber, nextRun: () => ++lastVersion, start });
+    return { activity: prepared, controller: new ClassController(prepared, now) };
+  }
 
   function receive(from: NodeId, message: RoomMessage): void {
     if (message.type === 'report') activity.poll?.vote(from, message.guess);
@@ -125,7 +130,7 @@ export function openProjector({
   }
 
   function tick(): void {
-    activity.expire();
+    controller.expire();
     announce();
     sendBulletins();
     wired.after(BULLETIN_INTERVAL_MS, tick);
@@ -169,15 +174,16 @@ export function openProjector({
   }
 
   function currentHint(): string | undefined {
-    if (activity.isConfirmingEnd) return STILL_RUNNING;
+    if (controller.isConfirmingEnd) return STILL_RUNNING;
     return dots.selected === undefined && clock.now() < noSelectionAt + HINT_DURATION_MS ? CHOOSE_FIRST : undefined;
   }
 
   function view(): View {
     const members = refresh();
-    const { demonstration, position, shelved, replays } = activity;
+    const { demonstration, position, replays } = activity;
     const { status, outcome } = demonstration ?? {};
-    const poll = activity.poll?.view;
+    const present = members.filter(({ belief }) => belief !== 'dead').map(({ id }) => id);
+    const poll = activity.poll && { ...activity.poll.view, eligible: activity.poll.countEligible(present) };
     const frame = outcome?.replay[position - 1];
     const picture = frame ?? livePicture(members);
     const rehearsal = simulated.length > 0 ? `Rehearsal: ${simulated.length} simulated nodes. ` : '';
@@ -185,20 +191,21 @@ export function openProjector({
     const part = chosen === undefined ? '' : demonstration?.partOf(chosen).join(' ');
     return {
       ...invitations(),
+      classId,
       dots: members,
       say: (frame ?? outcome ?? status)?.say ?? poll?.text ?? IDLE,
       left: outcome === undefined ? status?.left : undefined,
       picture,
       names: Object.fromEntries(picture.columns.flat().map(({ id }) => [id, nameOf(id)])),
       replay: outcome && { position, length: outcome.replay.length },
-      replays: Object.fromEntries([...replays].map(([act, each]) => [act, each.outcome!.replay.length])),
+      replays,
       chosen,
       part: part ? `On ${nameOf(chosen!)}'s screen: ${part}` : undefined,
       act: demonstration?.act,
       hasStarted: status !== undefined,
       ...progress(),
       poll,
-      lastAct: shelved?.demonstration.act,
+      lastAct: controller.lastAct,
       hint: currentHint(),
       note: (rehearsal + (isBusy ? BUSY : '')).trim(),
     };
@@ -212,24 +219,31 @@ export function openProjector({
     results() {
       const live = refresh().filter(({ belief }) => belief === 'alive');
       return {
-        polls: [...activity.polls.values()].map((poll) => poll.view),
+        polls: activity.polls,
         members: live.flatMap((dot) => {
           const name = dots.badgeOf(dot.id)?.name;
           return name === undefined ? [] : [{ ...dot, name }];
         }),
       };
     },
+    openClass(id, polls) {
+      if (id === classId) return;
+      classId = id;
+      ({ activity, controller } = prepareClass(polls));
+    },
     showSlide(slide: SlideState) {
-      const isLeading = activity.showSlide(slide);
+      // A tab that stayed open still holds the previous class's votes, until it has seen this room's view.
+      if (slide.classId !== undefined && slide.classId !== classId) return false;
+      const isLeading = controller.showSlide(slide);
       publishChange();
       return isLeading;
     },
     act(name: ActName | undefined) {
-      activity.act(name);
+      controller.act(name);
       publishChange();
     },
     press(by, name) {
-      activity.press(by, name);
+      controller.press(by, name);
       publishChange();
     },
     setRumor(text) {

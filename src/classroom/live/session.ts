@@ -34,8 +34,11 @@ export interface Session {
   readonly boardPage?: string;
 }
 
-/** Continues the last session if it has the given secret, or if it is recent and no secret is given. */
-export function resumeSession(given: Partial<Pick<Session, 'secret' | 'port'>>): Session {
+/** Continues the last session if it has the given secret, or if no secret is given and it is recent enough. */
+export function resumeSession(
+  given: Partial<Pick<Session, 'secret' | 'port'>>,
+  { isAnyAge = false } = {},
+): { session: Session; isResumed: boolean } {
   const saved = parseFields(readIfThere(SESSION_FILE) ?? '');
   const fresh: Session = {
     secret: given.secret ?? makeSecret(),
@@ -47,14 +50,17 @@ export function resumeSession(given: Partial<Pick<Session, 'secret' | 'port'>>):
   };
   const isValid =
     saved.version === VERSION && Object.entries(fresh).every(([key, value]) => typeof saved[key] === typeof value);
-  const isRecent = Date.now() - Number(saved.savedAt) < RESUME_WITHIN_MS;
+  const isRecent = isAnyAge || Date.now() - Number(saved.savedAt) < RESUME_WITHIN_MS;
   const isSame = given.secret === undefined ? isRecent : given.secret === saved.secret;
-  const session = isValid && isSame ? (saved as unknown as Session) : fresh;
-  return {
-    ...session,
-    port: given.port ?? session.port,
-    hidden: Array.isArray(session.hidden) ? session.hidden : undefined,
-  };
+  const isResumed = isValid && isSame;
+  const session = isResumed ? (saved as unknown as Session) : fresh;
+  const hidden = Array.isArray(session.hidden) ? session.hidden : undefined;
+  return { session: { ...session, port: given.port ?? session.port, hidden }, isResumed };
+}
+
+/** The instructor's ports and keys stay the same, so that their open tabs follow the room into the new class. */
+export function forNewClass(session: Session, secret = makeSecret()): Session {
+  return { ...session, secret, nodeId: drawFirst(), hidden: undefined };
 }
 
 export function saveSession(session: Session): void {

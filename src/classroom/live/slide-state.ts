@@ -6,14 +6,17 @@ export type Asked = Omit<Question, 'number'>;
 
 /** A row of the timetable. */
 export interface Part {
+  /** Unique within the timetable. */
   readonly name: string;
+  /** What the timetable calls it, if that is not its name. */
+  readonly title?: string | undefined;
   readonly minutes: number;
 }
 
-export interface SlideState {
-  /** When the instructor last used this window. If several have the deck open, the latest leads. */
-  readonly changedAt: number;
-  readonly isHidden?: boolean | undefined;
+/** What the class should be doing. */
+export interface Cue {
+  /** Identifies the slide that asks the question. */
+  readonly id?: string | undefined;
   readonly question?: Asked | undefined;
   readonly isClosed?: boolean | undefined;
   /** The raised hands for each answer. */
@@ -26,6 +29,14 @@ export interface SlideState {
   readonly position?: number | undefined;
   /** Sent only until the room has answered, so that a restarted room starts nothing by itself. */
   readonly request?: (typeof REQUESTS)[number] | undefined;
+}
+
+export interface SlideState extends Cue {
+  /** The class that this state belongs to. The decks of earlier releases do not say. */
+  readonly classId?: number | undefined;
+  /** When the instructor last used this window. If several have the deck open, the latest leads. */
+  readonly changedAt: number;
+  readonly isHidden?: boolean | undefined;
   /** The name of the slide's part in the timetable. */
   readonly part?: string | undefined;
   readonly timetable?: readonly Part[] | undefined;
@@ -46,10 +57,12 @@ export function parseActName(value: unknown): ActName | undefined {
 
 /** Copies the valid fields out of a request. */
 export function parseSlideState(fields: Readonly<Record<string, unknown>>): SlideState {
-  const { changedAt, question, hands, right, position, part, timetable } = fields;
+  const { classId, changedAt, id, question, hands, right, position, part, timetable } = fields;
   return {
+    classId: isCount(classId) ? classId : undefined,
     changedAt: isCount(changedAt) ? changedAt : Date.now(),
     isHidden: fields.isHidden === true,
+    id: typeof id === 'string' ? id : undefined,
     question: canAsk(question) ? { text: question.text, answers: question.answers } : undefined,
     isClosed: fields.isClosed === true,
     hands: Array.isArray(hands) && hands.every(isCount) ? hands : undefined,
@@ -63,8 +76,8 @@ export function parseSlideState(fields: Readonly<Record<string, unknown>>): Slid
 }
 
 function isPart(value: unknown): value is Part {
-  const { name, minutes } = Object(value) as Record<string, unknown>;
-  return typeof name === 'string' && isCount(minutes);
+  const { name, title = '', minutes } = Object(value) as Record<string, unknown>;
+  return typeof name === 'string' && typeof title === 'string' && isCount(minutes);
 }
 
 function isCount(value: unknown): value is number {

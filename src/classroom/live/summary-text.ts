@@ -4,12 +4,19 @@ import type { Part } from './slide-state.ts';
 export interface Tally extends Pick<PollView, 'number' | 'text' | 'answers' | 'right'> {
   /** By answer: devices and raised hands together. */
   readonly votes: readonly number[];
+  /** Summaries of 0.3.0 have neither of these. */
+  readonly id?: string;
+  readonly isOpen?: boolean;
+  /** No later vote may change it. */
+  readonly isFinal?: boolean;
 }
 
 /** Times are in milliseconds. */
 export interface SummaryData {
   readonly startedAt: number;
   updatedAt: number;
+  /** The instructor quit the room, as opposed to a crash. */
+  hasEnded?: boolean;
   joined: number;
   readonly tallies: Tally[];
   solved: readonly (readonly [step: number, learners: number])[];
@@ -29,11 +36,12 @@ export function summaryText(data: SummaryData, kind: string): string {
   return [title, ...sections.map((lines) => lines.join('\n'))].join('\n\n');
 }
 
-function tallyLines({ text, answers, votes, right }: Tally): string[] {
+function tallyLines({ id, text, answers, votes, right }: Tally, index: number, all: readonly Tally[]): string[] {
+  const isRepeat = all.slice(0, index).some((earlier) => earlier.id === id && earlier.text === text);
   const rows = answers.map(
     (answer, i) => `${String(votes[i]).padStart(5)}  ${answer}${i === right ? ' (correct)' : ''}`,
   );
-  return [text, ...rows];
+  return [isRepeat ? `${text} (asked again)` : text, ...rows];
 }
 
 function stepLines({ solved }: SummaryData): string[] {
@@ -48,11 +56,12 @@ function stepLines({ solved }: SummaryData): string[] {
 function partLines({ timetable, taken }: SummaryData): string[] {
   if (taken.length === 0) return [];
   const planned = new Map(timetable.map(({ name, minutes }) => [name, minutes]));
+  const titles = new Map(timetable.map(({ name, title }) => [name, title]));
   const minutes = new Map(taken.map(([name, time]) => [name, time / 60_000]));
   const names = [...new Set([...planned.keys(), ...minutes.keys()])];
   const rows = [
     ['Minutes', 'Planned', 'Taken'],
-    ...names.map((name) => [name, rounded(planned.get(name)), rounded(minutes.get(name))]),
+    ...names.map((name) => [titles.get(name) ?? name, rounded(planned.get(name)), rounded(minutes.get(name))]),
     ['Total', rounded(sumOf(planned)), rounded(sumOf(minutes))],
   ];
   const width = Math.max(...rows.map(([name]) => name!.length));

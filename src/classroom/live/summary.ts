@@ -10,10 +10,16 @@ import type { Dot } from './view-types.ts';
 
 const FOLDER = '.workshop/summaries';
 const VERSION = 1;
-/** After a longer pause, as between the evening's check and the morning's class, a new summary begins. */
+/** After a longer pause, as between the evening's check and the morning's class, a new class begins. */
 const MAX_PAUSE_MS = 4 * 3_600_000;
+/** An open room updates its summary every few seconds, so a longer silence means that the machine slept. */
+const SLEEP_AFTER_MS = 20_000;
+/** Teaching goes on while a crashed room is restarted, but a longer outage says nothing about the timetable. */
+const MAX_OUTAGE_MS = 10 * 60_000;
 /** Every member has this "step", so that its count is the size of the class. */
 const JOINED = 0;
+
+export type ClassChoice = 'same' | 'new';
 
 export interface SummaryOptions {
   readonly root: string;
@@ -21,10 +27,14 @@ export interface SummaryOptions {
   readonly room: number;
   /** A rehearsal has a summary of its own. */
   readonly kind: 'class' | 'rehearsal';
+  /** The instructor's answer. Without one, the last class continues if it was recent. */
+  readonly choice?: ClassChoice | undefined;
   readonly now?: () => number;
 }
 
 export class Summary {
+  /** Whether it continues a class that an earlier process began. */
+  readonly isResumed: boolean;
   readonly #options: SummaryOptions;
   readonly #now: () => number;
   #data: SummaryData;
@@ -35,7 +45,19 @@ export class Summary {
   constructor(options: SummaryOptions) {
     this.#options = options;
     this.#now = options.now ?? Date.now;
-    this.#data = this.#load() ?? this.#begin();
+    const { choice } = options;
+    const saved = choice === 'new' ? undefined : loadSummary(options);
+    this.isResumed = saved !== undefined && (choice === 'same' || this.#now() - saved.updatedAt < MAX_PAUSE_MS);
+    this.#data = this.isResumed ? resume(saved!, this.#now(), choice) : emptySummary(this.#now());
+  }
+
+  get kind(): SummaryOptions['kind'] {
+    return this.#options.kind;
+  }
+
+  /** The start of the class, which also identifies it. */
+  get startedAt(): number {
+    return this.#current().startedAt;
   }
 
   /** Empty if nothing has happened yet. */
@@ -48,13 +70,13 @@ export class Summary {
     return this.#savedText === this.text ? this.#textFile : undefined;
   }
 
-  /** The time since the deck's last message belongs to the part that it showed then, even if the room was down. */
+  /** The time since the deck's last message belongs to the part that it showed then. */
   recordSlide({ part, timetable }: Pick<SlideState, 'part' | 'timetable'>): void {
     const data = this.#current();
     const { shown } = data;
     const now = this.#now();
     if (timetable !== undefined) data.timetable = timetable;
-    if (shown !== undefined && now > shown.at && now - shown.at < MAX_PAUSE_MS) {
+    if (shown !== undefined && now > shown.at) {
       const before = new Map(data.taken).get(shown.part) ?? 0;
       data.taken = [...new Map(data.taken).set(shown.part, before + now - shown.at)];
     }
@@ -62,8 +84,9 @@ export class Summary {
   }
 
   /** The time until the next start belongs to no part. */
-  stopClock(): void {
+  end(): void {
     this.#data.shown = undefined;
+    this.#data.hasEnded = true;
   }
 
   recordResults(polls: readonly PollView[], members: readonly Dot[]): void {
@@ -83,18 +106,13 @@ export class Summary {
   save(): void {
     const { root, room } = this.#options;
     const { text } = this;
-    if (text === '') return;
     try {
-      replaceFile(this.#dataFile, JSON.stringify({ ...this.#data, version: VERSION, room }));
-      if (text !== this.#savedText) replaceFile(join(root, this.#textFile), `${text}\n`);
+      replaceFile(dataFileOf(this.#options), JSON.stringify({ ...this.#data, version: VERSION, room }));
+      if (text !== '' && text !== this.#savedText) replaceFile(join(root, this.#textFile), `${text}\n`);
       this.#savedText = text;
     } catch {
       // The room also works from a read-only folder, and then only prints the summary.
     }
-  }
-
-  get #dataFile(): string {
-    return join(this.#options.root, FOLDER, `${this.#options.kind}.json`);
   }
 
   get #textFile(): string {
@@ -113,47 +131,68 @@ export class Summary {
   }
 
   #current(): SummaryData {
-    if (this.#now() - this.#data.updatedAt >= MAX_PAUSE_MS) this.#data = this.#begin();
-    this.#data.updatedAt = this.#now();
+    const now = this.#now();
+    const pause = now - this.#data.updatedAt;
+    if (pause >= MAX_PAUSE_MS) {
+      this.#data = emptySummary(now);
+      this.#solvers.clear();
+      this.#savedText = '';
+    }
+    if (pause >= SLEEP_AFTER_MS) this.#data.shown = undefined;
+    this.#data.updatedAt = now;
     return this.#data;
   }
+}
 
-  #begin(): SummaryData {
-    const now = this.#now();
-    this.#solvers.clear();
-    return { startedAt: now, updatedAt: now, joined: 0, tallies: [], solved: [], timetable: [], taken: [] };
-  }
-
-  #load(): SummaryData | undefined {
-    try {
-      const saved = parseFields(readIfThere(this.#dataFile) ?? '');
-      const isWhole = Object.entries(this.#begin()).every(([key, value]) => typeof saved[key] === typeof value);
-      if (saved.version !== VERSION || saved.room !== this.#options.room || !isWhole) return undefined;
-      const data = saved as unknown as SummaryData;
-      // Formatting reads every field, so it finds a damaged file now instead of on quitting.
-      summaryText(data, this.#options.kind);
-      return data;
-    } catch {
-      return undefined;
-    }
+/** The last class of this kind that the room has held. */
+export function loadSummary(options: SummaryOptions): SummaryData | undefined {
+  try {
+    const saved = parseFields(readIfThere(dataFileOf(options)) ?? '');
+    const isWhole = Object.entries(emptySummary(0)).every(([key, value]) => typeof saved[key] === typeof value);
+    if (saved.version !== VERSION || saved.room !== options.room || !isWhole) return undefined;
+    const data = saved as unknown as SummaryData;
+    // Formatting reads every field, so it finds a damaged file now instead of on quitting.
+    summaryText(data, options.kind);
+    return data;
+  } catch {
+    return undefined;
   }
 }
 
-/** A question that is asked again after a restart replaces its tally only if it gets more votes. */
-function recordPoll(data: SummaryData, poll: PollView): void {
-  const { number, text, answers, counts, hands, right, isRepeat } = poll;
-  const tally: Tally = { number, text, answers, right, votes: counts.map((count, i) => count + hands[i]!) };
-  const index = data.tallies.findIndex((each) => each.text === text);
-  const earlier = data.tallies[index];
-  if (earlier === undefined) {
-    if (totalOf(tally) > 0) data.tallies.push(tally);
-  } else if (earlier.number === number || totalOf(tally) > (isRepeat === true ? 0 : totalOf(earlier))) {
-    data.tallies[index] = tally;
-  } else {
-    data.tallies[index] = { ...earlier, right: earlier.right ?? right };
-  }
+function dataFileOf({ root, kind }: SummaryOptions): string {
+  return join(root, FOLDER, `${kind}.json`);
 }
 
-function totalOf({ votes }: Tally): number {
-  return votes.reduce((sum, count) => sum + count, 0);
+function emptySummary(now: number): SummaryData {
+  return { startedAt: now, updatedAt: now, joined: 0, tallies: [], solved: [], timetable: [], taken: [] };
+}
+
+/** Unless the instructor has said that the class is the same, other people may now be voting. */
+function resume(saved: SummaryData, now: number, choice: ClassChoice | undefined): SummaryData {
+  const isComplete = (tally: Tally): boolean => saved.hasEnded === true || tally.isOpen !== true;
+  return {
+    ...saved,
+    updatedAt: now,
+    hasEnded: false,
+    shown: now - saved.updatedAt < MAX_OUTAGE_MS ? saved.shown : undefined,
+    tallies: saved.tallies.map((tally) =>
+      choice !== 'same' && isComplete(tally) ? { ...tally, isFinal: true } : tally,
+    ),
+  };
+}
+
+/** A question that is asked again gets a further tally, and so do new votes on a final one. */
+function recordPoll({ tallies }: SummaryData, poll: PollView): void {
+  const { id, number, text, answers, counts, hands, right, isOpen } = poll;
+  const votes = counts.map((count, i) => count + hands[i]!);
+  const tally: Tally = { id, number, text, answers, right, votes, isOpen };
+  const index = tallies.findLastIndex((each) => each.id === id && each.number === number);
+  const earlier = tallies[index];
+  if (earlier !== undefined && earlier.isFinal !== true) {
+    tallies[index] = tally;
+  } else if (earlier?.votes.every((count, i) => count === votes[i]) === true) {
+    tallies[index] = { ...earlier, right: right ?? earlier.right };
+  } else if (votes.some((count) => count > 0)) {
+    tallies.push(tally);
+  }
 }

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { resumeSession } from '../../classroom/live/session.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
+import { chooseClass } from '../room/choose-class.ts';
 import { joinRoom } from '../room/join-room.ts';
 import { showRoom } from '../room/show-room.ts';
-import { startDeck } from '../room/start-deck.ts';
+import { startDeck, startEditionBuild } from '../room/background.ts';
 import { PORT } from '../../classroom/live/invitation.ts';
 import { MAX_RUMOR_LENGTH } from '../../classroom/live/notice.ts';
 import { openRoom } from '../../classroom/live/open-room.ts';
@@ -30,6 +30,11 @@ export const room: Command = {
       help: 'when joining: code to run; the solutions fill in the rest (default steps)',
     },
     alone: { type: 'string', value: 'N', help: 'simulate a class of N on this machine, for a rehearsal or demo' },
+    class: {
+      type: 'string',
+      value: 'WHICH',
+      help: 'same continues the last class, and new starts another (default: ask after a quit, resume after a crash)',
+    },
     rumor: { type: 'string', value: 'TEXT', help: `the words of the rumor, up to ${MAX_RUMOR_LENGTH} characters` },
     host: {
       type: 'string',
@@ -65,22 +70,34 @@ async function hostRoom(args: Arguments): Promise<number> {
   if (given !== undefined && (/:|^$/.test(given) || isMistyped(given) || isForMany(given))) {
     throw new UsageError(`--host ${given || '""'}: expected an IPv4 address of this machine, without a port`);
   }
-  const session = resumeSession({ secret: args.text('secret'), port: args.wholeNumber('port', 1, 65_534) });
-  const { port, secret } = session;
-  if (BLOCKED_PORTS.includes(port + 1)) {
+  const secret = args.text('secret');
+  const port = args.wholeNumber('port', 1, 65_534);
+  if (port !== undefined && BLOCKED_PORTS.includes(port + 1)) {
     throw new UsageError(`--port ${port}: browsers block port ${port + 1}, used for the pages; choose another`);
   }
-  if (/^(-|$)/.test(secret)) throw new UsageError('--secret must not be empty or start with a dash');
+  if (secret !== undefined && /^(-|$)/.test(secret))
+    throw new UsageError('--secret must not be empty or start with a dash');
   const unreadable = firstUnreadable(join(ROOT, 'solutions'), STEPS.at(-1)!);
   if (unreadable !== undefined) throw new UsageError(`solutions/${unreadable}`);
   if (!hasSolutions(ROOT))
     throw new UsageError("hosting a room needs all the solutions: use the instructor's copy, or restore solutions/");
   const host = await loopbackOr(given ?? (alone > 0 ? '127.0.0.1' : '0.0.0.0'));
-  const opened = await withUsageErrors(openRoom({ host, session, alone, open: given !== undefined || alone === 0 }));
+  const chosen = await chooseClass({
+    secret,
+    port,
+    kind: alone > 0 ? 'rehearsal' : 'class',
+    answer: args.text('class'),
+  });
+  if (chosen === undefined) return 0;
+  const { session, summary, announcement } = chosen;
+  const open = given !== undefined || alone === 0;
+  const opened = await withUsageErrors(openRoom({ host, session, summary, alone, open }));
   opened.projector.setRumor(words);
   const deck = startDeck();
-  await showRoom(opened, deck.url, given && host);
+  const build = open && !opened.hasEdition() ? startEditionBuild() : undefined;
+  await showRoom(opened, { announcement, deckUrl: deck.url, buildFailure: build?.failure, host: given && host });
   deck.stop();
+  build?.stop();
   await opened.close();
   return 0;
 }

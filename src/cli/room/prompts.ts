@@ -1,4 +1,4 @@
-/** The questions that a learner answers to join a room. */
+/** The questions that an instructor answers to open a room, and a learner to join one. */
 import { createInterface } from 'node:readline/promises';
 import { checkCode } from '../../classroom/live/admission.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
@@ -7,6 +7,7 @@ import { sendReport } from '../../classroom/live/board/reporting.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
 import { HTTP_PORT_OFFSET, parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
 import { BROWSER_LINK } from '../../classroom/live/join-client.ts';
+import type { ClassChoice } from '../../classroom/live/summary.ts';
 import type { Membership } from '../../learner/watch/room/membership.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -19,6 +20,17 @@ const FOR_BROWSERS = 'That link is for a browser. Here, type the code on the sli
 const STILL_UNREACHABLE =
   'Still no answer. If the address is right, this laptop cannot reach it, and node rumor doctor --network may say ' +
   'why. You can do every step without the room.';
+
+/** Enter alone asks again, because neither answer is a safe default. Undefined if the instructor cancels. */
+export async function askWhichClass(kind: string, ended: string): Promise<ClassChoice | undefined> {
+  say(`The last ${kind} stopped on ${ended}. A new one gets its own code, polls and summary.`);
+  for (;;) {
+    const typed = await ask(`Is this the same ${kind}, or a new one? (same/new) `);
+    if (typed === undefined) return undefined;
+    if (/^s(ame)?$/i.test(typed)) return 'same';
+    if (/^n(ew)?$/i.test(typed)) return 'new';
+  }
+}
 
 export function defaultName(): string {
   return validateName(userName()) === undefined ? userName() : 'anonymous';

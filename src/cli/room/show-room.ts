@@ -22,15 +22,34 @@ const DEMONSTRATION_KEYS =
   'left/right replay   esc stop   up/down select   h hide';
 const REFRESH_MS = 1_000;
 
+const BUILDING = 'Building the browser edition for learners without Node.js. The slide offers it once it is ready.';
+
+export interface ShowOptions {
+  /** Says whether the class is new. */
+  readonly announcement: string;
+  readonly deckUrl: Promise<string | undefined>;
+  /** Undefined unless the browser edition is being built. */
+  readonly buildFailure: Promise<string | undefined> | undefined;
+  /** The address that the instructor has asked for. */
+  readonly host: string | undefined;
+}
+
 /** Mirrors the projector view as text in the terminal, with the same keys, until the instructor quits. */
-export async function showRoom(room: Room, deckUrl: Promise<string | undefined>, host = ''): Promise<void> {
+export async function showRoom(room: Room, options: ShowOptions): Promise<void> {
+  const { announcement, deckUrl, buildFailure, host = '' } = options;
   const { projector, advice } = room;
   const hasKeys = displayOf({ plain: false }).keys;
   let { join } = projector.view();
+  let isOpen = true;
+  print(announcement);
   // Through a pipe, the key that lists them does not work.
   if (!hasKeys) addressesOf(room, true).forEach(print);
   let printed = new Set(advice());
   printed.forEach(print);
+  if (buildFailure !== undefined) print(BUILDING);
+  void buildFailure?.then((reason) => {
+    if (isOpen) describeBuild(reason).forEach(print);
+  });
   print(keysLine(KEYS));
   void deckUrl.then((url) => {
     if (url !== undefined) print(`Open the slides: ${url}  (press S there for your notes)`);
@@ -52,6 +71,7 @@ export async function showRoom(room: Room, deckUrl: Promise<string | undefined>,
     if (key === 'h') projector.toggleName();
     printChanges();
   });
+  isOpen = false;
   clearInterval(timer);
   const { text, file } = room.summarize();
   if (text === '') return;
@@ -59,10 +79,18 @@ export async function showRoom(room: Room, deckUrl: Promise<string | undefined>,
   ['', ...text.split('\n'), '', whereKept].forEach(print);
 }
 
+function describeBuild(failure: string | undefined): string[] {
+  if (failure === undefined) return ['The browser edition is ready.'];
+  return [
+    `There is no browser edition, so learners without Node.js can only vote: ${failure}`,
+    'To add it while the room is open, run node rumor web build, or copy a built workshop.html into dist.',
+  ];
+}
+
 /** A script gets a link to the browser edition that needs no code. */
 function addressesOf({ projector, page, boardPage }: Room, isForScript = false): string[] {
   const { join, browser, workshop = new URL('/workshop', page).href } = projector.view();
-  const setup = builtEdition() === undefined ? ' (run node rumor web build first)' : '';
+  const setup = builtEdition() === undefined ? ' (not built yet)' : '';
   return [
     `Without the slides, open this on the projector: ${page}`,
     ...(join === undefined ? [] : [`Join with: ${join}`]),

@@ -21,6 +21,7 @@ const NAMED_CHOICES = [
   'play 10 --app',
   'play 10 --design',
   'publish ../students --hints',
+  'room --class',
   'slides',
   'slides pdf --path',
 ];

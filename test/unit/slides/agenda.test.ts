@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { breakNear, planClass, readTimetable, sectionOf, type Row } from '../../../src/classroom/deck/timetable.ts';
 import { filesIn } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { deckOf, SECTIONS as ROWS } from '../../../slides/sections.ts';
@@ -12,51 +13,35 @@ const texts = Object.fromEntries(
 );
 const workshop = readFileSync(join(ROOT, 'WORKSHOP.md'), 'utf8');
 
-/** Which section of the deck a row of an agenda is about, by a word in it. */
-const SECTIONS: Readonly<Record<string, string>> = {
-  opening: 'opening', 'why gossip': 'why-gossip', 'step 01': 'peer-selection', 'step 02': 'push', 'step 03': 'merge', 'step 04': 'rumor-decay',
-  'step 05': 'failure-detection', 'step 06': 'suspicion', 'step 07': 'anti-entropy', 'step 08': 'cluster', 'in the wild': 'in-the-wild',
-  'step 10': 'applications', '[incidents]': 'incidents', recap: 'next', 'the whole protocol': 'whole-protocol',
-  fanout: 'push', 'only new': 'rumor-decay', merge: 'merge', 'a partition': 'faults', probes: 'failure-detection', 'three terminals': 'anti-entropy',
-};
-
-interface Row {
-  readonly from: number;
-  readonly minutes: number;
-  readonly what: string;
-  readonly more: string;
-}
-
-/** The agenda below this heading of WORKSHOP.md. Times are minutes after midnight, or after the beginning. */
-function agenda(heading: string): Row[] {
-  const part = workshop.split(/^###? /m).find((text) => text.startsWith(`${heading}\n`))!;
-  return [...part.matchAll(/^\| (\d+):(\d\d) \| ?(\d*) ?\| (.*?) \|(?: ?(.*?) ?\|)?$/gm)].map(([, hours, minutes, takes, what, more]) => ({
-    from: Number(hours) * 60 + Number(minutes), minutes: Number(takes), what: what!, more: more ?? '',
-  }));
-}
-
-const sectionOf = ({ what }: Row): string | undefined => SECTIONS[Object.keys(SECTIONS).find((word) => what.startsWith(word)) ?? ''];
+const agenda = (path: Path): Row[] => readTimetable(workshop, path);
 const sum = (slides: readonly Slide[], path: Path): number => slides.reduce((total, slide) => total + minutesOf(slide, path), 0);
 const handsOn = (slide: Slide, path: Path): boolean => isExercise(slide, path) || slide.markdown.includes('\nnpm start\n');
 
 const AGENDAS = [['90 minutes', '90', 90], ['Half a day', 'half', 240], ['A full day', 'day', 480], ['A 35-minute talk', 'talk', 35]] as const;
 
-describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (heading, path, length) => {
-  const rows = agenda(heading);
+describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (_heading, path, length) => {
+  const rows = agenda(path);
   const deck = deckOf(path, texts);
 
   test('each row begins when the one before ends, and the last one when time is over', () => {
     expect(rows.length).toBeGreaterThan(8);
     rows.reduce((begins, row) => {
-      expect(row.from, row.what).toBe(begins);
-      return row.from + row.minutes;
-    }, rows[0]!.from);
-    expect(rows.at(-1)!.what).toBe('end');
-    expect(rows.at(-1)!.from - rows[0]!.from).toBe(length);
+      expect(row.start, row.topic).toBe(begins);
+      return row.start + row.minutes;
+    }, rows[0]!.start);
+    expect(rows.at(-1)!.topic).toBe('end');
+    expect(rows.at(-1)!.start - rows[0]!.start).toBe(length);
+  });
+
+  test("the room's summary plans the same rows, and the same total", () => {
+    const parts = planClass(deck, rows, path);
+    expect(parts.map(({ minutes }) => minutes)).toEqual(rows.slice(0, -1).map(({ minutes }) => minutes));
+    for (const [i, { title }] of parts.entries()) expect(rows[i]!.topic.slice(0, title!.length)).toBe(title);
+    expect(new Set(parts.map(({ name }) => name)).size).toBe(parts.length);
   });
 
   test('each room demonstration has a slide of its length', () => {
-    const planned = rows.filter(({ what }) => /^\[?room/.test(what)).map(({ minutes }) => minutes);
+    const planned = rows.filter(({ topic }) => topic.startsWith('room')).map(({ minutes }) => minutes);
     expect(deck.filter(({ classes }) => classes === 'demo').map((slide) => minutesOf(slide, path))).toEqual(planned);
   });
 
@@ -65,15 +50,15 @@ describe.each(AGENDAS)('the agenda of %s in WORKSHOP.md', (heading, path, length
     expect(planned.map(sectionOf).sort()).toEqual([...new Set(deck.map(({ section }) => section))].sort());
     for (const row of planned) {
       const slides = deck.filter(({ section, classes }) => section === sectionOf(row) && classes !== 'break' && classes !== 'demo');
-      expect(row.minutes, row.what).toBe(sum(slides, path));
-      if (path !== 'day') expect(Number(row.more), row.what).toBe(sum(slides.filter((slide) => handsOn(slide, path)), path));
+      expect(row.minutes, row.topic).toBe(sum(slides, path));
+      if (path !== 'day') expect(Number(row.remark), row.topic).toBe(sum(slides.filter((slide) => handsOn(slide, path)), path));
     }
   });
 });
 
 test.each([['step 06', 'suspicion'], ['step 07', 'anti-entropy']])('the minutes of %s are shared out as its row says', (step, section) => {
-  const row = agenda('A full day').find(({ what }) => what.startsWith(step))!;
-  const [show, write, after] = /(\d+) to guess, (\d+) to write, (\d+) /.exec(row.what)!.slice(1).map(Number);
+  const row = agenda('day').find(({ topic }) => topic.startsWith(step))!;
+  const [show, write, after] = /(\d+) to guess, (\d+) to write, (\d+) /.exec(row.topic)!.slice(1).map(Number);
   const slides = deckOf('day', texts).filter((slide) => slide.section === section);
   const exercise = slides.findIndex(({ classes }) => classes === 'exercise');
   expect([sum(slides.slice(0, exercise), 'day'), sum(slides.slice(exercise, exercise + 1), 'day'), sum(slides.slice(exercise + 1), 'day')]).toEqual([show, write, after]);
@@ -104,10 +89,27 @@ test.each(PATHS)('the last picture of path %s is the playground', (path) => {
 });
 
 test('each break of the half day has a slide, and ten minutes are unplanned', () => {
-  const minutesFor = (topic: string) => agenda('Half a day').flatMap((row) => (row.what === topic ? row.minutes : []));
+  const minutesFor = (topic: string) => agenda('half').flatMap((row) => (row.topic === topic ? row.minutes : []));
   const breaks = deckOf('half', texts).filter(({ classes }) => classes === 'break');
   expect(breaks.map(({ minutes }) => minutes)).toEqual(minutesFor('break'));
   expect(minutesFor('slack')).toEqual([5, 5]);
+});
+
+test('a blacked-out screen counts as the break beside the slide, if one is planned', () => {
+  const parts = planClass(deckOf('day', texts), agenda('day'), 'day');
+  const titleOf = (shown: string) => parts.find(({ name }) => name === breakNear(parts, shown))?.title;
+  expect(['whole protocol', 'failure detection', 'push'].map(titleOf)).toEqual(['lunch', 'lunch', 'break']);
+  expect(breakNear(parts, 'why gossip')).toBe('unplanned breaks');
+});
+
+test("an instructor's own section is planned under its own name, and a deleted one is not", () => {
+  const slides = deckOf('90', { ...texts, 'our-systems': '<!-- minutes=3 short=3 -->\n# Ours\n' });
+  const parts = planClass(slides.filter(({ section }) => section !== 'in-the-wild'), agenda('90'), '90');
+  expect(parts.slice(-3).map(({ name, title, minutes }) => `${title ?? name}: ${minutes}`)).toEqual([
+    'step 05, failure detection (demo): 9',
+    'our systems: 3',
+    'recap, what next, and the playground: 4',
+  ]);
 });
 
 test('the talk asks for no laptop', () => {

@@ -35,6 +35,7 @@ const field = byId('name') as HTMLInputElement;
 const device = new Device(storage);
 const panel = new NewsPanel((guess) => device.update({ guess }));
 let isAdmitted = false;
+let hasEdition = false;
 byId('in').prepend(panel.element);
 byId('edition').querySelector('a')!.href = `/workshop${location.search}`;
 
@@ -48,13 +49,14 @@ function request(): SeatRequest {
 function showStage(): void {
   const hasName = device.badge.name !== '';
   form.hidden = !isAdmitted || hasName;
-  byId('edition').hidden = form.hidden;
+  byId('edition').hidden = form.hidden || !hasEdition;
   byId('in').hidden = !isAdmitted || !hasName;
 }
 
 function show(answer: SeatAnswer): void {
   if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
   isAdmitted = answer !== 'refused';
+  hasEdition ||= answer !== 'refused' && answer.hasEdition === true;
   showCodeForm(!isAdmitted);
   showStage();
   const { name, help = false, guess } = device.badge;

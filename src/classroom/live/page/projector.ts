@@ -57,7 +57,7 @@ function showPanel(shown: View): void {
   stopButton.hidden = act === undefined;
   const isPollOpen = poll?.isOpen === true;
   byId('vote').hidden = !isPollOpen;
-  setText(byId('voted'), String(poll?.counts.reduce((sum, count) => sum + count, 0)));
+  setText(byId('voted'), `${poll?.counts.reduce((sum, count) => sum + count, 0)} of ${poll?.eligible}`);
   byId('guesses').hidden = poll === undefined;
   byId('guesses').replaceChildren(...(poll === undefined ? [] : drawAnswers(poll)));
   words.hidden = !isPollOpen || (act !== 'rumor' && act !== 'loss');
@@ -111,6 +111,8 @@ addEventListener('keydown', (event) => {
   else return;
   event.preventDefault();
 });
+// The deck of 0.2.0 loads this page in a hidden frame, and expects messages that it no longer sends.
+if (parent !== window) sendCommand({ do: 'framed' });
 followEvents('/wall/events', receive, showClosed);
 
 function receive(data: string): void {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, onTestFinished, test } from 'vitest';
+import { roomFolder } from './room-folder.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { drive, HAS_TERMINAL } from '../../support/terminal.ts';
@@ -16,7 +17,9 @@ const HAS_NAMESPACES = spawnSync('unshare', [...NAMESPACE_FLAGS, 'sh', '-c', ADD
 function onWifi(command: string) {
   const before = `ip link set lo up && ${ADD_INTERFACE} && ip address add 192.168.1.5/24 dev wlan0`;
   const script = `${before} && exec "$0" rumor.js ${command}`;
-  const child = spawn('unshare', [...NAMESPACE_FLAGS, 'sh', '-c', script, process.execPath], { cwd: ROOT });
+  const child = spawn('unshare', [...NAMESPACE_FLAGS, 'sh', '-c', script, process.execPath], {
+    cwd: roomFolder().root,
+  });
   onTestFinished(() => void child.kill('SIGKILL'));
   const inside = ['--target', String(child.pid), '--user', '--net', '--preserve-credentials'];
   const move = (change = `ip address flush dev wlan0 && ${HOTSPOT}`) =>

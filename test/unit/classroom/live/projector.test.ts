@@ -173,14 +173,13 @@ test.each(['asking', 'running', 'started by a key'])(
   },
 );
 
-test('an unchanged slide does not end what a key started, and an older window does not lead', async () => {
-  const { projector } = await openDeck(2);
-  projector.showSlide({ changedAt: 5, question });
-  expect(projector.showSlide({ changedAt: 4 })).toBe(false);
-  expect(projector.view().poll).toMatchObject(question);
-  projector.act('cut');
-  projector.showSlide({ changedAt: 5, question });
-  expect(projector.view().act).toBe('cut');
+test("a new class starts without votes, and ignores a tab that still shows the previous class's", async () => {
+  const { projector, show } = await openDeck(2);
+  projector.openClass(1, []);
+  show({ classId: 1, question, hands: [7, 2, 1], right: 1 });
+  projector.openClass(2, []);
+  expect(show({ classId: 1, question, hands: [7, 2, 1], right: 1 }).poll).toBeUndefined();
+  expect(show({ classId: 2, question }).poll).toMatchObject({ hands: [0, 0, 0], isOpen: true, eligible: 2 });
 });
 
 test('only a request starts a run, and a later visit finds its replay', async () => {

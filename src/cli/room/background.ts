@@ -1,3 +1,4 @@
+/** Work that has a process of its own, because compiling would delay the room's acks. */
 import { startInBackground } from '../../platform/process/background-command.ts';
 
 export interface Deck {
@@ -6,7 +7,23 @@ export interface Deck {
   stop(): void;
 }
 
-/** Serves the slides from a process of their own, because compiling them would delay the room's acks. */
+export interface EditionBuild {
+  /** Resolves to the reason, or to undefined once the browser edition is built. */
+  readonly failure: Promise<string | undefined>;
+  stop(): void;
+}
+
+export function startEditionBuild(): EditionBuild {
+  const child = startInBackground(['web', 'build'], 'pipe');
+  let errors = '';
+  child.stdout!.resume();
+  child.stderr!.on('data', (data: Buffer) => (errors += data.toString()));
+  const failure = new Promise<string | undefined>((resolve) => {
+    child.once('close', (code) => resolve(code === 0 ? undefined : errors.trim().split('\n')[0] || 'its build failed'));
+  });
+  return { failure, stop: () => void child.kill('SIGKILL') };
+}
+
 export function startDeck(): Deck {
   const child = startInBackground(['slides'], 'pipe');
   child.stderr!.pipe(process.stderr);
