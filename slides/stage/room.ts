@@ -13,6 +13,7 @@ import type { Tally } from './vote-tally.ts';
 
 const NO_VOTES = 'No votes have arrived yet. Press again to continue without them.';
 const ASK_AGAIN = 'Press R again to discard the votes and start over.';
+const INTERRUPTED = 'The run was interrupted, but the votes are kept. Press to start it again.';
 const SHOWN_CLASS = 'rumor-has-it:shown-class';
 const NOT_LEADING = 'Another window of the slides controls the room. Click here to take over.';
 
@@ -82,7 +83,10 @@ export class RoomSlides implements RoomClient {
     let { stage, hint } = this.#state;
     this.#request = undefined;
     // The room has restarted, or its own keys have stopped the run.
-    if (stage === 'run' && (view.act !== this.#demonstration?.act || !view.hasStarted)) stage = 'poll';
+    if (stage === 'run' && (view.act !== this.#demonstration?.act || !view.hasStarted)) {
+      stage = 'poll';
+      hint = INTERRUPTED;
+    }
     const isConfirming = this.#earlyEnd.isPending(performance.now()) && view.replay === undefined;
     if (hint === STILL_RUNNING && !isConfirming) hint = undefined;
     if (hint === ASK_AGAIN && !this.#repeat.isPending(performance.now())) hint = undefined;
@@ -200,6 +204,8 @@ export class RoomSlides implements RoomClient {
     if (previous !== undefined && previous !== view.classId) {
       // Until it is reset, this tab must send the room nothing of the previous class.
       this.#classId = undefined;
+      this.#isUsed = false;
+      this.#changedAt = 0;
       this.#typing.stop();
       this.#update({ view: undefined, stage: 'instructions', hint: undefined, words: undefined });
       this.onNewClass();

@@ -11,6 +11,8 @@ type Word =
   | { readonly rumor: 'hello'; readonly isNew?: true }
   /** What has been done where you are? */
   | { readonly rumor: 'ask' }
+  /** A new class has begun. A reloaded projector does not know which runs the previous one has played. */
+  | { readonly rumor: 'rewind' }
   | ({ readonly rumor: 'done' } & Done)
   | { readonly rumor: 'run'; readonly picture: number; readonly state: RunState }
   | { readonly rumor: 'head'; readonly picture: number; readonly head: Playhead }
@@ -86,6 +88,7 @@ export class Windows {
   /** From now on, whatever the speaker view has kept across a reload is out of date. */
   startOver(): void {
     this.#hasStartedOver = true;
+    this.#tell({ rumor: 'rewind' });
   }
 
   tellProjector(command: RemoteCommand): void {
@@ -100,8 +103,12 @@ export class Windows {
       case 'ask':
         return this.#tell({ rumor: 'done', ...this.#done() });
       case 'done':
-        if (!this.#hasStartedOver) this.#takeBack(word);
+        if (this.#hasStartedOver) post(from, { rumor: 'rewind' });
+        else this.#takeBack(word);
         return this.#tellAll(from);
+      case 'rewind':
+        for (const sim of pictures()) sim.restoreBeat(-1);
+        return;
       case 'run':
         pictures()[word.picture]?.adopt(word.state);
         return this.#passOn(word);

@@ -53,7 +53,10 @@ export function resumeSession(
   const isRecent = isAnyAge || Date.now() - Number(saved.savedAt) < RESUME_WITHIN_MS;
   const isSame = given.secret === undefined ? isRecent : given.secret === saved.secret;
   const isResumed = isValid && isSame;
-  const session = isResumed ? (saved as unknown as Session) : fresh;
+  const last = saved as unknown as Session;
+  // A built deck has the projector's key in its address, and must learn that another secret has begun a new class.
+  const keys = isValid && isRecent ? { projectorKey: last.projectorKey } : {};
+  const session = isResumed ? last : { ...fresh, ...keys };
   const hidden = Array.isArray(session.hidden) ? session.hidden : undefined;
   return { session: { ...session, port: given.port ?? session.port, hidden }, isResumed };
 }

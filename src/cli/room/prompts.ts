@@ -23,7 +23,7 @@ const STILL_UNREACHABLE =
 
 /** Enter alone asks again, because neither answer is a safe default. Undefined if the instructor cancels. */
 export async function askWhichClass(kind: string, ended: string): Promise<ClassChoice | undefined> {
-  say(`The last ${kind} stopped on ${ended}. A new one gets its own code, polls and summary.`);
+  say(`The last ${kind} stopped on ${ended}. A new one gets its own polls, summary and generated code.`);
   for (;;) {
     const typed = await ask(`Is this the same ${kind}, or a new one? (same/new) `);
     if (typed === undefined) return undefined;
