@@ -54,7 +54,7 @@ const PROGRAMS = [
 
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
-  'canvas/{playground,run,tour}',
+  'canvas/{run,tour}',
   'classroom/live/{board,participant,projector,reconnecting-relay,timetable}',
   'course/traffic-chart',
   'explore/hunt/{hunt,record-events}',

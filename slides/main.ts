@@ -20,6 +20,7 @@ import { highlightListings } from './stage/highlights.ts';
 import { KEYS, replayKey, type KeyPress } from './stage/keys.ts';
 import { showNextPress } from './stage/next-press.ts';
 import { layOutOverview } from './stage/overview.ts';
+import { offerPaths } from './stage/path-links.ts';
 import { playgrounds, runPlaygrounds } from './stage/playgrounds.ts';
 import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.ts';
 import { mendSpeakersPage } from './stage/speaker-page.ts';
@@ -121,6 +122,7 @@ deck.on('ready', () => {
   // Reveal calls itself an application, which takes a screen reader's own keys away.
   deck.getRevealElement()?.removeAttribute('role');
   nameLandmarks();
+  if (!onPaper && !isCopy) offerPaths(path);
   layOutOverview(deck);
   addCountdowns();
   addTallies();

@@ -11,6 +11,8 @@ declare module 'generated:page' {
 
 declare module 'generated:tour' {
   export const markdown: string;
+  /** The decisions that the tour shows, by step number. */
+  export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
   /** By step number. A withheld step has none. */
   export const solutions: Readonly<Record<number, import('../src/gossip/types.ts').CreateNode>>;
 }

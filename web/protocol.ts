@@ -1,5 +1,6 @@
 /** The data that passes between the build, the page and its workers. */
 import type { Round, RoundInput } from '../src/canvas/playground/cluster.ts';
+import type { CodeAuthor } from '../src/canvas/playground/step-code.ts';
 import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
 import type { Hint } from '../src/course/content/hints.ts';
@@ -157,8 +158,8 @@ export interface RunnerApi {
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
   /** Loads the nodes' code for the calls of `playRound` that follow. */
-  loadPlayground: (files: Files, step: number) => Promise<void>;
-  playRound: (input: RoundInput) => Round;
+  loadPlayground: (files: Files, step: number) => Promise<CodeAuthor>;
+  playRound: (input: RoundInput) => Round | { readonly fault: RunFault };
 }
 
 export interface LanguageApi {

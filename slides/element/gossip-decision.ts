@@ -3,7 +3,7 @@ import { el } from '../../src/canvas/draw/controls.ts';
 import '../../src/canvas/draw/trials.css';
 import { TrialsView } from '../../src/canvas/draw/trials.ts';
 import { measureTrial } from '../../src/canvas/model/trial.ts';
-import { SEEDS } from '../../src/course/claims/decision.ts';
+import { ruleOf } from '../../src/course/claims/decision.ts';
 import { loadNode } from '../model/code.ts';
 
 /** The debrief of a lesson's decision: the runs of every value, on the reference solution. */
@@ -31,9 +31,7 @@ export class GossipDecision extends HTMLElement {
     if (decision === undefined) throw new Error(`Lesson ${step} has no decision.`);
     const createNode = await loadNode({ step, chooser: 'step', mistake: undefined }, 'solutions');
     const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
-    const needed = [...new Set(decision.goals.map((goal) => goal.needed))].join(' and ');
-    const rule = `Each mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
-    this.prepend(el('p', { class: 'source' }, rule));
+    this.prepend(el('p', { class: 'source' }, ruleOf(decision)));
     this.#results.append(view.history);
     for (const { value } of decision.options) await view.run(value);
     this.#conclusion.append(decision.lesson);

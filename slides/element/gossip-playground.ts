@@ -1,5 +1,6 @@
 import { el } from '../../src/canvas/draw/controls.ts';
 import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
+import { CONTROLS } from '../../src/canvas/playground/dares.ts';
 import { Playground } from '../../src/canvas/playground/playground.ts';
 import '../../src/canvas/draw/playground/playground.css';
 import { parseScript, perform, type Press } from '../../src/canvas/playground/script.ts';
@@ -18,10 +19,13 @@ export class GossipPlayground extends HTMLElement {
   /** Set in the speaker view, which passes its actions to the projector and shows the states that come back. */
   forward: ((action: Action) => void) | undefined;
   onChange: ((state: PlaygroundState) => void) | undefined;
-  readonly view = new PlaygroundView((action) => this.act(action));
+  readonly view = new PlaygroundView((action) => this.act(action), CONTROLS);
   #cluster: Promise<LiveCluster> | undefined;
   readonly #playground = new Playground({
-    playRound: async (input) => (await (this.#cluster ??= loadCluster())).play(input),
+    code: { features: FEATURES },
+    // The scripts of instructors' own slides rely on these.
+    settings: { fanout: 1, hasRepair: true },
+    playRound: async (input) => (await (this.#cluster ??= this.#load())).play(input),
     onChange: (state) => {
       this.view.show(state);
       this.onChange?.(state);
@@ -39,7 +43,7 @@ export class GossipPlayground extends HTMLElement {
       this.append(el('p', { class: 'source', role: 'alert' }, (error as Error).message));
     }
     const fragments = this.presses.map(({ text }) => el('span', { class: 'fragment', 'data-press': text, hidden: '' }));
-    this.view.offer({ features: FEATURES });
+    this.view.show(this.#playground.state);
     // A drag across the network cuts it, and must not turn the page.
     this.view.element.querySelector('.cluster')!.setAttribute('data-prevent-swipe', '');
     this.append(this.view.element, ...fragments);
@@ -77,10 +81,15 @@ export class GossipPlayground extends HTMLElement {
     await perform(this.#playground, parseScript(POSTER.script));
     await this.#playground.skip(POSTER.rounds);
   }
-}
 
-async function loadCluster(): Promise<LiveCluster> {
-  const { code } = codeWanted(new URLSearchParams(location.search));
-  const loading = loadNode({ step: STEP, chooser: 'step', mistake: undefined }, code);
-  return new LiveCluster(await (code === 'steps' ? loading : loading.catch(() => standInFor(FEATURES))));
+  async #load(): Promise<LiveCluster> {
+    const { code } = codeWanted(new URLSearchParams(location.search));
+    try {
+      return new LiveCluster(await loadNode({ step: STEP, chooser: 'step', mistake: undefined }, code));
+    } catch (error) {
+      if (code === 'steps') throw error;
+      this.#playground.describeCode({ features: FEATURES, isStandIn: true });
+      return new LiveCluster(standInFor(FEATURES));
+    }
+  }
 }

@@ -53,12 +53,12 @@ const HELD = 4;
  * Frames one after the other, for ever, with no more than CSS; frame `still` for whoever asked for less
  * movement. What stays the same from frame to frame is there once.
  */
-export function toMovingSvg(frames: readonly TimedFrame[], still: number, columns: number, title: string): string {
+export function toMovingSvg(frames: readonly TimedFrame[], still: number, columns: number, title: string, opensOnEnd = false): string {
   const pieces = lives(frames.map(({ lines }) => lines.flatMap(drawRow)));
   const whole = frames.at(-1)!.seconds + HELD;
   const share = (frame: number): string => `${Math.round((frames[frame]!.seconds / whole) * 10_000) / 100}%`;
   // It opens on the frame that stands still elsewhere. Whoever wants the last one wants to see how it comes about.
-  const opening = still === frames.length - 1 ? 0 : still;
+  const opening = still === frames.length - 1 && !opensOnEnd ? 0 : still;
   const groups = new Map<string, { from: number; to: number; pieces: string[] }>();
   for (const { piece, from, to } of pieces) {
     const name = `f${from}-${to}`;

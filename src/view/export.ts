@@ -27,10 +27,10 @@ export function stillSvg(film: Recording, { round, mark }: Wanted = {}): string 
 }
 
 /** The run as a picture that moves, without scripts. It stands still at `round` for whoever wants no movement. */
-export function movingSvg(film: Recording, { round, mark }: Wanted = {}, timing: Timing = {}): string {
+export function movingSvg(film: Recording, { round, mark }: Wanted = {}, timing: Timing = {}, { opensOnEnd = false } = {}): string {
   const frames = playAll(film, mark, round, timing);
   const still = frames.findLastIndex((frame) => frame.round <= within(film, round));
-  return toMovingSvg(frames, still, SIZE.columns, titleOf(film, within(film, round)));
+  return toMovingSvg(frames, still, SIZE.columns, titleOf(film, within(film, round)), opensOnEnd);
 }
 
 /** The run as a recording for asciinema's player. */

@@ -83,6 +83,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['Each hot node pushes', ({ sent }) => sent === 3 + 4 * 3],
   ['syncs cannot cross', ({ knowing, hot }) => knowing === 20 && hot === 0],
   ['every peer sees it alive', ({ suspecting, believers }) => suspecting + believers === 0],
+  ['reach all 990 working machines', ({ knowing }) => knowing === 990],
   ['converge on the corrupted state', ({ holders, nodes }) => holders[1] === nodes],
 ];
 const CLAIM = /\d\d|\b(every|no node|no false|everybody|nobody|none|all)\b/i;

@@ -232,9 +232,13 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
   });
 
   test("a clicker plays the playground's script, and the speaker view shares the projector's cluster", async () => {
-    const page = await open('So how do you reach them all?', { reducedMotion: 'reduce' });
+    const page = await open(undefined, { reducedMotion: 'reduce' });
+    await page.click('[data-paths] >> text=90 minutes');
+    await page.waitForURL(/path=90/);
+    await page.locator('.reveal.ready').waitFor();
+    await goTo(page, await slideCalled(page, 'What happens if …?'));
     const preview = await openSpeakerView(page);
-    const cutButton = (where: Page | Frame) => where.locator('section.present .inputs > button');
+    const cutButton = (where: Page | Frame) => where.locator('section.present .cut');
     await expect.poll(() => preview.textContent('.next-press')).toBe('Next press: write two values');
     for (const [key, label] of [
       ['PageDown', 'Cut'],

@@ -21,7 +21,7 @@ describe.skipIf(SKIP)('a scene', () => {
   afterAll(() => browser?.close());
 
   test('draws a push in the color of its value', async () => {
-    expect(await styleOf(scene.locator('.shaft'), 'stroke')).toBe(await styleOf(scene.locator('.node.pink'), 'fill'));
+    expect(await styleOf(scene.locator('.shaft'), 'stroke')).toBe(await styleOf(scene.locator('.node.cyan'), 'fill'));
   });
 
   test('follows a resize, and keeps its text at 12 pixels', async () => {
@@ -33,7 +33,7 @@ describe.skipIf(SKIP)('a scene', () => {
 
   test.each(['light', 'dark'] as const)('keeps the numbers of its nodes in %s forced colors', async (colorScheme) => {
     await page.emulateMedia({ forcedColors: 'active', colorScheme });
-    const number = scene.locator('.number.pink');
+    const number = scene.locator('.number.cyan');
     expect(await styleOf(number, 'forced-color-adjust')).toBe('none');
     expect(await styleOf(number, 'color')).not.toBe(await styleOf(number, 'background-color'));
   });

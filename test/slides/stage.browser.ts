@@ -137,7 +137,7 @@ describe.skipIf(SKIP)('the deck on stage', () => {
       const hands = () => page.locator('section.present .answers b').allTextContents();
       await expect.poll(hands).toEqual(['1', '3', '0']);
       // The wall repeats what it is told. By then, quick fingers have counted on.
-      await desk.evaluate((clock) => window.postMessage({ rumor: 'clock', clock, state: { raised: [0], changes: 1 } }, '*'), FIRST_TALLY);
+      await desk.evaluate((clock) => window.postMessage({ rumor: 'clock', clock, state: { raised: [0], changes: 1, resetAt: 0 } }, '*'), FIRST_TALLY);
       expect(await desk.locator('section.present .answers b').allTextContents()).toEqual(['1', '3', '0']);
       const picture = page.locator('section.present .stage');
       expect(await picture.isVisible()).toBe(false);

@@ -51,6 +51,8 @@ test('the page is at most 10 MB with recordings in place of solutions', () => {
 test('the tour plays the recordings of withheld steps, and its playground a stand-in', async () => {
   const page = await openWith({});
   await page.goto(`${url}#6?watch=slow-7&choice=9000`);
+  await expectText(page, '#tour-verdict', 'This meets the goals');
+  await page.goto(`${url}#7?watch=takeaways-3`);
   await expectText(page, '#tour .legend', 'pizza');
   await page.goto(`${url}#7?watch=finale-2`);
   await expectText(page, '#tour-result', '97 of 97');

@@ -21,6 +21,7 @@ const browser = await launch();
 try {
   const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion });
   await page.goto(`${await buildInto(folder)}#home`);
+  await page.click('text=Show all controls');
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   await session.send('Emulation.setCPUThrottlingRate', { rate: slowdown });

@@ -28,63 +28,88 @@ async function open(
   return page;
 }
 
+const CANVAS = '#demo .cluster canvas';
+
 test.each([
   { width: 390, height: 664 },
+  { width: 683, height: 325 },
   { width: 1366, height: 650 },
 ])("the first screen's playground fits %j, and takes keys, taps and a drag", async (viewport) => {
   const page = await open('#home', { viewport });
-  const box = (await page.locator('#demo .playground').boundingBox())!;
+  const box = (await page.locator(CANVAS).boundingBox())!;
   expect(box.y + box.height).toBeLessThanOrEqual(viewport.height);
+  expect(box.height).toBeGreaterThan(200);
   // While it is paused, only an action can change the text.
   await page.click('#demo .pause');
-  await page.press('#demo .cluster canvas', 'ArrowLeft');
+  await page.click(CANVAS, { button: 'right' });
+  expect(await page.innerText('#demo .narration')).toContain('Tap a node');
+  await page.press(CANVAS, 'ArrowLeft');
   await page.keyboard.press('Enter');
-  await expectText(page, '#demo .narration', 'A node is told');
+  await expectText(page, '#demo .narration', 'is told');
+  await page.click('#demo >> text=Show all controls');
   await page.click('#demo button:text("Crash")');
-  await page.click('#demo .cluster canvas');
+  await page.click(CANVAS);
   await expectText(page, '#demo .legend', 'crashed');
   expect(await page.locator('#demo canvas:focus').count()).toBe(0);
+  const { x, y, width, height } = (await page.locator(CANVAS).boundingBox())!;
   await page.mouse.down();
-  await page.mouse.move(box.x + 20, box.y + 150);
+  await page.mouse.move(x + width / 2 + 10, y + height - 10);
   await page.mouse.up();
   await expectText(page, '#demo .narration', 'The network is cut');
+  await expectText(page, '#demo .sides', 'The left side thinks');
+  await page.click('#demo button:text("Look")');
+  await page.press(CANVAS, 'Enter');
+  await expectText(page, '#demo .legend', 'it thinks are up');
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
 });
 
-test('two fingers tell two nodes at once', async () => {
+test('a pinch does nothing, a tap may slide, two fingers tell two nodes, and the star outlasts a reload', async () => {
   const page = await open('#home', { viewport: { width: 390, height: 664 }, hasTouch: true, reducedMotion: 'reduce' });
   await page.click('#demo .pause');
-  const { x, y, width, height } = (await page.locator('#demo .cluster canvas').boundingBox())!;
-  const fingers = (shift: number) =>
-    [-60, 60].map((dx, id) => ({ id, x: x + width / 2 + dx + shift, y: y + height / 2 }));
-  const session = await page.context().newCDPSession(page);
-  await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(0) });
-  await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(1) });
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await page.click('#demo >> text=Show all controls');
+  await page.click('#demo .reset');
   await page.click('#demo .pause');
-  await expectText(page, '#demo .dares .met', 'Lose a write');
+  const { x, y, width, height } = (await page.locator(CANVAS).boundingBox())!;
+  const session = await page.context().newCDPSession(page);
+  /** Each finger moves between two distances from the middle. */
+  async function touch(...fingers: [from: number, to: number][]): Promise<void> {
+    for (const [index, type] of (['touchStart', 'touchMove'] as const).entries()) {
+      const touchPoints = fingers.map((path, id) => ({ id, x: x + width / 2 + path[index]!, y: y + height / 2 }));
+      await session.send('Input.dispatchTouchEvent', { type, touchPoints });
+    }
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  }
+  await touch([-20, -100], [20, 100]);
+  await touch([0, 18]);
+  await expectText(page, '#demo .narration', 'is told “pizza”');
+  expect(await page.innerText('#demo .cut')).toBe('Cut');
+  await touch([-60, -59], [60, 61]);
+  await expectText(page, '#demo .narration', 'is told “tacos”');
+  await page.click('#demo .pause');
+  await expectText(page, '#demo .stars', '★');
+  await page.reload();
+  await expectText(page, '#demo .dares', 'Reach all 64 nodes');
+  expect(await page.isVisible('#demo .cut')).toBe(true);
 });
 
-test("the editor's playground runs the finished steps, and survives code that passes its tests but loops", async () => {
-  const page = await open(
-    '#3',
-    { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' },
-    answers.slice(0, 2),
-  );
+test("the editor's playground runs the open step's code, whether it fails its tests or loops", async () => {
+  const options = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
+  const page = await open('#3', options, answers.slice(0, 2));
   await page.click('[data-panel=playground]');
-  await expectText(page, '#playground-code', 'steps 01 to 02');
-  expect(await page.locator('#playground :is(.dares li, [role=switch])').count()).toBe(0);
+  await expectText(page, '#playground-code', 'The reference solution, until you start step 03');
+  expect(await page.isVisible('#playground [role=switch]')).toBe(false);
 
   await replaceCode(
     page,
     answers[2]!.replace(/export function createNode.*/, '$& while (setup.members.length === 64);'),
   );
   await expectText(page, '#playground .failed .narration', 'did not return');
-  await replaceCode(page, answers[2]!);
-  await expectText(page, '#playground .narration', 'The nodes restart with your step 03');
-  await page.click('#playground .pause');
-  for (const x of [230, 330]) await page.click('#playground .cluster canvas', { position: { x, y: 140 } });
-  await page.click('#playground .pause');
-  await expectText(page, '#playground .dares .met', 'Lose a write');
+  await replaceCode(page, answers[2]!.replace(/export function isNewer.*/, '$& return current === undefined;'));
+  await expectText(page, '#playground .narration', 'Tap a node');
+  await expectText(page, '#playground-code', 'Your step 03');
+  await page.click('#playground .cluster canvas');
+  await expectText(page, '#playground .narration', 'All 64 nodes');
+  await page.click('#playground .cluster canvas');
+  await expectText(page, '#playground .narration', 'ignored');
 });

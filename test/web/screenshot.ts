@@ -10,18 +10,18 @@ import { buildInto, launch } from './support.ts';
 /** Shorter than in the tests, because a maintainer is waiting. */
 const WAIT_MS = 60_000;
 
-/** Two values race, around a crashed node. The clock is under our control, so that the picture is always the same. */
+/** Two values race through the cluster. The clock is under our control, so that the picture is always the same. */
 async function openScene(page: Page, url: string): Promise<void> {
   await page.clock.install({ time: 0 });
   await page.clock.pauseAt(1000);
   await page.goto(`${url}#home`);
   const network = page.locator('#demo .cluster canvas');
   await network.hover();
-  await page.clock.runFor(10 * ROUND_MS);
-  for (const x of [70, 300]) await network.click({ position: { x, y: 240 } });
-  await page.click('#demo button:text("Crash")');
-  await network.click({ position: { x: 190, y: 150 } });
-  await page.clock.runFor(3.6 * ROUND_MS);
+  await network.click();
+  await page.click('#demo .reset');
+  for (const x of [110, 380]) await network.click({ position: { x, y: 240 } });
+  await page.clock.runFor(3.5 * ROUND_MS);
+  await page.addStyleTag({ content: '#demo .cluster button { display: none }' });
 }
 
 const browser = await launch();
@@ -33,7 +33,7 @@ try {
   });
   page.setDefaultTimeout(WAIT_MS);
   await openScene(page, await buildInto(folder));
-  await page.screenshot({ path: process.argv[2] });
+  await page.locator('#demo .cluster').screenshot({ path: process.argv[2] });
 } finally {
   await browser.close();
   removeFolder(folder);

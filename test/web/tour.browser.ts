@@ -13,8 +13,8 @@ const SIDEWAYS = { width: 844, height: 390 };
 const PRIMARY = '#guide .primary:not(.toggle)';
 const INTERACTIONS = [
   { name: 'attack', control: 'button:text("Crash a node")', outcome: 'still reached' },
-  { name: 'race', control: '#tour .dares:not(:has(li + li)):has-text("Lose a write")', outcome: 'A node is told' },
-  { name: 'loss', control: '#tour .dares:not(:has(li + li)):has-text("declared down")', outcome: 'now loses 50%' },
+  { name: 'race', control: '#tour-text:has-text("its price")', outcome: 'is lost.' },
+  { name: 'timeout', control: '#tour .decision', outcome: 'This meets the goals.' },
 ];
 const url = inject('lightPage');
 const browser = await launch();
@@ -74,7 +74,7 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
     );
     // These share the screen with a chart.
     const least = (await page.isVisible('#tour :is(.playground, .charted)')) ? 180 : 280;
-    expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
+    if (!(await page.isVisible('#tour .decision'))) expect(sizes[0]! * sizes.length, page.url()).toBeGreaterThan(least);
     story += await page.innerText('#tour-words');
     if ((await page.innerText('#tour-next')) === 'Write it yourself') break;
     // The first press does what the reader has skipped.
@@ -82,12 +82,13 @@ test.each([UPRIGHT, SIDEWAYS])('one button leads through the tour at %j, whateve
       if (!(await page.isVisible(control))) continue;
       await page.tap('#tour-next');
       await expect.poll(() => page.innerText('#tour')).toContain(outcome);
+      expect(await page.innerText('#tour')).not.toContain('★');
       await reach(page, number);
       interactions.push(name);
     }
     await page.tap('#tour-next');
   }
-  expect(interactions).toEqual(['attack', 'race', 'loss']);
+  expect(interactions).toEqual(['attack', 'race', 'timeout']);
   expect(story).toMatch(/doubles[^]*eventual consistency[^]*80 of 97[^]*97 of 97[^]*consensus/);
   expect(await stored()).toEqual({
     ...before,

@@ -11,7 +11,15 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
 import type { Files } from '../protocol.ts';
-import { parseTour, runsIn, TOUR_DEMO_SUFFIX, TOUR_FILE, tourDemoFile } from '../../src/canvas/model/tour.ts';
+import {
+  parseTour,
+  runsIn,
+  TOUR_DEMO_SUFFIX,
+  TOUR_FILE,
+  tourDemoFile,
+  trialsFile,
+} from '../../src/canvas/model/tour.ts';
+import { decisionsOf } from '../../src/course/content/experiments.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { Reference } from './reference.ts';
@@ -72,13 +80,14 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
     dataElement(LATE_WORKERS.language, language!),
   ];
   return readText(ROOT, 'web/page/index.html')
+    .replace(/^ +/gm, '')
     .replace('<!-- style -->', () => styleElement(FIRST_STYLES))
     .replace('<!-- script -->', () => scripts.join('\n'));
 }
 
 function styleElement(paths: readonly string[]): string {
   const sheets = paths.map((path) => readText(ROOT, path));
-  return `<style>${transformSync(sheets.join('\n'), { loader: 'css', minifyWhitespace: true }).code}</style>`;
+  return `<style>${transformSync(sheets.join('\n'), { loader: 'css', minify: true }).code}</style>`;
 }
 
 function scriptElement(script: string): string {
@@ -95,14 +104,17 @@ async function buildTour(reference: Reference): Promise<string[]> {
   // The instructions for authors and the claims would only delay the first picture.
   const file = readText(ROOT, TOUR_FILE);
   const markdown = file.slice(file.indexOf('\n## ')).replace(/^<!-- claim.*\n/gm, '');
-  const runs = runsIn(parseTour(markdown));
+  const screens = parseTour(markdown, decisionsOf(ROOT));
+  const runs = runsIn(screens);
+  const decided = screens.flatMap(({ chapter, decision }) => (decision ? [[chapter.step, decision] as const] : []));
   const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
   const script = await bundle('tour/main.ts', {
     'generated:files': dataModule({ files: {} }),
-    'generated:tour': dataModule({ markdown }) + reference.nodesModule(steps),
+    'generated:tour': dataModule({ markdown, decisions: Object.fromEntries(decided) }) + reference.nodesModule(steps),
   });
   const demos = await reference.demos();
-  const files = [...new Set(runs.map(tourDemoFile))].filter((each) => each in demos);
+  const trials = decided.flatMap(([, decision]) => decision.options.map(({ value }) => trialsFile(decision, value)));
+  const files = [...new Set([...runs.map(tourDemoFile), ...trials])].filter((each) => each in demos);
   return [scriptElement(script), ...files.map((each) => dataElement(each, demos[each]!))];
 }
 

@@ -31,9 +31,16 @@ const INTAKE_ADAPTERS: Readonly<Record<string, string>> = {
   'node:zlib': 'zlib.ts',
 };
 
+const TOUR_ADAPTERS: Readonly<Record<string, string>> = {
+  ...ADAPTERS,
+  'src/recording/events/event-recorder.ts': 'no-inspection.ts',
+  'src/recording/cards/card-log.ts': 'no-inspection.ts',
+};
+
 /** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */
 export async function bundle(entry: string, generated: Readonly<Record<string, string>>): Promise<string> {
   const isIntake = entry === 'worker/intake.ts';
+  const adapters = { 'worker/intake.ts': INTAKE_ADAPTERS, 'tour/main.ts': TOUR_ADAPTERS }[entry] ?? ADAPTERS;
   const { outputFiles } = await build({
     entryPoints: [join(ROOT, 'web', entry)],
     bundle: true,
@@ -44,7 +51,7 @@ export async function bundle(entry: string, generated: Readonly<Record<string, s
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
     define: { 'process.env': '{}', 'process.platform': '"browser"' },
     inject: isIntake ? [join(ROOT, 'web', 'platform', 'buffer.ts')] : [],
-    plugins: [browserPlatform(generated, isIntake ? INTAKE_ADAPTERS : ADAPTERS)],
+    plugins: [browserPlatform(generated, adapters)],
   });
   return outputFiles[0]!.text;
 }

@@ -244,7 +244,7 @@ setUpUpdates();
 setUpWelcome();
 setUpGuide();
 setUpSimulation();
-setUpPlayground();
+setUpPlayground(() => lesson);
 setUpLab();
 setUpRoom(() => lesson);
 document.body.classList.remove('starting');

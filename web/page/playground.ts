@@ -1,67 +1,93 @@
-/** The Playground panel, which runs the learner's steps up to the first one that does not pass. */
-import { lessons, workers } from 'generated:page';
+/** The Playground panel, which runs the open step's code, whether or not it passes. */
+import { workers } from 'generated:page';
 import { setText } from '../../src/canvas/draw/controls.ts';
+import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
 import type { Round, RoundInput } from '../../src/canvas/playground/cluster.ts';
-import { mountPlayground, type Mounted } from '../../src/canvas/draw/playground/mount.ts';
-import { CLUSTER_STEP, labelOf } from '../../src/course/content/steps.ts';
+import { CONTROLS } from '../../src/canvas/playground/dares.ts';
+import type { Playground } from '../../src/canvas/playground/playground.ts';
+import { codeOf, describeCode, stepToRun, type CodeAuthor } from '../../src/canvas/playground/step-code.ts';
+import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
 import { asSentence, byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
-import { currentFiles } from './store.ts';
-import { hasPassed, standingOfStep, writtenSteps } from './testing.ts';
-import { WorkerClient } from './worker-client.ts';
+import { describeFault } from './simulation/author.ts';
+import { currentFiles, lessonOf, workOn } from './store.ts';
+import { syntaxErrorIn } from './syntax-error.ts';
+import { writtenSteps } from './testing.ts';
+import { WorkerClient, WorkerError } from './worker-client.ts';
 
 /** The reference's busiest round takes less than a tenth of a second. */
 const ROUND_TIMEOUT_MS = 3000;
 
-const worker = new WorkerClient<RunnerApi>(workers.runner, ROUND_TIMEOUT_MS);
-let mounted: Mounted | undefined;
-let running: { readonly step: Lesson; readonly files: Files; readonly fingerprint: string } | undefined;
+interface Running {
+  readonly open: Step;
+  readonly files: Files;
+  readonly key: string;
+  /** The steps that run, and that a catch-up has replaced. */
+  readonly caughtUp: readonly number[];
+}
 
-export function setUpPlayground(): void {
-  on('resultsChanged', refresh);
+const worker = new WorkerClient<RunnerApi>(workers.runner, ROUND_TIMEOUT_MS);
+let playground: Playground | undefined;
+let running: Running | undefined;
+
+export function setUpPlayground(openLesson: () => Lesson | undefined): void {
+  const refresh = (): void => {
+    const open = openLesson();
+    if (open !== undefined && sidePanel() === 'playground') start(open);
+  };
+  on('testsStarted', refresh);
   on('panelShown', refresh);
 }
 
-/** While a step waits for its tests, the cluster keeps the code that passed. */
-function refresh(): void {
-  if (sidePanel() !== 'playground') return;
-  const next = lessons.find((lesson) => lesson.number === CLUSTER_STEP.number || !hasPassed(lesson))!;
-  // Step 01 has no node.
-  const step = next.number > 2 ? lessons[next.number - 2] : undefined;
-  if (next.number < CLUSTER_STEP.number && standingOfStep(next) === 'unknown') {
-    if (running === undefined) setText(byId('playground-code'), 'Testing your steps…');
-    return;
-  }
-  byId('playground-cluster').hidden = step === undefined;
-  setText(byId('playground-code'), describe(step));
-  if (step === undefined) running = undefined;
-  else start(step);
-}
-
-function describe(step: Lesson | undefined): string {
-  if (step === undefined) return 'Once steps 01 and 02 pass, your code runs here on a live cluster.';
-  return `Your code, steps 01 to ${labelOf(step.number)}`;
-}
-
-function start(step: Lesson): void {
-  const { fingerprint } = writtenSteps()[step.number - 1]!;
-  if (running?.fingerprint === fingerprint) return;
-  running = { step, fingerprint, files: currentFiles() };
-  const offer = { features: step.features ?? [] };
-  mounted?.view.offer(offer);
-  mounted?.playground.reload(`The nodes restart with your step ${labelOf(step.number)}.`);
-  mounted ??= mountPlayground(byId('playground-cluster'), offer, { playRound });
+function start(open: Step): void {
+  const step = stepToRun(open);
+  const written = writtenSteps();
+  const key = `${open.number} ${written[step.number - 1]!.fingerprint}`;
+  if (running?.key === key) return;
+  const isCaughtUp = (each: Step): boolean =>
+    written[each.number - 1]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
+  const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
+  running = { open, key, caughtUp, files: currentFiles() };
+  setText(byId('playground-code'), 'Loading…');
+  playground?.reload(codeOf(step));
+  playground ??= mountPlayground(byId('playground-cluster'), {
+    playRound,
+    code: codeOf(step),
+    controls: CONTROLS,
+    // Without it, step 07's own code would not run.
+    settings: { hasRepair: true },
+  });
 }
 
 async function playRound(input: RoundInput): Promise<Round> {
-  if (input.number === 1) {
-    // The previous nodes may be stuck in a round.
-    worker.cancel();
-    await worker.call('loadPlayground', running!.files, running!.step.number);
+  try {
+    if (input.number === 1) await load(running!);
+    const result = await worker.call('playRound', input);
+    if ('fault' in result) throw new Error(describeFault(result.fault));
+    return result;
+  } catch (error) {
+    throw new Error(await explain(error as Error), { cause: error });
   }
-  return worker.call('playRound', input).catch(({ message }: Error) => {
-    throw new Error(asSentence(message));
-  });
+}
+
+async function load(wanted: Running): Promise<void> {
+  const { open, files, caughtUp } = wanted;
+  // Code that does not load is the learner's.
+  let author: CodeAuthor = 'learner';
+  // The previous nodes may be stuck in a round.
+  worker.cancel();
+  try {
+    author = await worker.call('loadPlayground', files, stepToRun(open).number);
+    playground!.describeCode({ ...codeOf(stepToRun(open)), isStandIn: author === 'stand-in' });
+  } finally {
+    if (wanted === running) setText(byId('playground-code'), describeCode(open, author, caughtUp));
+  }
+}
+
+async function explain(error: Error): Promise<string> {
+  const file = error instanceof WorkerError ? error.uncompiled : undefined;
+  const problem = file === undefined ? undefined : await syntaxErrorIn(running!.files, file);
+  return asSentence(problem ? `Syntax error: ${problem.message} (${file}:${problem.line})` : error.message);
 }

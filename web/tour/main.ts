@@ -5,8 +5,8 @@
 import { byId } from '../page/dom.ts';
 import { isPageWhole } from '../page/late-parts.ts';
 import { currentRoute, linkToTour, WELCOME } from '../page/route.ts';
-import { PREFIX, VERSION } from '../page/storage-format.ts';
 import { playgroundFor } from './playgrounds.ts';
+import { recall, remember } from './storage.ts';
 import { currentScreen, isLast, linkTo, setUpTour, showScreen } from './tour.ts';
 
 const PLACE_KEY = 'tour';
@@ -38,22 +38,6 @@ function watchDownload(lastLength = 0, idleSeconds = 0): void {
   if (isLoading) setTimeout(watchDownload, 1000, length, idle);
 }
 
-function recall(key: string): unknown {
-  try {
-    return JSON.parse(localStorage.getItem(PREFIX + key) ?? '{}').value;
-  } catch {
-    return undefined;
-  }
-}
-
-function remember(key: string, value: string): void {
-  try {
-    localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
-  } catch {
-    // Without storage, the address still has the place.
-  }
-}
-
 document.documentElement.classList.toggle(
   'dark',
   Boolean(recall('dark') ?? matchMedia('(prefers-color-scheme: dark)').matches),
@@ -61,6 +45,6 @@ document.documentElement.classList.toggle(
 addEventListener('hashchange', openRoute);
 byId('reload').onclick = () => location.reload();
 watchDownload();
-playgroundFor({}, byId('demo'));
+playgroundFor({ id: 'home' }, byId('demo'));
 setUpTour();
 openRoute();

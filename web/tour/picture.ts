@@ -222,8 +222,9 @@ export class TourPicture extends Picture {
     return !isSync(flight) || bringsWatchedKey(flight);
   }
 
-  /** A message has the color of the news that it spreads. All others are white. */
+  /** A message has the color of the news that it spreads, or that of repair. All others are white. */
   #roleOf(flight: Flight): Role {
+    if (isSync(flight)) return 'sync';
     if (flight.message.type !== 'push') return 'probe';
     if (flight.value !== -1) return flight.value;
     const belief = flight.news.find(({ about }) => about === this.about)?.belief;

@@ -3,12 +3,12 @@ import { solutions } from 'generated:tour';
 import { el } from '../../src/canvas/draw/controls.ts';
 import type { Attributes } from '../../src/canvas/model/tour.ts';
 import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
-import type { Control } from '../../src/canvas/draw/playground/controls.ts';
 import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
-import type { Dare } from '../../src/canvas/playground/observations.ts';
+import { ALL_DARES, type Control, type Dare } from '../../src/canvas/playground/dares.ts';
 import type { Playground } from '../../src/canvas/playground/playground.ts';
 import { standInFor } from '../../src/canvas/playground/stand-in.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { recall, remember } from './storage.ts';
 
 interface Opened {
   readonly element: HTMLElement;
@@ -20,17 +20,16 @@ const opened = new Map<Attributes, Opened>();
 /** A reader who comes back to a screen finds its cluster as they left it. */
 export function playgroundFor(attributes: Attributes, element: HTMLElement = el('div')): Opened {
   if (opened.has(attributes)) return opened.get(attributes)!;
-  const { step = 7, controls, dares, rumors = Infinity } = attributes;
+  const { id, step = 7, controls, dares, rumors = Infinity } = attributes;
   const { number, features = [] } = ALL_STEPS[Number(step) - 1]!;
   const cluster = new LiveCluster(solutions[number] ?? standInFor(features));
-  const offer = {
-    features,
-    controls: controls?.split(' ').filter(Boolean) as Control[] | undefined,
-    dares: dares?.split(' ') as Dare[] | undefined,
-  };
-  const { playground } = mountPlayground(element, offer, {
+  const playground = mountPlayground(element, {
     playRound: (input) => cluster.play(input),
+    code: { features, isStandIn: solutions[number] === undefined },
+    controls: controls?.split(' ').filter(Boolean) as Control[] | undefined,
+    dares: (dares?.split(' ').filter(Boolean) as Dare[] | undefined) ?? ALL_DARES,
     rumors: Number(rumors),
+    storage: { load: () => recall(`playground:${id}`), save: (progress) => remember(`playground:${id}`, progress) },
   });
   opened.set(attributes, { element, playground });
   return { element, playground };

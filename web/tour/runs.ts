@@ -1,14 +1,19 @@
 /** The tour's runs. They use the reference solutions, or the recordings that replace withheld ones. */
 import { solutions } from 'generated:tour';
+import { TrialsView } from '../../src/canvas/draw/trials.ts';
 import { Run } from '../../src/canvas/model/run.ts';
 import type { Settings } from '../../src/canvas/model/settings.ts';
-import { TOUR_NODES, tourDemoFile } from '../../src/canvas/model/tour.ts';
+import { TOUR_NODES, tourDemoFile, trialsFile } from '../../src/canvas/model/tour.ts';
+import { measureTrial } from '../../src/canvas/model/trial.ts';
+import { SEEDS, type Decision } from '../../src/course/claims/decision.ts';
+import type { Figure } from '../../src/course/claims/measures.ts';
 import { replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { textOfPart } from '../page/late-parts.ts';
 import { unpack } from '../page/worker-client.ts';
 
 const runs = new Map<string, Promise<Run>>();
+const tables = new Map<Decision, TrialsView>();
 
 /** Screens that show the same run share it, so it is simulated once. */
 export function runFor(settings: Settings, code: string | undefined): Promise<Run> {
@@ -17,6 +22,18 @@ export function runFor(settings: Settings, code: string | undefined): Promise<Ru
   const key = JSON.stringify(settings);
   if (!runs.has(key)) runs.set(key, createRun(settings));
   return runs.get(key)!;
+}
+
+/** The values that the reader has tried are kept until the page is closed. */
+export function trialsOf(decision: Decision): TrialsView {
+  const createNode = solutions[Number(decision.run[0])];
+  const measure = async (value: string, seed: number, signal: AbortSignal): Promise<Figure[]> => {
+    if (createNode !== undefined) return measureTrial(decision, value, seed, createNode, signal);
+    const published = (await loadRecording(trialsFile(decision, value))) as Figure[][];
+    return published[SEEDS.indexOf(seed)]!;
+  };
+  if (!tables.has(decision)) tables.set(decision, new TrialsView(decision, measure));
+  return tables.get(decision)!;
 }
 
 async function createRun(

@@ -1,16 +1,17 @@
 /** Shows the screen of the tour that the address names, so that reloads, links and Back all work. */
-import { markdown } from 'generated:tour';
+import { decisions, markdown } from 'generated:tour';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
 import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
 import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
 import { parseScript, perform } from '../../src/canvas/playground/script.ts';
+import { ruleOf } from '../../src/course/claims/decision.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
 import { TourFigure } from './figure.ts';
 import { playgroundFor } from './playgrounds.ts';
-import { runFor } from './runs.ts';
+import { runFor, trialsOf } from './runs.ts';
 
-const SCREENS = parseTour(markdown);
+const SCREENS = parseTour(markdown, decisions);
 /** A clicker sends Page Up and Page Down, or arrows. */
 const KEYS: Readonly<Record<string, number>> = {
   ArrowRight: 1,
@@ -93,7 +94,7 @@ function goOn(): void {
   // The address changes at once, but its event comes later.
   showScreen(currentScreen());
   if (figures[0]!.awaitsAttack) return figures[0]!.attack();
-  if (playScript()) return;
+  if (playScript() || showAnswer()) return;
   const { state } = byId('tour').dataset;
   if (shown === undefined || shown.screen.guesses.length > 0 || state === 'ended' || state === 'failed') return move(1);
   // A slow download or phone must not hold the reader up.
@@ -102,7 +103,17 @@ function goOn(): void {
   for (const figure of figures) figure.finish();
 }
 
-/** Meets a playground's dare for a reader who has not met it. Returns false if there is nothing to show. */
+/** Tries the right value for a reader who has not. Returns false if there is nothing to show. */
+function showAnswer(): boolean {
+  const { screen, value } = shown ?? {};
+  const decision = screen?.decision;
+  if (decision === undefined || value === decision.answer) return false;
+  if (trialsOf(decision).trials.verdict(decision.answer) !== undefined) return false;
+  location.replace(linkTo(screen!, decision.answer));
+  return true;
+}
+
+/** Shows how a playground's dare is met, to a reader who has not met it. Returns false if there is nothing to show. */
 function playScript(): boolean {
   const attributes = shown?.screen.playground;
   if (attributes?.script === undefined) return false;
@@ -145,6 +156,7 @@ export function showScreen(screen: Screen | undefined): void {
   if (screen === shown?.screen && choice === shown?.choice) return;
   const previous = shown?.screen;
   shown = undefined;
+  if (previous?.decision !== undefined) trialsOf(previous.decision).stop();
   for (const figure of figures) figure.clear();
   if (screen === undefined) return;
   choices.set(screen, choice);
@@ -175,9 +187,12 @@ function showPlace(screen: Screen, choice: string | undefined): void {
 }
 
 function showText(screen: Screen): void {
-  const { text, guesses, attributes, options, playground } = screen;
+  const { text, guesses, attributes, options, playground, decision } = screen;
   const pictures = playground ? [playgroundFor(playground)] : figures.slice(0, screen.figures.length);
-  byId('tour-figures').replaceChildren(...pictures.map(({ element }) => element));
+  const table =
+    decision &&
+    el('div', { class: 'decision' }, el('p', { class: 'dim' }, ruleOf(decision)), trialsOf(decision).history);
+  byId('tour-figures').replaceChildren(...pictures.map(({ element }) => element), table ?? '');
   byId('tour').classList.toggle('live', playground !== undefined);
   byId('tour-text').replaceChildren(
     ...text.split('**').map((part, index) => (index % 2 === 0 ? part : el('strong', {}, part))),
@@ -223,6 +238,10 @@ async function play(showing: Showing): Promise<void> {
 
 async function showFigures(showing: Showing): Promise<void> {
   const { screen, value } = showing;
+  if (screen.decision !== undefined) {
+    if (await trialsOf(screen.decision).run(value!)) showing.status = 'loaded';
+    return;
+  }
   const [baseline, ...runs] = await Promise.all([
     screen.baseline && runFor(settingsOf(screen, screen.baseline), undefined),
     ...screen.figures.map((figure) => runFor(settingsOf(screen, figure, value), figure.code)),
@@ -237,12 +256,13 @@ async function showFigures(showing: Showing): Promise<void> {
 }
 
 function showOutcome(): void {
-  const { screen, status, choice } = shown!;
+  const { screen, status, choice, value } = shown!;
   const { result, isPlaying, isAttackOver } = figures[0]!;
   // Unlike `disabled`, this keeps the keyboard's focus.
   crashButton.ariaDisabled = String(isAttackOver);
   const question = SCREENS[SCREENS.indexOf(screen) - 1];
-  const verdict = result !== undefined && question !== undefined ? judgeGuess(question, Number(choice)) : undefined;
+  const guessed = result !== undefined && question !== undefined ? judgeGuess(question, Number(choice)) : undefined;
+  const verdict = screen.decision === undefined ? guessed : trialsOf(screen.decision).trials.verdict(value!);
   const activity = isPlaying ? 'playing' : 'ended';
   byId('tour').dataset.state = status === 'loaded' ? activity : status;
   setText(

@@ -1,29 +1,44 @@
 /** Keeps the playground's cluster between the page's calls. */
 import { LiveCluster, PLACES, type Round, type RoundInput } from '../../src/canvas/playground/cluster.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { codeOf, type CodeAuthor } from '../../src/canvas/playground/step-code.ts';
+import { pushingTo, standInFor } from '../../src/canvas/playground/stand-in.ts';
+import { ALL_STEPS, kindOf } from '../../src/course/content/steps.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded } from '../../src/runner/jobs/guard.ts';
+import type { RunFault } from '../../src/runner/jobs/job.ts';
 import { codeFolder, loadCode } from '../platform/load-code.ts';
 import { EndlessError } from '../platform/loop-limit.ts';
 import { NO_RESPONSE } from '../protocol.ts';
+import { chooseCode } from './choose-code.ts';
 
-const CODE = codeFolder('steps');
+let loaded: { readonly cluster: LiveCluster; readonly step: number; readonly code: string } | undefined;
 
-let loaded: { readonly cluster: LiveCluster; readonly step: number } | undefined;
-
-export async function loadPlayground(step: number): Promise<void> {
-  loaded = { step, cluster: new LiveCluster(await loadCode(CODE, ALL_STEPS[step - 1]!)) };
+export async function loadPlayground(number: number): Promise<CodeAuthor> {
+  const step = ALL_STEPS[number - 1]!;
+  // With a recording on offer, an unstarted step whose solution is withheld is reported instead of refused.
+  const { code, author, isRecorded } = chooseCode(step, 'steps', true);
+  loaded = undefined;
+  if (isRecorded === true) {
+    loaded = { step: number, code: codeFolder('steps'), cluster: new LiveCluster(standInFor(codeOf(step).features)) };
+    return 'stand-in';
+  }
+  const createNode = await loadCode(code, step);
+  loaded = {
+    step: number,
+    code,
+    cluster: new LiveCluster(kindOf(step).picksPeers ? pushingTo(createNode) : createNode),
+  };
+  return author as CodeAuthor;
 }
 
-export function playRound(input: RoundInput): Round {
+export function playRound(input: RoundInput): Round | { readonly fault: RunFault } {
   // The page has replaced a worker that did not respond, and the cluster is gone with it.
   if (loaded === undefined) throw new Error(NO_RESPONSE);
-  const { cluster, step } = loaded;
+  const { cluster, step, code } = loaded;
   try {
     return guarded({ nodes: PLACES.length, step }, () => cluster.play(input));
   } catch (error) {
     const isInNode = error instanceof NodeFault || error instanceof EndlessError;
-    const { sentence, place } = isInNode ? faultOf(error, cluster.simulation, CODE) : faultOutside(error, CODE);
-    throw new Error(place === undefined ? sentence : `${sentence} (${place})`, { cause: error });
+    return { fault: isInNode ? faultOf(error, cluster.simulation, code) : faultOutside(error, code) };
   }
 }

@@ -35,7 +35,7 @@ export async function updateSnapshots(root: string): Promise<Finding[]> {
 /** Where the picture lies that README.md and WORKSHOP.md show: written by `--update`. */
 export const PICTURE = 'test/golden/terminal.svg';
 
-/** Nearly the fullest ring that 80x24 has room for. It plays in six seconds, and then rests for four. */
+/** Nearly the fullest ring that 80x24 has room for. It opens on its tree for four seconds, and then plays in six. */
 const SHOWN = { step: 4, scenario: { seed: 1, nodes: 50, fanout: 2 }, speed: 1.4 };
 
 /** The terminal while it shows a run of the solutions: the same picture on every machine. */
@@ -43,7 +43,7 @@ async function drawPicture(root: string): Promise<string> {
   const step = STEPS.find(({ number }) => number === SHOWN.step)!;
   const { film, fault } = await record({ step: step.number, code: join(root, 'solutions'), scenario: { ...standardScenario(step), ...SHOWN.scenario }, trace: false });
   if (film === undefined || fault !== undefined) throw new Error(fault?.sentence ?? 'the run produced no frames');
-  return movingSvg(film, {}, { pace: 'steady', speed: SHOWN.speed });
+  return movingSvg(film, {}, { pace: 'steady', speed: SHOWN.speed }, { opensOnEnd: true });
 }
 
 /** Is the picture still what the program draws? With `update` it is made so. */

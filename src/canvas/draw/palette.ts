@@ -9,6 +9,7 @@ const ORANGE = '#e69f00';
 const BLUE = '#3a9ad9';
 /** Dark, so that the few nodes that a rumor missed stand out among the many that have cooled. */
 export const NAVY = '#0072b2';
+const CYAN = '#6fdcf0';
 export const GRAY = '#74869a';
 const VIOLET = '#b39dff';
 export const VERMILLION = '#d55e00';
@@ -17,4 +18,4 @@ export const GREEN = '#2fb58c';
 export const YELLOW = '#f0e442';
 
 /** The shade of each hue on the canvas's dark background. */
-export const COLORS: Readonly<Record<Hue, string>> = { orange: ORANGE, blue: BLUE, navy: NAVY, red: VERMILLION, pink: PINK, green: GREEN, violet: VIOLET, gray: MUTED, ink: INK };
+export const COLORS: Readonly<Record<Hue, string>> = { orange: ORANGE, blue: BLUE, navy: NAVY, cyan: CYAN, red: VERMILLION, pink: PINK, green: GREEN, violet: VIOLET, gray: MUTED, ink: INK };

@@ -5,8 +5,10 @@ import type { Across } from '../model/run-state.ts';
 import { placeOf, type MovingFlight } from './messages.ts';
 import { fromScreen, toScreen, viewOf, type Viewport } from './viewport.ts';
 
-/** A pointer that moved this far drags; one that moved less clicks. In pixels of the slide. */
-const DRAG = 12;
+/** A finger that has moved this far is scrolling or pinching. In pixels of the slide. */
+const SLIP = 12;
+/** A line must be this long. A shorter drag is a tap that slid. */
+const MIN_LINE = 48;
 const NODE_REACH = 26;
 const MESSAGE_REACH = 12;
 
@@ -30,22 +32,26 @@ export interface Pointed {
 /** Listens to clicks and drags on the network. */
 export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): void {
   /** By pointer ID, because two fingers may tap two nodes at once. */
-  const gestures = new Map<number, { readonly start: Point; line?: Across }>();
+  const gestures = new Map<number, { readonly start: Point; line?: Across; isShared?: boolean }>();
   const view = (): Viewport => viewOf(canvas.offsetWidth, canvas.offsetHeight, pointed.places().length);
   canvas.addEventListener('pointerdown', (event) => {
+    // On a Mac, Ctrl and a click open the context menu.
+    if (event.button !== 0 || event.ctrlKey) return;
     gestures.set(event.pointerId, { start: placeIn(canvas, event) });
+    if (gestures.size > 1) for (const gesture of gestures.values()) Object.assign(gesture, { isShared: true, line: undefined });
     canvas.setPointerCapture(event.pointerId);
   });
   canvas.addEventListener('pointermove', (event) => {
     const gesture = gestures.get(event.pointerId);
     if (gesture === undefined) return;
     const now = placeIn(canvas, event);
-    if (distance(now, gesture.start) < DRAG) return;
-    if (pointed.scrollsOnTouch && event.pointerType !== 'mouse') {
-      gestures.delete(event.pointerId);
-      return;
+    const length = distance(now, gesture.start);
+    if (length < SLIP) return;
+    if (gesture.isShared === true || (pointed.scrollsOnTouch && event.pointerType !== 'mouse')) {
+      gestures.clear();
+      return pointed.drag(undefined);
     }
-    if (!pointed.cuts) return;
+    if (!pointed.cuts || (length < MIN_LINE && gesture.line === undefined)) return;
     gesture.line = [fromScreen(view(), gesture.start), fromScreen(view(), now)];
     pointed.drag(gesture.line);
   });
@@ -54,7 +60,7 @@ export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): vo
     gestures.delete(event.pointerId);
     pointed.drag(undefined);
     if (gesture?.line !== undefined) pointed.cut(gesture.line);
-    else if (gesture !== undefined) click(view(), placeIn(canvas, event), pointed);
+    else if (gesture !== undefined) click(view(), gesture.start, pointed);
   });
   canvas.addEventListener('pointercancel', (event) => {
     gestures.delete(event.pointerId);

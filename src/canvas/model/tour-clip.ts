@@ -79,21 +79,33 @@ const FIGURES: Readonly<Record<string, (frame: Frame, recording: Recording) => n
   crashed: ({ crashed }) => crashed,
   messages: ({ total }) => total.sent + total.others,
   rate: ({ now }) => now.sent,
+  reached: ({ now }) => now.sent - now.duplicates,
   wasted: ({ total }) => total.duplicates,
   spent: ({ round }, recording) => newsAndRepairUpTo(round, recording),
   fanout: (_, { scenario }) => scenario.fanout,
 };
 
+/** A chart asks for every round whenever it is painted. A run is identified by its first frame. */
+const spentByRound = new WeakMap<Frame, number[]>();
+
 /** Leaves out probes, membership updates and replies, which a run sends with or without repair. */
 function newsAndRepairUpTo(last: number, recording: Recording): number {
-  const flights = Array.from({ length: last }, (_, index) => flightsIn(recording, index + 1)).flat();
-  return flights.filter((flight) => flight.depart >= 0 && (flight.value !== -1 || isSync(flight))).length;
+  const isCounted = (flight: Flight): boolean => flight.depart >= 0 && (flight.value !== -1 || isSync(flight));
+  const counts = spentByRound.get(recording.frames[0]!) ?? [0];
+  spentByRound.set(recording.frames[0]!, counts);
+  while (counts.length <= last)
+    counts.push(counts.at(-1)! + flightsIn(recording, counts.length).filter(isCounted).length);
+  return counts[last]!;
+}
+
+export function figureOf(name: string, frame: Frame, recording: Recording): number {
+  return FIGURES[name]!(frame, recording);
 }
 
 /** `{missed}` becomes a figure of the frame, and `{missed node}` adds its noun. */
 export function fillIn(text: string, frame: Frame, recording: Recording): string {
   return text.replaceAll(/\{(\w+)(?: (\w+))?\}/g, (_, name: string, noun?: string) => {
-    const figure = FIGURES[name]!(frame, recording);
+    const figure = figureOf(name, frame, recording);
     return noun === undefined ? String(figure) : counted(figure, noun);
   });
 }

@@ -46,6 +46,8 @@ export interface Screen {
   readonly figures: readonly Attributes[];
   /** The attributes of its `<gossip-playground>`, in which case it has no figures. */
   readonly playground: Attributes | undefined;
+  /** The decision that it shows in place of a figure. */
+  readonly decision: Decision | undefined;
   /** The attributes of the run that its chart draws faintly. */
   readonly baseline: Attributes | undefined;
   /** It plays from the end of one round to the end of another, or until all nodes have heard. */
@@ -60,11 +62,13 @@ export interface Screen {
   readonly guesses: readonly { readonly text: string; readonly isRight: boolean }[];
 }
 
-export function parseTour(markdown: string): Screen[] {
-  return markdown.split(/^## /m).slice(1).flatMap(parseChapter);
+/** `decisions` are those of the lessons, by step number. */
+export function parseTour(markdown: string, decisions: Readonly<Record<number, Decision>> = {}): Screen[] {
+  const chapters = markdown.split(/^## /m).slice(1);
+  return chapters.flatMap((chapter) => parseChapter(chapter, decisions));
 }
 
-function parseChapter(markdown: string): Screen[] {
+function parseChapter(markdown: string, decisions: Readonly<Record<number, Decision>>): Screen[] {
   const [heading = [], ...blocks] = markdown
     .trim()
     .split(/\n{2,}/)
@@ -87,19 +91,22 @@ function parseChapter(markdown: string): Screen[] {
     const previous = screens.at(-1);
     const continues = previous?.figures.at(-1) === figures.at(-1) && Number.isFinite(previous?.to);
     const number = Number(attributes.number ?? (previous?.number ?? 0) + 1);
+    const decision = 'decision' in attributes ? decisions[chapter.step] : undefined;
+    const hasFigure = playground === undefined && !('decision' in attributes);
     screens.push({
       chapter,
       name: previous === undefined ? id : `${id}-${number}`,
       number,
       attributes,
-      figures: playground === undefined ? figures.slice('compare' in attributes ? -2 : -1) : [],
+      figures: hasFigure ? figures.slice('compare' in attributes ? -2 : -1) : [],
       playground,
+      decision,
       baseline:
         'versus' in attributes ? { ...figures.at(-1), ...Object.fromEntries(pairsIn(attributes.versus)) } : undefined,
       from: Number(attributes.from ?? (continues ? previous?.to : 0)),
       to: attributes.to === 'all' ? 'all' : Number(attributes.to ?? Infinity),
       messages: pairsIn(attributes.messages).map(parseMessage),
-      options: pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
+      options: decision?.options ?? pairsIn(attributes.values).map(([value, label]) => ({ value, label })),
       text: lines.filter((line) => !/^[->] /.test(line)).join(' '),
       results: lines.filter((line) => line.startsWith('> ')).map((line) => line.slice(2)),
       guesses: lines.filter((line) => line.startsWith('- [')).map(parseGuess),

@@ -1,5 +1,5 @@
 /** The playground's cluster: a simulation without an end, which takes its faults and writes one round at a time. */
-import type { CreateNode, Effect, GossipEvent, Message, NodeId, Update } from '../../gossip/types.ts';
+import type { Belief, CreateNode, Effect, GossipEvent, Message, NodeId, Update } from '../../gossip/types.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { DEFAULT_KEY, DEFAULTS, type Fault, type Write } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
@@ -13,10 +13,11 @@ export const NODE_IDS: readonly NodeId[] = [...PLACES.keys()];
 /** As in the standard runs of steps 05 to 07. */
 const K = 3;
 /** With step 07's usual five, most writes just after a heal take more than ten rounds to reach every node. */
-export const REPAIR_EVERY = 2;
+const REPAIR_EVERY = 2;
 /** Several times the reference's busiest round. Wrong code would otherwise fill the memory. */
 const MAX_EVENTS_PER_ROUND = 200_000;
-const MAX_TRANSFERS = 500;
+/** Further messages are counted, but not drawn. */
+const MAX_TRANSFERS = { news: 600, repair: 200, checks: 150 };
 
 export interface Conditions {
   /** Nodes read it only when they start. */
@@ -30,6 +31,8 @@ export interface Conditions {
 export interface ClientWrite {
   readonly node: NodeId;
   readonly value: string;
+  /** The page made it, and not the visitor. */
+  readonly isScripted?: boolean;
 }
 
 export interface RoundInput extends Conditions {
@@ -42,20 +45,20 @@ export interface RoundInput extends Conditions {
 export interface NodeState {
   readonly update: Update | undefined;
   readonly isHot: boolean;
-  readonly isDown: boolean;
-  /** How many live nodes consider it dead. */
-  readonly deadTo: number;
+  /** By member. It is undefined for one that this node considers alive. */
+  readonly beliefs: readonly (Belief | undefined)[];
 }
 
 /** Spreading the written value, with the replies; anti-entropy; and probes with the membership updates they cause. */
 export type Purpose = 'news' | 'repair' | 'checks';
 
-/** A message to draw: one that carries the written value, or a node's routine ping. */
+/** A message to draw: one that carries the written value, one that changed a belief, or a ping that was lost. */
 export interface Transfer {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly purpose: Purpose;
   readonly value: string | undefined;
+  readonly told?: { readonly about: NodeId; readonly belief: Belief | undefined };
   outcome: 'news' | 'known' | 'lost';
 }
 
@@ -78,8 +81,10 @@ export class LiveCluster {
   readonly #createNode: CreateNode;
   #input!: RoundInput;
   #held: (Update | undefined)[] = [];
+  #beliefs: NodeState['beliefs'][] = [];
   #writes: AppliedWrite[] = [];
-  #transfers = new Map<Message, Transfer[]>();
+  #transfers: Transfer[] = [];
+  #inFlight = new Map<Message, Transfer[]>();
   #cost = { news: 0, repair: 0, checks: 0 };
   #events = 0;
 
@@ -94,7 +99,8 @@ export class LiveCluster {
     if (input.number === 1) this.#start();
     const simulation = this.simulation!;
     this.#writes = [];
-    this.#transfers = new Map();
+    this.#transfers = [];
+    this.#inFlight = new Map();
     this.#cost = { news: 0, repair: 0, checks: 0 };
     this.#events = 0;
     simulation.reschedule({
@@ -102,13 +108,18 @@ export class LiveCluster {
       faults: faultsOf(input, wasDown),
     });
     simulation.playRound();
-    const transfers = [...this.#transfers.values()].flat();
-    return { nodes: this.#readNodes(), writes: this.#writes, transfers, cost: this.#cost };
+    const nodes = simulation.nodes.map((node, id) => ({
+      update: this.#read(id),
+      isHot: node.isHot(DEFAULT_KEY) === true,
+      beliefs: this.#readBeliefs(id),
+    }));
+    return { nodes, writes: this.#writes, transfers: worthDrawing(this.#transfers), cost: this.#cost };
   }
 
   #start(): void {
     const { seed, fanout } = this.#input;
     this.#held = [];
+    this.#beliefs = [];
     this.simulation = undefined;
     const scenario = { ...DEFAULTS, nodes: PLACES.length, k: K, repairEvery: REPAIR_EVERY, seed, fanout, writes: [] };
     this.simulation = new Simulation(scenario, (setup) => {
@@ -128,8 +139,8 @@ export class LiveCluster {
 
   #observe(node: NodeId, event: GossipEvent | undefined, effects: readonly Effect[] | undefined): void {
     if (event === undefined) return this.#noteWrite(node);
-    if (event.type === 'message' && valueIn(event.message) !== undefined) this.#noteArrival(node, event.message);
-    else if (event.type === 'message') this.#settle(node, event.message, 'known');
+    if (event.type === 'message') this.#noteArrival(event.from, node, event.message);
+    else this.#readBeliefs(node);
     // The simulator rejects malformed effects after this call, with a better message.
     const sends = Array.isArray(effects) ? effects.filter((effect) => effect?.type === 'send' && effect.message) : [];
     this.#events += 1 + sends.length;
@@ -150,21 +161,28 @@ export class LiveCluster {
     const purpose = purposeOf(message);
     const value = valueIn(message);
     this.#cost[purpose]++;
-    const isDrawn = value !== undefined || (cause.type === 'round' && message.type === 'ping');
-    if (!isDrawn || this.#transfers.size >= MAX_TRANSFERS) return;
+    if (value === undefined && !(cause.type === 'round' && message.type === 'ping')) return;
+    // A message counts as lost until it arrives.
     const transfer: Transfer = { from, to, purpose, value, outcome: 'lost' };
-    this.#transfers.set(message, [...(this.#transfers.get(message) ?? []), transfer]);
+    this.#transfers.push(transfer);
+    this.#inFlight.set(message, [...(this.#inFlight.get(message) ?? []), transfer]);
   }
 
-  #noteArrival(node: NodeId, message: Message): void {
-    const before = this.#held[node];
-    this.#settle(node, message, isSameWrite(before, this.#read(node)) ? 'known' : 'news');
-  }
-
-  /** A message counts as lost until it arrives. */
-  #settle(node: NodeId, message: Message, outcome: Transfer['outcome']): void {
-    const transfer = this.#transfers.get(message)?.find(({ to }) => to === node);
-    if (transfer !== undefined) transfer.outcome = outcome;
+  #noteArrival(from: NodeId, to: NodeId, message: Message): void {
+    const [held, believed = []] = [this.#held[to], this.#beliefs[to]];
+    const isNews = !isSameWrite(held, this.#read(to));
+    const sent = this.#inFlight.get(message)?.find((transfer) => transfer.to === to);
+    if (sent !== undefined) sent.outcome = isNews ? 'news' : 'known';
+    // Step 09's messages are opaque, so only their effect shows what they carried.
+    if (isNews && sent?.value === undefined) {
+      const purpose = purposeOf(message) === 'repair' ? 'repair' : 'news';
+      this.#transfers.push({ from, to, purpose, value: this.#held[to]?.value, outcome: 'news' });
+    }
+    const beliefs = this.#readBeliefs(to);
+    const about = beliefs.findIndex((belief, member) => belief !== believed[member]);
+    if (about === -1) return;
+    const told = { about, belief: beliefs[about] };
+    this.#transfers.push({ from, to, purpose: 'checks', value: undefined, told, outcome: 'news' });
   }
 
   #read(node: NodeId): Update | undefined {
@@ -179,17 +197,24 @@ export class LiveCluster {
     return this.#held[node];
   }
 
-  #readNodes(): NodeState[] {
-    const { nodes } = this.simulation!;
-    const live = nodes.filter(({ id }) => !this.#input.down.includes(id));
-    const beliefs = live.map((node) => node.beliefs);
-    return nodes.map((node, id) => ({
-      update: this.#read(id),
-      isHot: node.isHot(DEFAULT_KEY) === true,
-      isDown: !live.includes(node),
-      deadTo: beliefs.filter((each) => each?.get(id) === 'dead').length,
-    }));
+  #readBeliefs(node: NodeId): NodeState['beliefs'] {
+    const { beliefs } = this.simulation!.nodes[node]!;
+    this.#beliefs[node] = NODE_IDS.map((member) => {
+      const belief = beliefs?.get(member);
+      return belief === 'dead' || belief === 'suspect' ? belief : undefined;
+    });
+    return this.#beliefs[node];
   }
+}
+
+/** Leaves out the pings that arrived. Messages that changed something come first, so that no limit drops them. */
+function worthDrawing(transfers: readonly Transfer[]): Transfer[] {
+  const notable = transfers
+    .filter(({ value, outcome }) => value !== undefined || outcome !== 'known')
+    .sort((a, b) => Number(b.outcome === 'news') - Number(a.outcome === 'news'));
+  return Object.entries(MAX_TRANSFERS).flatMap(([wanted, limit]) =>
+    notable.filter(({ purpose }) => purpose === wanted).slice(0, limit),
+  );
 }
 
 export function isSameWrite(a: Update | undefined, b: Update | undefined): boolean {
@@ -217,6 +242,8 @@ function valueIn({ updates }: Message): string | undefined {
 }
 
 function purposeOf(message: Message & { readonly key?: string }): Purpose {
+  // A protocol of step 09 sends JSON of its own design, and detects no failures.
+  if ('json' in message) return 'news';
   if (message.type === 'digest' || message.type === 'delta') return 'repair';
   return message.key === DEFAULT_KEY || valueIn(message) !== undefined ? 'news' : 'checks';
 }

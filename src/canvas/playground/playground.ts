@@ -1,50 +1,66 @@
 /** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
-import { isSameWrite, NODE_IDS, type Round, type RoundInput } from './cluster.ts';
-import { Observer, STALLED, type Observation } from './observations.ts';
-import { applyAction, INITIAL_STATE, restartsNodes, type Action, type PlaygroundState } from './state.ts';
+import { mistakenNodes, isEstranged } from './beliefs.ts';
+import { NODE_IDS, type ClientWrite, type Round, type RoundInput } from './cluster.ts';
+import { DARES, withDareMet, type Dare } from './dares.ts';
+import { followSpread, missedBy, rowOf, type Row, type Spread } from './spread.ts';
+import {
+  changesFor,
+  INITIAL_STATE,
+  NEW_NODES,
+  resolveTap,
+  type Action,
+  type Code,
+  type PlaygroundState,
+  type Progress,
+} from './state.ts';
 
 /** In each round, the messages fly, and the picture then rests. */
 export const FLIGHT_MS = 600;
 export const ROUND_MS = 800;
-export const CHART_ROUNDS = 36;
-/** A sentence stays for this many rounds, unless an action or a dare replaces it. */
-const READING_ROUNDS = 3;
-const AUTOPLAY_ROUNDS = 11;
+export const MAX_ROWS = 20;
 const MAX_SKIPPED_ROUNDS = 40;
-/** Replaces a sentence that is no longer true, if there is nothing else to say. */
-const GOES_ON: Observation = { id: 'goes on', text: 'The nodes keep gossiping.' };
+/** A spread that has missed no more than this many nodes is all but over. */
+const NEARLY_ALL = 6;
 
 export interface PlaygroundOptions {
   /** It may run the round elsewhere. If it fails, the error's message is shown. */
   readonly playRound: (input: RoundInput) => Round | Promise<Round>;
   readonly onChange: (state: PlaygroundState) => void;
+  readonly code: Code;
+  /** Those that the code cannot meet are left out. */
+  readonly dares?: readonly Dare[] | undefined;
+  /** The settings to start with, and to return to on a reset. */
+  readonly settings?: Partial<Pick<PlaygroundState, 'fanout' | 'hasRepair'>>;
   /** How many rumors start by themselves, one after another, until the first action. */
   readonly rumors?: number;
   readonly seed?: number;
 }
 
+/** The nodes between two restarts. It may be a round ahead of the state, whose messages are still flying. */
+interface Generation {
+  input: RoundInput;
+  nodes: Round['nodes'];
+  spread: Spread | undefined;
+}
+
 export class Playground {
-  state = INITIAL_STATE;
+  state: PlaygroundState;
   readonly #options: PlaygroundOptions;
-  #observer = new Observer();
-  /** It changes with each restart, which also tells a round of the previous nodes from a current one. */
-  #seed: number;
-  #round = 0;
+  #generation: Generation;
+  /** The previous nodes, until their last spread has been played to its end. */
+  #retiring: Generation | undefined;
   #flights = 0;
+  #rumors = 0;
   #isVisible = false;
   #isPlaying = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Shows the result of the round whose messages are flying. */
   #land: (() => void) | undefined;
-  #nodes: Round['nodes'] = [];
-  /** The observations that have been said since they became true, and the one on screen. */
-  #said = new Set<string>();
-  #shown: string | undefined;
-  #roundsToRead = 0;
 
   constructor(options: PlaygroundOptions) {
     this.#options = options;
-    this.#seed = options.seed ?? 1;
+    this.state = { ...INITIAL_STATE, ...this.#settingsFor(options.code), ...this.#offerFor(options.code) };
+    this.#generation = this.#newGeneration(options.seed ?? 1);
   }
 
   /** A hidden playground finishes its round, and starts no other. */
@@ -53,50 +69,87 @@ export class Playground {
     this.#resume();
   }
 
-  act(action: Action): void {
-    if (restartsNodes(action)) this.#restart();
-    // If a heal does not help, that is worth saying.
-    if (action.type === 'heal') this.#said.delete(STALLED);
-    const state = applyAction(this.state, action);
-    if (action.type !== 'pause') {
-      this.#shown = undefined;
-      this.#roundsToRead = READING_ROUNDS;
+  act(wanted: Action): void {
+    const action = resolveTap(this.state, wanted);
+    if (action.type === 'reset') {
+      const { code, dares, met, showsAll } = this.state;
+      this.#restart();
+      this.#update({ ...INITIAL_STATE, ...this.#settingsFor(code), code, dares, met, showsAll, isTouched: true });
+    } else {
+      // The visitor's first rumor should not have to race one that started by itself.
+      const isFirstRumor = action.type === 'tell' && !this.state.isTouched && this.state.spread?.isOver === false;
+      if (action.type === 'fanout' || isFirstRumor) this.#restart({ keepsResult: true });
+      if (isFirstRumor) this.state = { ...this.state, ...NEW_NODES };
+      const isTouched = this.state.isTouched || action.type !== 'pause';
+      this.#update({ ...changesFor(this.state, action), isTouched });
     }
-    this.#update(state);
     this.#resume();
   }
 
-  /** Starts other code, under the same conditions. */
-  reload(sentence: string): void {
-    const { fanout, isTouched } = this.state;
-    this.act({ type: 'fanout', value: fanout });
-    this.#update({ isTouched, sentence });
+  /** Continues where a visitor left off. */
+  restore(progress: Progress): void {
+    this.#update(progress);
+  }
+
+  /** For what is known only once the code has loaded. */
+  describeCode(code: Code): void {
+    this.#update({ code });
+  }
+
+  /** Starts other code under the same conditions, and repeats the last write. */
+  reload(code: Code): void {
+    const { lastWrite, fanout } = this.state;
+    this.#restart();
+    const restarted = lastWrite && changesFor(this.state, { type: 'fanout', value: fanout });
+    const keepsRepair = [code, this.state.code].every(({ features }) => features.includes('sync'));
+    const { hasRepair } = keepsRepair ? this.state : this.#settingsFor(code);
+    const tool = this.state.tool === 'look' ? 'tell' : this.state.tool;
+    this.#update({ ...NEW_NODES, ...restarted, ...this.#offerFor(code), hasRepair, tool, viewer: undefined, rows: [] });
+    this.#resume();
   }
 
   /** Plays rounds without showing their messages, until neither rumors nor repair have anything left to do. */
   async skip(maxRounds = MAX_SKIPPED_ROUNDS): Promise<void> {
-    const seed = this.#seed;
+    const generation = this.#generation;
     clearTimeout(this.#timer);
     this.#isPlaying = true;
     this.#land?.();
-    for (let round = 0; round < maxRounds && isUnsettled(this.#nodes, this.state); round++) {
+    for (let round = 0; round < maxRounds && isUnsettled(this.state); round++) {
       if (!(await this.#launch())) break;
       this.#land?.();
     }
-    if (seed !== this.#seed) return;
+    if (generation !== this.#generation) return;
     this.#isPlaying = false;
     this.#resume();
   }
 
-  #restart(): void {
+  #settingsFor({ features }: Code): Pick<PlaygroundState, 'fanout' | 'hasRepair'> {
+    const { fanout, hasRepair } = { ...INITIAL_STATE, ...this.#options.settings };
+    return { fanout, hasRepair: hasRepair && features.includes('sync') };
+  }
+
+  #offerFor(code: Code): Pick<PlaygroundState, 'code' | 'dares'> {
+    const { dares = [] } = this.#options;
+    return { code, dares: dares.filter((dare) => code.features.includes(DARES[dare].needs)) };
+  }
+
+  #newGeneration(seed: number): Generation {
+    return { input: { ...this.#inputFor([]), number: 0, seed }, nodes: NEW_NODES.nodes, spread: undefined };
+  }
+
+  #inputFor(writes: readonly ClientWrite[]): Omit<RoundInput, 'number' | 'seed'> {
+    const { fanout, loss, hasRepair, down, cut } = this.state;
+    return { fanout, loss, hasRepair, down, cut, writes };
+  }
+
+  #restart({ keepsResult = false } = {}): void {
+    const previous = this.#generation;
     clearTimeout(this.#timer);
     this.#isPlaying = false;
-    this.#nodes = [];
-    this.#land = undefined;
-    this.#seed++;
-    this.#round = 0;
-    this.#observer = new Observer();
-    this.#said.clear();
+    this.#land?.();
+    // While a slider is dragged, nodes are replaced before they have played a round.
+    if (previous.input.number > 0 || !keepsResult) this.#retiring = keepsResult ? previous : undefined;
+    this.#generation = this.#newGeneration(previous.input.seed + 1);
   }
 
   #resume(): void {
@@ -107,10 +160,10 @@ export class Playground {
   }
 
   async #play(): Promise<void> {
-    const { isPaused, hasFailed } = this.state;
-    this.#isPlaying = this.#isVisible && !isPaused && !hasFailed;
-    const seed = this.#seed;
-    if (!this.#isPlaying || !(await this.#launch()) || seed !== this.#seed) return;
+    const { isPaused, failure } = this.state;
+    this.#isPlaying = this.#isVisible && !isPaused && failure === undefined;
+    const generation = this.#generation;
+    if (!this.#isPlaying || !(await this.#launch()) || generation !== this.#generation) return;
     this.#timer = setTimeout(() => {
       this.#land?.();
       this.#timer = setTimeout(() => void this.#play(), ROUND_MS - FLIGHT_MS);
@@ -119,76 +172,101 @@ export class Playground {
 
   /** Plays a round and shows its messages. Returns false if it failed, or if the nodes have restarted since. */
   async #launch(): Promise<boolean> {
+    const generation = this.#generation;
+    const isCurrent = (): boolean => generation === this.#generation;
     this.#autoplay();
-    const { fanout, loss, hasRepair, down, cut, writes } = this.state;
-    const seed = this.#seed;
     try {
-      const input = { number: ++this.#round, seed, fanout, loss, hasRepair, down, cut, writes };
-      const round = await this.#options.playRound(input);
-      if (seed !== this.#seed) return false;
+      if (this.#retiring !== undefined) await this.#finishSpread(this.#retiring, isCurrent);
+      else if (waitingWrites(this.state).length > 0) await this.#finishSpread(generation, isCurrent);
+      if (!isCurrent()) return false;
+      this.#retiring = undefined;
+      const writes = waitingWrites(this.state);
+      const sent = this.state.writes.map((write) => (writes.includes(write) ? { ...write, isSent: true } : write));
+      this.state = { ...this.state, writes: sent };
+      const { round, row } = await this.#advance(generation, this.#inputFor(writes));
+      if (!isCurrent()) return false;
       this.#update({ flight: { id: ++this.#flights, transfers: round.transfers, hasLanded: false } });
-      this.#land = () => this.#showResult(round, input);
+      this.#land = () => this.#showResult(generation, row);
       return true;
     } catch (error) {
-      if (seed === this.#seed) this.#update({ hasFailed: true, flight: undefined, sentence: (error as Error).message });
+      if (isCurrent()) this.#update({ failure: (error as Error).message, flight: undefined });
       return false;
     }
   }
 
-  #autoplay(): void {
-    const count = this.#round / AUTOPLAY_ROUNDS;
-    if (this.state.isTouched || !Number.isInteger(count) || count >= (this.#options.rumors ?? 0)) return;
-    const { writes, lastWrite } = applyAction(this.state, { type: 'tell', node: (23 * count) % NODE_IDS.length });
-    this.state = { ...this.state, writes, lastWrite };
+  /** `row` is the result of the spread that this round has ended, if it has ended one. */
+  async #advance(generation: Generation, changes: Partial<RoundInput>): Promise<{ round: Round; row?: Row }> {
+    const input = { ...generation.input, ...changes, number: generation.input.number + 1 };
+    generation.input = input;
+    const round = await this.#options.playRound(input);
+    const { nodes: before, spread: previous } = generation;
+    const spread = followSpread(previous, {
+      input,
+      before,
+      round,
+      hasDecay: this.state.code.features.includes('decay'),
+    });
+    Object.assign(generation, { nodes: round.nodes, spread });
+    const hasResult = spread !== previous && spread!.isOver && spread!.rounds > 0;
+    return hasResult ? { round, row: rowOf(spread!) } : { round };
   }
 
-  #showResult(round: Round, input: RoundInput): void {
+  /**
+   * People move on once the picture is full, but the rumor goes on costing messages until it has cooled. Those rounds
+   * are played at once, so that every row has the whole cost.
+   */
+  async #finishSpread(generation: Generation, isCurrent: () => boolean): Promise<void> {
+    for (let count = 0; count < MAX_SKIPPED_ROUNDS && isCurrent(); count++) {
+      const { spread } = generation;
+      if (spread === undefined || spread.isOver || spread.missed > NEARLY_ALL) return;
+      const { row } = await this.#advance(generation, { writes: [] });
+      const shown = generation === this.#generation && { nodes: generation.nodes, spread: generation.spread };
+      if (row !== undefined) this.#update({ ...shown, rows: this.#rowsWith(row) });
+    }
+  }
+
+  #autoplay(): void {
+    const { isTouched, spread, writes } = this.state;
+    const isIdle = writes.length === 0 && spread?.isOver !== false;
+    if (isTouched || !isIdle || this.#rumors >= (this.#options.rumors ?? 0)) return;
+    const node = (23 * this.#rumors++) % NODE_IDS.length;
+    this.state = { ...this.state, ...changesFor(this.state, { type: 'tell', node, isScripted: true }), topic: 'tool' };
+  }
+
+  #showResult({ nodes, spread }: Generation, row: Row | undefined): void {
     this.#land = undefined;
-    this.#nodes = round.nodes;
-    const { flight, history, writes, isTouched } = this.state;
-    const observations = this.#observer.observe(round);
-    const sample = {
-      values: round.nodes.filter(({ isDown }) => !isDown).map(({ update }) => update?.value),
-      cost: round.cost,
-    };
+    const { flight, writes, rows } = this.state;
     this.#update({
-      values: round.nodes.map(({ update }) => update?.value),
-      falselyDead: this.#observer.falselyDead,
-      writes: writes.filter((write) => !input.writes.includes(write)),
+      nodes,
+      spread,
+      rows: row === undefined ? rows : this.#rowsWith(row),
+      writes: writes.filter(({ isSent }) => isSent !== true),
       flight: { ...flight!, hasLanded: true },
-      history: [...history, sample].slice(-CHART_ROUNDS),
-      ...(isTouched && this.#narrate(observations)),
     });
   }
 
-  #narrate(observations: readonly Observation[]): Partial<PlaygroundState> {
-    const dares = observations.filter(({ meets }) => meets !== undefined && !this.state.met.includes(meets));
-    const met = [...this.state.met, ...dares.map(({ meets }) => meets!)];
-    const current = observations.find(({ id }) => id === this.#shown);
-    this.#said = new Set(observations.map(({ id }) => id).filter((id) => this.#said.has(id)));
-    const interrupts = dares.length > 0 && current?.meets === undefined;
-    const hasResumed = this.#shown === STALLED && current === undefined;
-    if (--this.#roundsToRead > 0 && !interrupts && !hasResumed) return { met };
-    // The sentence about an action stays until there is news, but one that is no longer true gives way.
-    const fallback = this.#shown === undefined ? undefined : (current ?? observations[0] ?? GOES_ON);
-    const next = dares[0] ?? observations.find(({ id }) => !this.#said.has(id)) ?? fallback;
-    if (next === undefined) return { met };
-    this.#said.add(next.id);
-    this.#shown = next.id;
-    if (next.text !== this.state.sentence) this.#roundsToRead = READING_ROUNDS;
-    return { sentence: next.text, met };
+  /** Of the rumors that start by themselves, one is kept, for the visitor's first result to be compared with. */
+  #rowsWith(row: Row): readonly Row[] {
+    const { rows, isTouched } = this.state;
+    return !isTouched && rows.length > 0 ? rows : [...rows, row].slice(-MAX_ROWS);
   }
 
   #update(changes: Partial<PlaygroundState>): void {
-    this.state = { ...this.state, ...changes };
+    const next = { ...this.state, ...changes };
+    this.state = withDareMet({ ...next, wasEstranged: next.wasEstranged || isEstranged(next, 0.5) });
     this.#options.onChange(this.state);
   }
 }
 
-function isUnsettled(nodes: Round['nodes'], { writes, hasRepair, cut, loss }: PlaygroundState): boolean {
-  const live = nodes.filter(({ isDown }) => !isDown);
-  if (writes.length > 0 || live.some(({ isHot }) => isHot)) return true;
+function waitingWrites({ writes, down }: PlaygroundState): ClientWrite[] {
+  return writes.filter(({ node, isSent }) => isSent !== true && !down.includes(node));
+}
+
+function isUnsettled(state: PlaygroundState): boolean {
+  const { spread, hasRepair, cut, loss } = state;
+  if (waitingWrites(state).length > 0 || spread?.isOver === false) return true;
   if (!hasRepair || cut !== undefined) return false;
   // Under loss, false positives may never stop.
-  return live.some(({ update, deadTo }) => !isSameWrite(update, live[0]!.update) || (deadTo > 0 && loss === 0));
+  const hasMissed = spread !== undefined && missedBy(spread.contenders, state.nodes, state.down).length > 0;
+  return hasMissed || (mistakenNodes(state).length > 0 && loss === 0);
 }

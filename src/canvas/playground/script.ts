@@ -18,10 +18,11 @@ export function parseScript(script: string): Press[] {
   });
 }
 
+/** A scripted write earns no dare. */
 export async function perform(playground: Playground, presses: readonly Press[]): Promise<void> {
   for (const action of presses.flatMap(({ actions }) => actions)) {
     if (action === 'wait') await playground.skip();
-    else playground.act(action);
+    else playground.act(action.type === 'tell' ? { ...action, isScripted: true } : action);
   }
 }
 

@@ -2,10 +2,20 @@
  * The protocol that the playground runs where the solutions are withheld. It solves no step: it picks peers with
  * replacement, spreads a rumor for a fixed time, breaks ties by the value, and detects failures with heartbeats.
  */
-import type { Belief, CreateNode, Effect, GossipNode, Message, NodeId, NodeSetup, Update } from '../../gossip/types.ts';
+import type {
+  Belief,
+  CreateNode,
+  Effect,
+  GossipEvent,
+  GossipNode,
+  Message,
+  NodeId,
+  NodeSetup,
+  Update,
+} from '../../gossip/types.ts';
 import type { Feature } from '../../recording/recording.ts';
 
-const HOT_ROUNDS = 5;
+const HOT_ROUNDS = 4;
 /** A heartbeat takes about five rounds to reach every node, and a lossy network should cause false positives. */
 const SILENT_ROUNDS = 13;
 
@@ -18,7 +28,12 @@ export function standInFor(features: readonly Feature[]): CreateNode {
   return (setup) => createStandIn(setup, features);
 }
 
-function createStandIn(setup: NodeSetup, features: readonly Feature[]): GossipNode<Heartbeats> {
+/** Step 01 only picks peers, so the stand-in pushes to the ones that it has picked. */
+export function pushingTo(createPicker: CreateNode): CreateNode {
+  return (setup) => createStandIn(setup, [], createPicker(setup));
+}
+
+function createStandIn(setup: NodeSetup, features: readonly Feature[], picker?: GossipNode): GossipNode<Heartbeats> {
   const { id, members, random, fanout, repairEvery } = setup;
   const heartbeats = members.map(() => 0);
   const beliefs = new Map<NodeId, Belief>();
@@ -44,15 +59,19 @@ function createStandIn(setup: NodeSetup, features: readonly Feature[]): GossipNo
     return [1, 2].map(() => toAnyPeer({ type: 'ping', heartbeats: [...heartbeats] }));
   }
 
-  function startRound(): Effect<Heartbeats>[] {
+  function startRound(event: GossipEvent): Effect<Heartbeats>[] {
     // A node that was down catches up with the others' clock.
     round = Math.max(round, ...heartbeats) + 1;
     const effects = features.includes('probes') ? checkHeartbeats() : [];
     const updates = rumor === undefined ? [] : [rumor];
     if (features.includes('sync') && round % repairEvery === 0) effects.push(toAnyPeer({ type: 'digest', updates }));
+    const picked = picker?.handle(event);
     if (roundsLeft === 0) return effects;
     roundsLeft--;
-    return [...effects, ...Array.from({ length: fanout }, () => toAnyPeer({ type: 'push', updates }))];
+    const message = { type: 'push', updates };
+    const pushes =
+      picked?.map((call) => ({ ...call, message })) ?? Array.from({ length: fanout }, () => toAnyPeer(message));
+    return [...effects, ...pushes];
   }
 
   return {
@@ -62,7 +81,7 @@ function createStandIn(setup: NodeSetup, features: readonly Feature[]): GossipNo
     read: () => rumor,
     isHot: () => roundsLeft > 0,
     handle(event) {
-      if (event.type !== 'message') return startRound();
+      if (event.type !== 'message') return startRound(event);
       const { type, updates = [], heartbeats: heard = [] } = event.message;
       for (const [peer, latest] of heard.entries()) heartbeats[peer] = Math.max(heartbeats[peer]!, latest);
       updates.forEach(hear);

@@ -153,6 +153,12 @@ export class Trials {
   }
 }
 
+/** Explains the marks in a table of runs. */
+export function ruleOf({ goals }: Decision): string {
+  const needed = [...new Set(goals.map((goal) => goal.needed))].join(' and ');
+  return `Each mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+}
+
 export function describeRow({ goal, tally, average }: GoalRow): string {
   return `${goal.label}: ${tally}. Average: ${average}.`;
 }

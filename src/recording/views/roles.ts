@@ -6,7 +6,7 @@
 /** What a node, a message or a curve means. A number is a group of values. */
 export type Role = keyof typeof MARKERS | number;
 
-export type Hue = 'orange' | 'blue' | 'navy' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
+export type Hue = 'orange' | 'blue' | 'navy' | 'cyan' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
 export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross';
 
 export interface Marker {
@@ -61,10 +61,10 @@ const MARKERS = {
   sync: { hue: 'green', shape: 'square', ascii: '.', badge: '=' },
 } as const satisfies Record<string, Marker>;
 
-/** The second value is often the corrupt or conflicting one, so it must not be green. */
+/** The second value is often the corrupt or conflicting one, so it must not be green. Pink is for suspicion. */
 const VALUE_MARKERS: readonly Marker[] = [
   { hue: 'orange', shape: 'disc', ascii: 'a' },
-  { hue: 'pink', shape: 'diamond', ascii: 'b' },
+  { hue: 'cyan', shape: 'diamond', ascii: 'b' },
   { hue: 'violet', shape: 'triangle', ascii: 'c' },
   { hue: 'ink', shape: 'square', ascii: 'd' },
   { hue: 'violet', shape: 'disc', ascii: 'e' },

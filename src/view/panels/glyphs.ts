@@ -35,6 +35,7 @@ const STYLES: Readonly<Record<Hue, Style>> = {
   orange: 'infective',
   blue: 'removed',
   navy: 'removed',
+  cyan: 'removed',
   red: 'dead',
   pink: 'suspect',
   green: 'other',

@@ -17,8 +17,8 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { contextOf, rolesAfter } from '../../../src/recording/views/scene.ts';
 import { solutionWith } from '../recording/events/load-source.ts';
 
-const screens = parseTour(readText(ROOT, TOUR_FILE));
-const recorded = screens.filter(({ playground }) => playground === undefined);
+const screens = parseTour(readText(ROOT, TOUR_FILE), decisionsOf(ROOT));
+const recorded = screens.filter(({ figures }) => figures.length > 0);
 const named = (name: string) => screens.find((screen) => screen.name === name)!;
 
 function play(screen: Screen, value?: string) {
@@ -61,6 +61,12 @@ test('the cost of repair is compared with that of the news alone', () => {
   expect([withRepair, without]).toEqual(['1126', '192']);
 });
 
+test('the messages that brought news add up to the nodes that were told', () => {
+  const { film } = play(named('fast-2')).run;
+  const byRound = film!.frames.slice(0, 11).map((frame) => Number(fillIn('{reached}', frame, film!)));
+  expect(byRound.reduce((sum, count) => sum + count)).toBe(39);
+});
+
 test('crashing three nodes that have heard in every round does not stop the rumor', () => {
   const screen = named('rumor-6');
   const { run } = play(screen);
@@ -94,17 +100,6 @@ test('a decision pictures the median run that lost, or else one that won', () =>
   );
 });
 
-test.each([['slow-5', { node: 2, cause: 'spreading' }, { 'suspicion-timeout': '6500' }]])(
-  'screen %s names the cause that its control run confirms',
-  (name, death, remedy) => {
-    const screen = named(name);
-    const deathsWith = (change: object) =>
-      play({ ...screen, to: Infinity, figures: [{ ...screen.figures[0], ...change }] }).run.film!.falseDeaths;
-    expect(play(screen).run.film!.falseDeaths).toMatchObject([death]);
-    expect(deathsWith(remedy)).toEqual([]);
-  },
-);
-
 test('a guess is judged, unless it was skipped', () => {
   expect([2, 1, NaN].map((index) => judgeGuess(named('fast-3'), index)?.isRight)).toEqual([true, false, undefined]);
 });
@@ -118,7 +113,8 @@ test.each([
   [7, 'takeaways', 'takeaways'],
   [4, 'stop-5', 'stop-4'],
   [6, 'slow-6', 'slow-5'],
-  [6, 'slow-7', 'slow-7'],
+  [6, 'slow-7', 'slow-5'],
+  [5, 'crash-2', 'crash'],
   [8, '', undefined],
 ])('the link #%i?watch=%s of an earlier release opens %s', (step, name, screen) => {
   expect(findScreen(screens, step, name)?.name).toBe(screen);

@@ -83,9 +83,9 @@ test.each(PATHS)('path %s shows the lost likes after merge, the whole protocol a
   expect(text).not.toMatch(/\{[\w ]+: /);
 });
 
-test.each(PATHS)('the last picture of path %s is the playground', (path) => {
+test.each(PATHS)('the last picture of path %s is the playground, or the answer to the talk’s question', (path) => {
   const text = deckOf(path, texts).map((slide) => textOf(slide, path)).join('');
-  expect(text.match(/<gossip-\w+/g)!.at(-1)).toBe('<gossip-playground');
+  expect(text.match(/<gossip-\w+/g)!.at(-1)).toBe(path === 'talk' ? '<gossip-sim' : '<gossip-playground');
 });
 
 test('each break of the half day has a slide, and ten minutes are unplanned', () => {

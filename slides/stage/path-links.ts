@@ -1,0 +1,22 @@
+import { el } from '../../src/canvas/draw/controls.ts';
+import type { Path } from '../slides.ts';
+
+const NAMES: readonly (readonly [Path, string])[] = [
+  ['talk', '35-minute talk'],
+  ['90', '90 minutes'],
+  ['half', 'Half a day'],
+  ['day', 'Full day'],
+];
+
+/** Fills each `data-paths` element with links to the timetables. They keep the address's other parameters. */
+export function offerPaths(current: Path): void {
+  for (const place of document.querySelectorAll('[data-paths]')) {
+    const links = NAMES.map(([path, name]) => {
+      const query = new URLSearchParams(location.search);
+      query.set('path', path);
+      return el('a', { href: `?${query}`, 'aria-current': String(path === current) }, name);
+    });
+    place.setAttribute('aria-label', 'Timetables');
+    place.replaceChildren(...links);
+  }
+}
