@@ -91,6 +91,10 @@ test('a pinch does nothing, a tap may slide, two fingers tell two nodes, and the
   await page.reload();
   await expectText(page, '#demo .dares', 'Reach all 64 nodes');
   expect(await page.isVisible('#demo .cut')).toBe(true);
+  await page.evaluate(() => void (location.hash = '#7?watch=takeaways-3'));
+  await expectText(page, '#tour .stars', '★');
+  await page.goBack();
+  await page.locator(CANVAS).waitFor();
 });
 
 test("the editor's playground runs the open step's code, whether it fails its tests or loops", async () => {

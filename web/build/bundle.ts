@@ -33,8 +33,10 @@ const INTAKE_ADAPTERS: Readonly<Record<string, string>> = {
 
 const TOUR_ADAPTERS: Readonly<Record<string, string>> = {
   ...ADAPTERS,
-  'src/recording/events/event-recorder.ts': 'no-inspection.ts',
-  'src/recording/cards/card-log.ts': 'no-inspection.ts',
+  'src/recording/events/event-recorder.ts': 'not-in-tour.ts',
+  'src/recording/cards/card-log.ts': 'not-in-tour.ts',
+  'src/recording/events/requests.ts': 'not-in-tour.ts',
+  'src/sim/clients/clients.ts': 'not-in-tour.ts',
 };
 
 /** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */

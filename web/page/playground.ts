@@ -50,7 +50,7 @@ function start(open: Step): void {
     written[each.number - 1]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
   const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
   running = { open, key, caughtUp, files: currentFiles() };
-  setText(byId('playground-code'), 'Loading…');
+  setText(byId('playground-code'), playground?.state.isPaused === true ? 'Resume to load this code.' : 'Loading…');
   playground?.reload(codeOf(step));
   playground ??= mountPlayground(byId('playground-cluster'), {
     playRound,

@@ -22,6 +22,9 @@ function openRoute(): void {
     screen === undefined ? page !== '' && page !== WELCOME : showsWalkthrough === true,
   );
   showScreen(screen);
+  // The tour's last screen borrows it.
+  const { element } = playgroundFor({ id: 'home' });
+  if (screen === undefined && element.parentElement !== byId('demo')) byId('demo').replaceChildren(element);
   if (screen !== undefined) remember(PLACE_KEY, isLast(screen) ? '' : linkTo(screen));
   const place = String(recall(PLACE_KEY));
   const canContinue = place.startsWith('#');
@@ -45,6 +48,5 @@ document.documentElement.classList.toggle(
 addEventListener('hashchange', openRoute);
 byId('reload').onclick = () => location.reload();
 watchDownload();
-playgroundFor({ id: 'home' }, byId('demo'));
 setUpTour();
 openRoute();

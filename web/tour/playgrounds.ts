@@ -4,7 +4,8 @@ import { el } from '../../src/canvas/draw/controls.ts';
 import type { Attributes } from '../../src/canvas/model/tour.ts';
 import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
 import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
-import { ALL_DARES, type Control, type Dare } from '../../src/canvas/playground/dares.ts';
+import { ALL_DARES, type Control } from '../../src/canvas/playground/dares.ts';
+import type { Dare } from '../../src/canvas/playground/state.ts';
 import type { Playground } from '../../src/canvas/playground/playground.ts';
 import { standInFor } from '../../src/canvas/playground/stand-in.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
@@ -15,12 +16,13 @@ interface Opened {
   readonly playground: Playground;
 }
 
-const opened = new Map<Attributes, Opened>();
+const opened = new Map<string | undefined, Opened>();
 
-/** A reader who comes back to a screen finds its cluster as they left it. */
-export function playgroundFor(attributes: Attributes, element: HTMLElement = el('div')): Opened {
-  if (opened.has(attributes)) return opened.get(attributes)!;
+/** There is one for each ID, so a reader finds a cluster and its stars as they left them. */
+export function playgroundFor(attributes: Attributes): Opened {
   const { id, step = 7, controls, dares, rumors = Infinity } = attributes;
+  if (opened.has(id)) return opened.get(id)!;
+  const element = el('div');
   const { number, features = [] } = ALL_STEPS[Number(step) - 1]!;
   const cluster = new LiveCluster(solutions[number] ?? standInFor(features));
   const playground = mountPlayground(element, {
@@ -31,6 +33,6 @@ export function playgroundFor(attributes: Attributes, element: HTMLElement = el(
     rumors: Number(rumors),
     storage: { load: () => recall(`playground:${id}`), save: (progress) => remember(`playground:${id}`, progress) },
   });
-  opened.set(attributes, { element, playground });
+  opened.set(id, { element, playground });
   return { element, playground };
 }

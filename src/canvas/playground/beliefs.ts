@@ -32,8 +32,8 @@ export function mistakenNodes(state: PlaygroundState): NodeId[] {
 /** The members whose reputation the picture is about: the latest to crash, or else all working ones. */
 export function subjectsOf(state: PlaygroundState): readonly NodeId[] {
   if (state.topic === 'crash') return state.down.slice(-1);
-  const isAboutNews = state.topic === 'spread' || (state.topic === 'tool' && state.cut === undefined);
-  return isAboutNews ? [] : workingNodes(state);
+  const isAboutNews = state.topic === 'spread' || state.topic === 'tool';
+  return isAboutNews && state.lastCut === undefined ? [] : workingNodes(state);
 }
 
 /** By node, the gravest thing that it believes of a subject. */

@@ -5,19 +5,18 @@ import { believedBy, mistakenNodes } from './beliefs.ts';
 import { NODE_IDS } from './cluster.ts';
 import { defeatIn, diedWithHolders } from './outcome.ts';
 import type { Row } from './spread.ts';
-import { currentDare, type PlaygroundState } from './state.ts';
+import { currentDare, type Dare, type PlaygroundState } from './state.ts';
 
 export const CONTROLS = ['fanout', 'crash', 'look', 'cut', 'repair', 'loss'] as const;
 export type Control = (typeof CONTROLS)[number];
-
-export type Dare = 'lost' | 'fast' | 'died' | 'mistaken' | 'reunited' | 'lossy';
 
 interface Definition {
   readonly text: string;
   readonly hint: string;
   readonly needs: Feature;
   readonly controls: readonly Control[];
-  readonly isMet: (state: PlaygroundState) => boolean;
+  /** `result` is that of a spread which has just ended. */
+  readonly isMet: (state: PlaygroundState, result: Row | undefined) => boolean;
 }
 
 /** A fanout of 3 is too slow for this, and one of 7 costs too much. */
@@ -37,8 +36,8 @@ export const DARES: Readonly<Record<Dare, Definition>> = {
     hint: 'The fanout is how many others a node tells in each round.',
     needs: 'decay',
     controls: ['fanout'],
-    isMet: (state) =>
-      reachedAll(state, (row) => row.crashed === 0 && row.rounds <= FAST.rounds && row.messages <= FAST.messages),
+    isMet: (_, result) =>
+      reachedAll(result, (row) => row.crashed === 0 && row.rounds <= FAST.rounds && row.messages <= FAST.messages),
   },
   died: {
     text: 'Lose a piece of news by crashing nodes.',
@@ -67,16 +66,16 @@ export const DARES: Readonly<Record<Dare, Definition>> = {
     hint: 'What else makes up for a lost message?',
     needs: 'decay',
     controls: ['loss', 'fanout'],
-    isMet: (state) => reachedAll(state, (row) => row.loss >= 0.5 && !row.hasRepair),
+    isMet: (_, result) => reachedAll(result, (row) => row.loss >= 0.5 && !row.hasRepair),
   },
 };
 
 export const ALL_DARES = Object.keys(DARES) as readonly Dare[];
 
 /** Only the current dare can be met, so that no action earns two. */
-export function withDareMet(state: PlaygroundState): PlaygroundState {
+export function withDareMet(state: PlaygroundState, result?: Row): PlaygroundState {
   const dare = currentDare(state);
-  const isMet = dare !== undefined && state.isTouched && DARES[dare].isMet(state);
+  const isMet = dare !== undefined && state.isTouched && DARES[dare].isMet(state, result);
   return isMet ? { ...state, met: [...state.met, dare] } : state;
 }
 
@@ -98,8 +97,7 @@ export function revealedControls(state: PlaygroundState): Control[] {
   return usableControls(state).filter((control) => brought.includes(control));
 }
 
-/** Judges the latest result. It must have one write, because several would share the work. */
-function reachedAll({ rows }: PlaygroundState, isWithinRules: (row: Row) => boolean): boolean {
-  const row = rows.at(-1);
+/** A result must have one write, because several would share the work. */
+function reachedAll(row: Row | undefined, isWithinRules: (row: Row) => boolean): boolean {
   return row !== undefined && row.writes === 1 && row.missed === 0 && isWithinRules(row);
 }

@@ -1,7 +1,7 @@
 /** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
-import { mistakenNodes, isEstranged } from './beliefs.ts';
+import { isEstranged, mistakenNodes, sidesOf } from './beliefs.ts';
 import { NODE_IDS, type ClientWrite, type Round, type RoundInput } from './cluster.ts';
-import { DARES, withDareMet, type Dare } from './dares.ts';
+import { DARES, withDareMet } from './dares.ts';
 import { followSpread, missedBy, rowOf, type Row, type Spread } from './spread.ts';
 import {
   changesFor,
@@ -10,6 +10,7 @@ import {
   resolveTap,
   type Action,
   type Code,
+  type Dare,
   type PlaygroundState,
   type Progress,
 } from './state.ts';
@@ -17,7 +18,7 @@ import {
 /** In each round, the messages fly, and the picture then rests. */
 export const FLIGHT_MS = 600;
 export const ROUND_MS = 800;
-export const MAX_ROWS = 20;
+const MAX_ROWS = 20;
 const MAX_SKIPPED_ROUNDS = 40;
 /** A spread that has missed no more than this many nodes is all but over. */
 const NEARLY_ALL = 6;
@@ -51,6 +52,8 @@ export class Playground {
   #retiring: Generation | undefined;
   #flights = 0;
   #rumors = 0;
+  /** The result of a rumor that started by itself, for the visitor's first result to be compared with. */
+  #baseline: Row | undefined;
   #isVisible = false;
   #isPlaying = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -77,11 +80,13 @@ export class Playground {
       this.#update({ ...INITIAL_STATE, ...this.#settingsFor(code), code, dares, met, showsAll, isTouched: true });
     } else {
       // The visitor's first rumor should not have to race one that started by itself.
-      const isFirstRumor = action.type === 'tell' && !this.state.isTouched && this.state.spread?.isOver === false;
+      const isFirstRumor = action.type === 'tell' && this.#isAutoplaying;
       if (action.type === 'fanout' || isFirstRumor) this.#restart({ keepsResult: true });
       if (isFirstRumor) this.state = { ...this.state, ...NEW_NODES };
       const isTouched = this.state.isTouched || action.type !== 'pause';
-      this.#update({ ...changesFor(this.state, action), isTouched });
+      const hasBaseline = isTouched && !this.state.isTouched && this.state.rows.length === 0;
+      const rows = hasBaseline ? [this.#baseline ?? []].flat() : this.state.rows;
+      this.#update({ ...changesFor(this.state, action), isTouched, rows });
     }
     this.#resume();
   }
@@ -121,6 +126,12 @@ export class Playground {
     if (generation !== this.#generation) return;
     this.#isPlaying = false;
     this.#resume();
+  }
+
+  get #isAutoplaying(): boolean {
+    const { spread } = this.#generation;
+    const isSpreading = spread?.isScripted === true && !spread.isOver;
+    return this.#rumors > 0 && (isSpreading || this.state.writes.some(({ isScripted }) => isScripted === true));
   }
 
   #settingsFor({ features }: Code): Pick<PlaygroundState, 'fanout' | 'hasRepair'> {
@@ -221,7 +232,7 @@ export class Playground {
       if (spread === undefined || spread.isOver || spread.missed > NEARLY_ALL) return;
       const { row } = await this.#advance(generation, { writes: [] });
       const shown = generation === this.#generation && { nodes: generation.nodes, spread: generation.spread };
-      if (row !== undefined) this.#update({ ...shown, rows: this.#rowsWith(row) });
+      if (row !== undefined) this.#update({ ...shown }, row);
     }
   }
 
@@ -235,27 +246,27 @@ export class Playground {
 
   #showResult({ nodes, spread }: Generation, row: Row | undefined): void {
     this.#land = undefined;
-    const { flight, writes, rows } = this.state;
-    this.#update({
-      nodes,
-      spread,
-      rows: row === undefined ? rows : this.#rowsWith(row),
-      writes: writes.filter(({ isSent }) => isSent !== true),
-      flight: { ...flight!, hasLanded: true },
-    });
+    const { flight, writes } = this.state;
+    const unsent = writes.filter(({ isSent }) => isSent !== true);
+    this.#update({ nodes, spread, writes: unsent, flight: { ...flight!, hasLanded: true } }, row);
   }
 
-  /** Of the rumors that start by themselves, one is kept, for the visitor's first result to be compared with. */
-  #rowsWith(row: Row): readonly Row[] {
-    const { rows, isTouched } = this.state;
-    return !isTouched && rows.length > 0 ? rows : [...rows, row].slice(-MAX_ROWS);
-  }
-
-  #update(changes: Partial<PlaygroundState>): void {
-    const next = { ...this.state, ...changes };
-    this.state = withDareMet({ ...next, wasEstranged: next.wasEstranged || isEstranged(next, 0.5) });
+  /** `result` is that of a spread which has just ended. */
+  #update(changes: Partial<PlaygroundState>, result?: Row): void {
+    const next = withSides({ ...this.state, ...changes });
+    if (!next.isTouched) this.#baseline ??= result;
+    const rows = result !== undefined && next.isTouched ? [...next.rows, result].slice(-MAX_ROWS) : next.rows;
+    this.state = withDareMet({ ...next, rows }, result);
     this.#options.onChange(this.state);
   }
+}
+
+/** Notes that the sides of a cut have given each other up, and forgets a healed cut once they no longer do. */
+function withSides(state: PlaygroundState): PlaygroundState {
+  const hasMovedOn = state.cut === undefined && state.topic !== 'heal';
+  const isForgotten = hasMovedOn && sidesOf(state)?.every(({ givenUp }) => givenUp === 0) === true;
+  const wasEstranged = state.wasEstranged || isEstranged(state, 0.5);
+  return { ...state, wasEstranged, lastCut: isForgotten ? undefined : state.lastCut };
 }
 
 function waitingWrites({ writes, down }: PlaygroundState): ClientWrite[] {

@@ -1,7 +1,7 @@
 /** Reads a visitor's progress from storage, which anything may have written. */
-import { ALL_DARES, type Dare } from './dares.ts';
+import { ALL_DARES } from './dares.ts';
 import type { Row } from './spread.ts';
-import type { Progress } from './state.ts';
+import type { Dare, Progress } from './state.ts';
 
 const FIGURES: readonly (keyof Row)[] = [
   'fanout',

@@ -5,7 +5,7 @@ import { counted } from '../../recording/story/moment.ts';
 import { believedBy, believersOf, mistakenNodes, isEstranged, marksOf, sidesOf } from './beliefs.ts';
 import { defeatIn, diedWithHolders, survivorsOf, type Defeat } from './outcome.ts';
 import { holdersOf, missedBy } from './spread.ts';
-import { shownValues, workingNodes, type PlaygroundState, type Tool, type Topic } from './state.ts';
+import { currentDare, shownValues, workingNodes, type PlaygroundState, type Tool, type Topic } from './state.ts';
 
 const LIST = new Intl.ListFormat('en-GB');
 const INVITATIONS: Readonly<Record<Tool, string>> = {
@@ -57,7 +57,8 @@ function aboutSpread(state: PlaygroundState): string | undefined {
   if (spread.repaired > 0) return `${news} spreads as a rumor, and also through repair (green).`;
   if (isQuiet) return `No node is spreading ${news} anymore, but repair may still find those that lack it.`;
   if (state.code.ignoresFanout === true) return `${news} is spreading.`;
-  return `${news} spreads: a node that has heard it tells ${counted(spread.fanout, 'other')} in each round.`;
+  const peers = counted(spread.fanout, 'other');
+  return `${news} spreads: each node that has it tells ${peers} per round. That is the fanout.`;
 }
 
 function aboutSuccess(state: PlaygroundState, news: string): string {
@@ -126,7 +127,9 @@ function aboutCut(state: PlaygroundState): string {
 
 function aboutHealing(state: PlaygroundState): string {
   if (isEstranged(state, 0.5) && !state.hasRepair) {
-    return 'The network is whole, but the sides stay apart: a node does not talk to one that it thinks is down.';
+    const stalemate = 'The network is whole, but the sides stay apart: each ignores the nodes that it thinks are down.';
+    const isRiddle = currentDare(state) === 'reunited' || !state.code.features.includes('sync');
+    return isRiddle ? stalemate : `${stalemate} Only repair tries them again.`;
   }
   const news = aboutUnfinishedSpread(state);
   const mistake = describeMistake(state);
@@ -151,7 +154,7 @@ function aboutRepair(state: PlaygroundState): string {
   }
   if (state.wasEstranged && cut === undefined) {
     if (mistakenNodes(state).length === 0) return 'The sides are reunited: no working node is thought to be down.';
-    return 'Repair also contacts nodes that are thought to be down. Each one that hears this denies it.';
+    return 'Repair also contacts nodes that are thought to be down, and they answer that they are alive.';
   }
   return 'Repair is on: every other round, each node compares notes with a random one.';
 }

@@ -5,7 +5,7 @@ import { isSameWrite, type NodeState, type Round, type RoundInput } from './clus
 /** Without a change for this many rounds, repair is not going to find anything, and endless gossip is stuck. */
 const ROUNDS_TO_GIVE_UP = { repair: 6, gossip: 10 };
 
-/** The settings are the worst that applied during the spread. */
+/** The faults are the worst that applied while some node still lacked the news. */
 export interface Row {
   readonly fanout: number;
   readonly loss: number;
@@ -29,6 +29,8 @@ export interface Spread extends Row {
   readonly isScripted: boolean;
   /** The writes that no client has knowingly replaced. If there are several, they conflict. */
   readonly contenders: readonly Update[];
+  /** Those that were written during this spread. */
+  readonly ownWrites: readonly Update[];
   /** Each way in which a node has given up one contender for another. */
   readonly switches: readonly (readonly [from: Update, to: Update])[];
   readonly repairedNodes: readonly NodeId[];
@@ -71,21 +73,27 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
   const repairs = round.transfers.filter(({ purpose, outcome }) => purpose === 'repair' && outcome === 'news');
   const repairedNodes = [...new Set([...spread.repairedNodes, ...repairs.map(({ to }) => to)])];
   const lastWrite = round.writes.at(-1);
-  const next: Spread = {
-    ...spread,
+  const ownWrites = [...spread.ownWrites, ...stored.map(({ update }) => update)];
+  const news = ownWrites.length === 0 ? contenders : contenders.filter((each) => ownWrites.includes(each));
+  const faults = (isChanged || spread.missed > 0) && {
     loss: Math.max(spread.loss, input.loss),
-    hasRepair: spread.hasRepair || input.hasRepair,
     wasCut: spread.wasCut || input.cut !== undefined,
     crashed: Math.max(spread.crashed, input.down.length),
-    writes: spread.writes + stored.length,
+  };
+  const next: Spread = {
+    ...spread,
+    ...faults,
+    hasRepair: spread.hasRepair || input.hasRepair,
+    writes: ownWrites.length,
     rounds: isChanged ? age : spread.rounds,
     messages: spread.messages + round.cost.news + round.cost.repair,
-    missed: missedBy(contenders, round.nodes, input.down).length,
+    missed: missedBy(news, round.nodes, input.down).length,
     repaired: repairedNodes.length,
     isScripted: spread.isScripted || input.writes.some(({ isScripted }) => isScripted === true),
     ignored: lastWrite === undefined ? spread.ignored : lastWrite.isStored ? undefined : lastWrite.update.value,
     age,
     contenders,
+    ownWrites,
     switches,
     repairedNodes,
   };
@@ -116,7 +124,7 @@ function begin(previous: Spread | undefined, { input, before }: Observed): Sprea
   const contenders = previous?.contenders.filter((each) => holdersOf(each, before, []).length > 0) ?? [];
   const settings = { fanout: input.fanout, loss: 0, hasRepair: false, wasCut: false, crashed: 0 };
   const figures = { writes: 0, rounds: 0, messages: 0, missed: 0, repaired: 0, age: 0 };
-  const story = { contenders, switches: [], repairedNodes: [], ignored: undefined };
+  const story = { contenders, ownWrites: [], switches: [], repairedNodes: [], ignored: undefined };
   return { ...settings, ...figures, ...story, isOver: false, isScripted: false };
 }
 

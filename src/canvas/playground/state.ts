@@ -4,7 +4,6 @@ import type { Feature } from '../../recording/recording.ts';
 import { sides } from '../model/place.ts';
 import type { Across } from '../model/run-state.ts';
 import { NODE_IDS, PLACES, type ClientWrite, type Conditions, type NodeState, type Round } from './cluster.ts';
-import type { Dare } from './dares.ts';
 import type { Row, Spread } from './spread.ts';
 
 export const VALUES = ['pizza', 'sushi', 'tacos'] as const;
@@ -14,6 +13,8 @@ export const DOWN_THE_MIDDLE: Across = [
   { x: 0.04, y: -1 },
   { x: -0.04, y: 1 },
 ];
+
+export type Dare = 'lost' | 'fast' | 'died' | 'mistaken' | 'reunited' | 'lossy';
 
 /** What a tap on a node does. */
 export type Tool = 'tell' | 'crash' | 'look';
@@ -63,7 +64,7 @@ export interface PlaygroundState extends Conditions, Progress {
     | undefined;
   /** The current spread, or else the last one. */
   readonly spread: Spread | undefined;
-  /** The latest cut, which outlasts its healing in what the nodes believe. */
+  /** The latest cut, for as long as its sides doubt each other. */
   readonly lastCut: Across | undefined;
   /** Since that cut, each side has at some time given up most of the other. */
   readonly wasEstranged: boolean;

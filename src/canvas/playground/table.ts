@@ -9,10 +9,10 @@ export interface Table {
   readonly rows: readonly { readonly cells: readonly string[]; readonly isRunning: boolean }[];
 }
 
-/** It is empty until the visitor has done something. */
+/** A rumor that starts by itself gets no row while it runs. */
 export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Table {
-  const running = spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
-  const all = isTouched ? [...(running ? [running] : []), ...rows.toReversed()] : [];
+  const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
+  const all = [...(running ? [running] : []), ...rows.toReversed()];
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
     ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
     ['Rounds', true, (row) => String(row.rounds)],
@@ -30,7 +30,7 @@ export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Tab
 
 function circumstancesOf({ writes, loss, wasCut, crashed }: Row): string {
   const circumstances = [
-    writes === 0 && 'old news',
+    writes === 0 && 'an earlier rumor',
     writes > 1 && `${writes} rumors`,
     loss > 0 && `${percent(loss)} loss`,
     wasCut && 'a cut',

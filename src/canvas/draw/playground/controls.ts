@@ -49,6 +49,8 @@ export class Controls {
       const hadFocus = this.#showAll.matches(':focus-visible');
       act({ type: 'show all' });
       if (hadFocus) this.#tools.tell.focus();
+      // On a phone, they begin below the window's edge.
+      this.element.closest('.playground')!.scrollIntoView({ block: 'nearest' });
     };
     this.#showAll = button('Show all controls', showAll, 'quiet');
     const { cut, repair, fanout, loss } = this.#parts;

@@ -24,7 +24,11 @@ export function mountPlayground(parent: HTMLElement, options: MountOptions): Pla
     onChange(state) {
       view.show(state);
       const progress = JSON.stringify(progressOf(state));
-      if (state.isTouched && progress !== saved) storage?.save(progressOf(state));
+      if (state.isTouched && progress !== saved && storage !== undefined) {
+        // Another tab may have earned stars since.
+        const met = [...new Set([...parseProgress(storage.load()).met, ...state.met])];
+        storage.save({ ...progressOf(state), met });
+      }
       saved = progress;
     },
   });

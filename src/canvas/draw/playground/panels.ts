@@ -68,7 +68,8 @@ export function showResults(table: HTMLElement, state: PlaygroundState): void {
     const body = rows.map(({ cells, isRunning }) =>
       el('tr', isRunning ? { class: 'running' } : {}, ...cells.map((cell, i) => el('td', column(i), cell))),
     );
-    return [el('thead', {}, head), el('tbody', {}, ...body)];
+    const caption = el('caption', {}, 'Messages include replies, until the gossip stops.');
+    return [caption, el('thead', {}, head), el('tbody', {}, ...body)];
   });
 }
 

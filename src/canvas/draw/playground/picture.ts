@@ -4,7 +4,7 @@ import type { Role } from '../../../recording/views/roles.ts';
 import { lookOf, type Look } from '../looks.ts';
 import { paintLines, paintMessages, reachOf, type DrawnMessage } from '../messages.ts';
 import { paintChoice, paintCut } from '../network.ts';
-import { GROUND } from '../palette.ts';
+import { GROUND, MUTED } from '../palette.ts';
 import { paintShape } from '../shapes.ts';
 import { toScreen, viewOf, type Viewport } from '../viewport.ts';
 import { sides } from '../../model/place.ts';
@@ -75,6 +75,7 @@ export function paintCluster(
     if (progress < 1) paintMessages(context, { ...view, radius: 0.6 * view.radius }, PLACES, messages);
     const cut = dragged ?? state.cut;
     if (cut !== undefined) paintCut(context, view, extended(cut));
+    else if (state.lastCut !== undefined) paintHealedCut(context, view, extended(state.lastCut));
     paintNodes(context, view, state);
   } else {
     paintBeliefs(context, view, state, state.viewer);
@@ -98,12 +99,22 @@ function paintNodes(context: CanvasRenderingContext2D, view: Viewport, state: Pl
   for (const { node } of state.writes) if (!state.down.includes(node)) paintChoice(context, view, PLACES[node]!);
 }
 
+/** As in the tour, a thin line shows where the cut was. */
+function paintHealedCut(context: CanvasRenderingContext2D, view: Viewport, line: Across): void {
+  const [from, to] = line.map((end) => toScreen(view, end));
+  context.strokeStyle = MUTED;
+  context.lineWidth = 1;
+  context.setLineDash([3, 6]);
+  context.stroke(new Path2D(`M ${from!.x} ${from!.y} L ${to!.x} ${to!.y}`));
+  context.setLineDash([]);
+}
+
 /** On the shoulder of the node that holds the belief. */
 function paintBadge(context: CanvasRenderingContext2D, belief: Belief, x: number, y: number, radius: number): void {
   const look = lookOf({ label: '', role: BELIEF_ROLES[belief] });
   const center = [x + 0.7 * radius, y - 0.7 * radius] as const;
-  paintShape(context, { ...look, color: GROUND }, ...center, 0.8 * radius);
-  paintShape(context, look, ...center, 0.6 * radius);
+  paintShape(context, { ...look, color: GROUND }, ...center, 0.68 * radius);
+  paintShape(context, look, ...center, 0.5 * radius);
 }
 
 /**
@@ -135,7 +146,7 @@ function paintBeliefs(context: CanvasRenderingContext2D, view: Viewport, state: 
 function messagesOf(state: PlaygroundState, progress: number): DrawnMessage[] {
   const { flight, cut, down } = state;
   const side = new Set(cut && sides(PLACES, ...cut)![0]);
-  const subjects = new Set(subjectsOf(state));
+  const subjects = new Set(state.topic === 'spread' ? [] : subjectsOf(state));
   const shown = flight?.transfers.filter(
     ({ purpose, told, to }) => purpose !== 'checks' || subjects.has(told?.about ?? to),
   );

@@ -94,7 +94,7 @@ test('healing a cut reunites the sides only with repair', async () => {
   await play('cut', 20);
   expect(await play('heal', 20)).toMatch(/^The network is whole, but the sides stay apart[^\n]*$/);
   await play('repair=on', 14);
-  expect(mistakenNodes(playground.state)).toEqual([]);
+  expect([mistakenNodes(playground.state), playground.state.lastCut]).toEqual([[], undefined]);
 });
 
 test('a row has the whole cost, even if the visitor moves on as soon as all nodes have heard', async () => {
@@ -117,6 +117,20 @@ test('a write on a node that crashed at once spreads when the node is revived', 
   expect(await play('revive=9', 2)).toContain('“pizza” spreads');
 });
 
+test('a row does not name a fault that began after every node had heard', async () => {
+  const { playground, play } = open();
+  await play('fanout=6', 4);
+  await play('loss=0.5', 10);
+  expect(playground.state.rows).toMatchObject([{ loss: 0, missed: 0 }]);
+});
+
+test('the row of a write that loses to earlier news says that it reached nobody', async () => {
+  const { playground, play } = open(solutionWith(4), { settings: { fanout: 6 } });
+  await play('crash=3 tell=20', 10);
+  await play('revive=3 tell=3', 10);
+  expect(playground.state.rows.map(({ missed }) => missed)).toEqual([0, 63]);
+});
+
 test('Pause stops the rounds, but not the actions', async () => {
   const { playground, play, rounds } = open();
   await play([{ type: 'pause', isOn: true }, tap(3)], 5);
@@ -134,8 +148,9 @@ test('a script earns no dare', async () => {
 test("rumors start by themselves until the visitor's first, which has the cluster to itself", async () => {
   const { playground, play, values } = open(reference, { rumors: Infinity, dares: ALL_DARES });
   expect(await play('', 28)).toBe('Tap a node to tell it some news.');
-  expect([playground.state.rows.length, playground.state.spread!.isOver]).toEqual([1, false]);
-  await play([tap(1)], 1);
+  expect([playground.state.rows.length, playground.state.spread!.isOver]).toEqual([0, false]);
+  await play([{ type: 'show all' }, tap(1)], 1);
+  expect(playground.state.rows).toHaveLength(1);
   expect(values().size).toBe(2);
   expect(playground.state.spread!.contenders).toHaveLength(1);
 });

@@ -80,7 +80,7 @@ const rowWith = (changes: Partial<Spread>) => rowOf(spreadWith(changes));
 
 test('the table has the latest spread first, and only the columns that say something', () => {
   const rows = [rowWith({ missed: 2 }), rowWith({ fanout: 6, rounds: 4, messages: 1140 })];
-  expect(tableOf(stateWith({ rows, isTouched: false })).rows).toEqual([]);
+  expect(tableOf(stateWith({ spread: spreadWith({ isOver: false }), isTouched: false })).rows).toEqual([]);
   expect(tableOf(stateWith({ rows })).rows.map(({ cells }) => cells)).toEqual([
     ['6', '4', '1,140', '0'],
     ['2', '6', '700', '2'],
@@ -106,12 +106,13 @@ test.each([
   ['lossy', { loss: 0.4 }, false],
   ['lossy', { loss: 0.5, hasRepair: true }, false],
 ] as const)('the dare "%s" with the result %j is met: %s', (dare, row, isMet) => {
-  expect(withDareMet(stateWith({ dares: [dare], rows: [rowWith(row)] })).met).toEqual(isMet ? [dare] : []);
+  expect(withDareMet(stateWith({ dares: [dare] }), rowWith(row)).met).toEqual(isMet ? [dare] : []);
 });
 
 test('each dare brings its controls, and only the current one can be met', () => {
   const first = stateWith({ dares: ALL_DARES, rows: [rowWith({ rounds: 4 })] });
-  expect([revealedControls(first), withDareMet(first).met]).toEqual([[], []]);
+  expect([revealedControls(first), withDareMet(first, first.rows[0]).met]).toEqual([[], []]);
+  expect(withDareMet({ ...first, skipped: ['lost'] }).met).toEqual([]);
   expect(revealedControls({ ...first, met: ['lost'], skipped: ['fast'] })).toEqual(['fanout', 'crash']);
   expect(revealedControls({ ...first, showsAll: true })).toHaveLength(6);
   expect(revealedControls({ ...first, showsAll: true, code: { features: [] } })).toEqual([

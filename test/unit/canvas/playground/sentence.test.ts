@@ -112,7 +112,9 @@ test('a cut is told from its first moment to the reunion, and never by an earlie
   expect(say(split)).toBe(`The network is cut into ${top} and ${64 - top} nodes. No message can cross.`);
   expect(say({ ...split, nodes: estranged })).toContain('Each side thinks that the other is down');
   expect(say({ ...healed, nodes: estranged, topic: 'heal' })).toContain('the sides stay apart');
-  expect(say({ ...healed, nodes: estranged, topic: 'repair', hasRepair: true })).toContain('denies it');
+  expect(say({ ...healed, nodes: estranged, topic: 'repair', hasRepair: true })).toContain(
+    'answer that they are alive',
+  );
   expect(say({ ...healed, topic: 'repair', hasRepair: true })).toContain('reunited');
 });
 

@@ -25,7 +25,7 @@ export function nodesWith(
 export function spreadWith(changes: Partial<Spread>): Spread {
   const settings = { fanout: 2, loss: 0, hasRepair: false, wasCut: false, crashed: 0, writes: 1 };
   const figures = { rounds: 6, messages: 700, missed: 0, repaired: 0, age: 9 };
-  const story = { contenders: [], switches: [], repairedNodes: [], ignored: undefined };
+  const story = { contenders: [], ownWrites: [], switches: [], repairedNodes: [], ignored: undefined };
   return { ...settings, ...figures, ...story, isOver: true, isScripted: false, ...changes };
 }
 
