@@ -50,7 +50,6 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
   void buildFailure?.then((reason) => {
     if (isOpen) describeBuild(reason).forEach(print);
   });
-  print(keysLine(KEYS));
   void deckUrl.then((url) => {
     if (url !== undefined) print(`Open the slides: ${url}  (press S there for your notes)`);
     else if (hasKeys) addressesOf(room).forEach(print);
@@ -63,7 +62,7 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
     printed = new Set(now);
   };
   const timer = setInterval(printChanges, REFRESH_MS);
-  await untilQuit((key) => {
+  const quit = untilQuit((key) => {
     if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
     if (Object.hasOwn(PRESSES, key) && projector.view().act !== undefined) projector.press(PRESSES[key]!);
     else if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
@@ -71,6 +70,9 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
     if (key === 'h') projector.toggleName();
     printChanges();
   });
+  // Only now does a signal end the class, instead of killing the process.
+  print(keysLine(KEYS));
+  await quit;
   isOpen = false;
   clearInterval(timer);
   const { text, file } = room.summarize();
