@@ -61,6 +61,16 @@ test('the tour plays the recordings of withheld steps, and its playground a stan
   await expectText(page, '#guide .waiting .primary', 'Go to step 1');
 });
 
+test("the editor's playground says that a stand-in runs in place of an unstarted, withheld step", async () => {
+  const page = await openWith({});
+  await page.goto(`${url}#5`);
+  await expectText(page, '#filename', '05-failure');
+  await page.click('[data-panel=playground]');
+  await expectText(page, '#playground-code', 'A simpler protocol, until you start step 05');
+  await page.click('#playground .cluster canvas');
+  await expectText(page, '#playground .narration', 'spreads');
+});
+
 test('a correction of one operator reaches a begun step, and can be undone', async () => {
   const withBug = (code: string): string => code.replace(/^( +if \(.*)===/m, '$1!==');
   const starter = starterOf(solution(5), 5);

@@ -68,12 +68,14 @@ const screens = Number((await expectText('#tour-count', '1 of ')).split(' ').at(
 await run('matchMedia = () => ({ matches: true })');
 for (let number = 1; number <= screens; number++) {
   await expectText('#tour[data-state=ended] #tour-count', `${number} of `);
-  // The first press makes an attack, or meets a dare, that the reader has skipped.
+  // The first press shows the attack, the race or the decision that the reader has skipped.
   const isAttack = await run('return document.querySelector("#tour-guesses").textContent.includes("Crash")');
-  const isDare = await run('return document.querySelectorAll("#tour .dares li").length === 1');
-  if (isAttack || isDare) await click('#tour-next');
+  const isRace = await run('return document.querySelector("#tour-text").textContent.includes("its price")');
+  const isDecision = await run('return document.querySelector("#tour .decision") !== null');
+  if (isAttack || isRace || isDecision) await click('#tour-next');
   if (isAttack) await expectText('#tour[data-state=ended] #tour-outcome', 'still reached');
-  if (isDare) await expectText('#tour .dares .met', 'Dare');
+  if (isRace) await expectText('#tour .narration', 'is lost');
+  if (isDecision) await expectText('#tour-verdict', 'This meets the goals');
   if (number < screens) await click('#tour-next');
 }
 assert.equal(await run('return document.body.dataset.errors'), '');
