@@ -1,4 +1,4 @@
-import { mkdtempSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
@@ -9,12 +9,11 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, choose, contentsOf, launch, withoutLanguageService } from './support.ts';
+import { buildInto, choose, contentsOf, launch, seedStorage, withoutLanguageService } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
 const built = await buildInto(folder, { releasedThrough: 2 });
 const url = withoutLanguageService(built);
-writeFileSync(new URL('blank.html', url), '<!doctype html>');
 const browser = await launch();
 afterAll(async () => {
   await browser.close();
@@ -29,13 +28,7 @@ async function openWith(stored: Record<string, unknown>): Promise<Page> {
   const context = await browser.newContext({ reducedMotion: 'reduce' });
   onTestFinished(() => context.close());
   const page = await context.newPage();
-  // Chromium sometimes loses a file's storage on a reload if an init script reads it. Files share their storage.
-  await page.goto(new URL('blank.html', url).href);
-  await page.evaluate((items) => {
-    for (const [key, value] of Object.entries(items)) {
-      localStorage[`rumor-has-it:${key}`] = JSON.stringify({ version: 1, value });
-    }
-  }, stored);
+  await seedStorage(page, url, stored);
   await page.goto(`${url}#1`);
   return page;
 }

@@ -5,7 +5,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { launch, replaceCode } from './support.ts';
+import { launch, replaceCode, seedStorage } from './support.ts';
 
 const browser = await launch();
 afterAll(() => browser.close());
@@ -19,11 +19,8 @@ async function open(
 ): Promise<Page> {
   const page = await browser.newPage(options);
   onTestFinished(() => page.close());
-  const items = sources.map((source, index) => [
-    `rumor-has-it:steps/${fileOf(ALL_STEPS[index]!)}`,
-    JSON.stringify({ version: 1, value: { source } }),
-  ]);
-  await page.addInitScript((all) => void Object.assign(localStorage, all), Object.fromEntries(items));
+  const work = sources.map((source, index) => [`steps/${fileOf(ALL_STEPS[index]!)}`, { source }]);
+  await seedStorage(page, inject('lightPage'), Object.fromEntries(work));
   await page.goto(inject('lightPage') + hash);
   return page;
 }

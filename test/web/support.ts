@@ -41,6 +41,21 @@ export function withoutLanguageService(page: string): string {
   return copy.href;
 }
 
+/**
+ * Fills the storage that all files share, before the page at `url` is opened. With an init script that uses
+ * `localStorage`, Chromium sometimes loses a file's storage on a reload.
+ */
+export async function seedStorage(page: Page, url: string, stored: Record<string, unknown>): Promise<void> {
+  const blank = new URL('blank.html', url);
+  writeFileSync(blank, '', { flag: 'a' });
+  await page.goto(blank.href);
+  await page.evaluate((items) => {
+    for (const [key, value] of Object.entries(items)) {
+      localStorage[`rumor-has-it:${key}`] = JSON.stringify({ version: 1, value });
+    }
+  }, stored);
+}
+
 /** Clicks an item of one of the header's menus, such as `#catch-up`, or a step's link. */
 export async function choose(page: Page, item: string): Promise<void> {
   if (!(await page.isVisible(item))) {

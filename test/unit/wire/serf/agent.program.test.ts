@@ -3,7 +3,7 @@ import { execFile, spawn, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test } from 'vitest';
@@ -16,12 +16,16 @@ import { ROOT, rumorHere } from '../../support/cli.ts';
 const HAS_SERF = process.env.REQUIRE_SERF !== undefined || spawnSync('serf', ['version']).error === undefined;
 const EVENTUALLY = { interval: 250 };
 
-async function freePort() {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
+/** Below the range from which the system assigns ports, so that no other test's socket takes one before its use. */
+let nextPort = 23_000;
+
+/** An agent needs its port for both TCP and UDP. */
+async function freePort(): Promise<number> {
+  const port = nextPort++;
+  const sockets = [createServer().listen(port, '127.0.0.1'), createSocket('udp4').bind(port, '127.0.0.1')];
+  const results = await Promise.allSettled(sockets.map((socket) => once(socket, 'listening')));
+  await Promise.all(sockets.map((socket) => once(socket.close(), 'close')));
+  return results.every(({ status }) => status === 'fulfilled') ? port : freePort();
 }
 
 function start(program: string, args: string[]) {
@@ -40,6 +44,8 @@ async function startAgent(name: string, ...flags: string[]) {
   const run = async (command: string, ...args: string[]) =>
     (await promisify(execFile)('serf', [command, rpc, ...args])).stdout;
   const lists = (pattern: RegExp) => expect.poll(() => run('members'), EVENTUALLY).toMatch(pattern);
+  // If the agent cannot start, this failure shows its reason.
+  await agent.prints(/Serf agent running/);
   await lists(/alive/);
   return { ...agent, address, run, lists };
 }
