@@ -136,7 +136,7 @@ export interface SymbolInfo {
 }
 
 export interface RunnerApi {
-  test: (files: Files, step: number, untilFailure?: boolean) => Promise<TestReport>;
+  test: (files: Files, step: number, untilFailure?: boolean, isPatient?: boolean) => Promise<TestReport>;
   /** For scoring, which fills the open gaps by its own rules. */
   testAsWritten: (files: Files, step: number, trial: Trial) => Promise<StepOutcome>;
   /** Finds the gap that caused `outcome`, by swapping in one reference function at a time. */
@@ -157,6 +157,7 @@ export interface RunnerApi {
   inspectHunt: (files: Files, command: string) => Promise<HuntInspection>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
+  ownScorecard: (files: Files) => Promise<Scorecard>;
   /** Loads the nodes' code for the calls of `playRound` that follow. */
   loadPlayground: (files: Files, step: number) => Promise<CodeAuthor>;
   playRound: (input: RoundInput) => Round | { readonly fault: RunFault };

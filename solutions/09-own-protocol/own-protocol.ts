@@ -1,7 +1,7 @@
 /**
  * Step 09: Your own protocol
  *
- * Build a replicated key-value store. The state and the messages are yours to design; README.md lists the five levels.
+ * Build a replicated key-value store. The state and the messages are yours to design.
  * You may add types, functions and classes anywhere in this file.
  */
 import type { NodeId, NodeSetup, Update } from '../../src/gossip/types.ts';
@@ -27,8 +27,9 @@ export interface Replica<M = unknown> {
 }
 
 /**
- * Return an object with `handle`, `write` and `read`. This runs once per node, and again when a node restarts.
- * You have `setup.id`, `setup.members` (including this node) and `setup.random`.
+ * Return an object with `write`, `read` and `handle`. After a client writes on one node, `read` must soon return that
+ * update on all of them. Only `handle` sends, as JSON, to `setup.members` other than `setup.id`. Pick peers with
+ * `setup.random.int(n)`. This runs again when a node restarts. Start simple: each failing level says what is missing.
  */
 export function createNode(setup: NodeSetup): Replica {
   // --- your code starts here: design your protocol ---

@@ -261,6 +261,8 @@ export interface Recording {
   readonly cluster?: ClusterState | undefined;
   /** The reference solution ran in the gaps that the learner has not written. */
   readonly usesReference?: boolean;
+  /** It is shown below a failing test, so it must not end on the picture of a success. */
+  readonly isBelowFailure?: boolean | undefined;
   /** Set if this is one of the step's stress runs. It completes "when …". */
   readonly condition?: string | undefined;
   /** The learner has not begun the step, so all of the code is the reference solution's. */

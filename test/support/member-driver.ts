@@ -5,7 +5,7 @@ import type * as Step from '../../steps/08-cluster/cluster.ts';
 import { playedNode, type Part } from './played-node.ts';
 import { createSetup } from './simulation/single-node.ts';
 import { SmallNetwork } from './small-world.ts';
-import { messageText, updatesText } from '../../src/host/node/notation.ts';
+import { messageText, updatesText, writeText } from '../../src/host/node/notation.ts';
 import { SENT } from './one-node.ts';
 import { literal, observe, Transcript } from './transcript.ts';
 
@@ -76,7 +76,7 @@ export function driveMember(run: typeof Step.run, { replies = {}, ...part }: Mem
     },
     write: (update) =>
       transcript.record(
-        () => `a client wrote ${updatesText([update])}`,
+        () => writeText(update),
         () => node.write(update),
       ),
     get written() {

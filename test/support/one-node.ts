@@ -7,7 +7,7 @@ import { seeded } from './seed.ts';
 import { numbered } from './show.ts';
 import { effectsOf } from './sound.ts';
 import { trackNode } from './test-input.ts';
-import { deliveriesText, messageText, updateText } from '../../src/host/node/notation.ts';
+import { deliveriesText, messageText, updateText, writeText } from '../../src/host/node/notation.ts';
 import { membersText, settingsText, settingTexts, Transcript } from './transcript.ts';
 
 /** A message that a node has sent. */
@@ -113,7 +113,7 @@ export function oneNode<M extends Message>(createNode: CreateNode<M>, changes: P
       return transcript.record(arrivalText(from, before), () => guardInput('an incoming message', message, deliver, before), SENT);
     },
     handle: (event) => transcript.record(eventText(event), () => handleDirectly(event), { did: effectsText }),
-    write: (update) => transcript.record(() => `a client wrote ${updateText(update)}`, () => node.write({ ...update })),
+    write: (update) => transcript.record(() => writeText(update), () => node.write({ ...update })),
     read: (key) => transcript.record(undefined, () => node.read(key), { did: (update) => `then held ${updateText(update)}` }),
   };
 }

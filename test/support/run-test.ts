@@ -93,6 +93,7 @@ export function runTest(test: StepTest, context: TestContext, declaration: Error
   const hasThrown = causeOf(thrown) instanceof Error && !isTodo(thrown.error);
   const details = {
     ...(hasThrown && { hasThrown }),
+    ...(hasStopped && { isStopped: hasStopped }),
     exercises,
     example,
     input,

@@ -14,7 +14,6 @@ import { describeWritten, firstFailure, holds, isDone, required } from '../../sr
 import type { Lesson, TestReport } from '../protocol.ts';
 import { byId, withInlineCode } from './dom.ts';
 import { focusEditor } from './editor/editor.ts';
-import { revealPanel } from './layout.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
@@ -22,10 +21,10 @@ import { load, workOn } from './store.ts';
 import { foldToFit, renderResult, renderWarnings } from './test-result.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
-import { nextPartOf, type NextActions, type Phase } from '../../src/learner/model/phase.ts';
-import { currentPhase, moveOn } from './guide/visit.ts';
+import { isPass, type Pass } from '../../src/learner/model/phase.ts';
+import { currentPhase, currentVisit, moveOn } from './guide/visit.ts';
 import { standingOfStep } from './testing.ts';
-import { actionsAfter, renderTakeaway, type Action } from './guide/ending.ts';
+import { renderActions, renderScorecard, renderTakeaway } from './guide/ending.ts';
 import { renderWaiting, takeawayOf } from './guide/parts.ts';
 
 let latestReport: TestReport;
@@ -69,7 +68,7 @@ export function showProblems(lesson: Lesson, { outcome, gap }: TestReport, probl
 export function showReport(lesson: Lesson, report: TestReport): void {
   const { outcome } = report;
   latestReport = report;
-  const phase = currentPhase({ isOpening: false, experiment: undefined });
+  const phase = currentPhase({ isOpening: false });
   const panel = byId('tests');
   if (phase.kind === 'waiting') {
     showStatus(`Waiting for step ${phase.awaited.number}`, 'dim');
@@ -107,10 +106,14 @@ export function refreshSuccess(lesson: Lesson): void {
   if (phase.kind === 'writing' && phase.gap !== undefined) shown?.replaceWith(...renderTask(phase.gap, true));
   // The learner has moved on from step 09's milestone.
   if (phase.kind === 'failing' && shown !== null) showReport(lesson, latestReport);
-  if (!('untried' in phase) || shown === null) return;
+  if (!isPass(phase) || shown === null) return;
   const hadFocus = shown.contains(document.activeElement);
   const success = renderSuccess(lesson, phase);
-  if (success.textContent === shown.textContent) return;
+  if (
+    success.outerHTML === shown.outerHTML ||
+    (success.querySelector('.scorecard') && shown.querySelector('.scorecard'))
+  )
+    return;
   shown.replaceWith(success);
   if (hadFocus) success.querySelector<HTMLElement>('a, button')?.focus();
 }
@@ -131,33 +134,20 @@ function renderHuntOffer({ number }: Lesson): HTMLElement {
   return el('p', {}, 'Search for a minimal counterexample: ', commandButton(`node rumor hunt ${number}`)!);
 }
 
-function renderAction(action: Action, style: string): HTMLElement {
-  if ('href' in action) return el('a', { href: action.href, class: style && `button ${style}` }, action.label);
-  const { run, label } = action;
-  function open(): void {
-    run();
-    revealPanel('guide');
-    byId('guide').querySelector('button')?.focus();
-  }
-  return button(label, open, style);
-}
-
-function renderSuccess(lesson: Lesson, actions: Phase & NextActions): HTMLElement {
-  const mainStyle = actions.isWatching ? 'link' : 'primary';
-  const links = actionsAfter(lesson, actions).map((each, index) => renderAction(each, index === 0 ? mainStyle : ''));
-  const row = el('p', { class: 'row wrap' }, ...links);
-  const idea = takeawayOf(actions, lesson);
+function renderSuccess(lesson: Lesson, phase: Pass): HTMLElement {
+  const { page, isFirstRun } = currentVisit().flow;
+  if (page === 'finish') return el('div', { class: 'success' }, renderScorecard());
+  const row = el('div', { class: 'row wrap' }, ...renderActions());
+  const idea = takeawayOf(phase, lesson);
   const takeaway = idea === undefined ? '' : renderTakeaway(idea);
-  if (nextPartOf(actions) !== undefined) return el('div', { class: 'success' }, row, takeaway);
+  if (phase.kind === 'milestone') return el('div', { class: 'success' }, row, takeaway);
   const guess = load<string>(`guess:${lesson.number}`, '');
   const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
-  if (!actions.isWatching) {
-    row.append(el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Finish the lesson'));
-  }
+  if (!isFirstRun) row.append(el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Lesson'));
+  row.prepend(el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`));
   return el(
     'div',
     { class: 'success' },
-    el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`),
     row,
     takeaway,
     guess &&

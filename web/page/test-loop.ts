@@ -1,6 +1,7 @@
 /** Tests the open step whenever typing pauses, and shows the result. */
 import { workers } from 'generated:page';
-import { firstFailure, isDone } from '../../src/runner/tests/outcome.ts';
+import { button } from '../../src/canvas/draw/controls.ts';
+import { firstFailure, isDone, ranOutOfTime } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { openAtFailure } from './editor/editor.ts';
 import { language } from './editor/language.ts';
@@ -9,7 +10,15 @@ import { offerHints } from './hints.ts';
 import { isPageWhole } from './late-parts.ts';
 import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
 import { currentFiles } from './store.ts';
-import { stopSurvey, surveySteps, TEST_TIMEOUT_MS, testResults, testStep, writtenSteps } from './testing.ts';
+import {
+  allowMoreTime,
+  stopSurvey,
+  surveySteps,
+  TEST_TIMEOUT_MS,
+  testResults,
+  testStep,
+  writtenSteps,
+} from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 import { unfinishedDependency } from '../../src/learner/model/standing.ts';
 import { followResult } from './guide/guide.ts';
@@ -43,6 +52,11 @@ export async function runTests(lesson: Lesson): Promise<void> {
     signal.throwIfAborted();
     noteInVisit({ outcome: report.outcome, awaited: awaitedStep(lesson, writtenSteps(), report.outcome) });
     showReport(lesson, report);
+    if (ranOutOfTime(report.outcome))
+      showNotice(
+        'Is your code only slow? ',
+        button('Retry with more time', () => retry(lesson)),
+      );
     if (report.gapLine !== undefined && firstFailure(report.outcome) !== undefined) openAtFailure(report.gapLine);
     offerHints({ lesson, guess: report, locate: () => runner.call('locate', files, report.outcome) });
     emit('codeSettled', report.outcome);
@@ -52,6 +66,11 @@ export async function runTests(lesson: Lesson): Promise<void> {
   } catch (error) {
     if (!(error instanceof CancelledError)) throw error;
   }
+}
+
+function retry(lesson: Lesson): void {
+  allowMoreTime();
+  void runTests(lesson);
 }
 
 /** These checks are slower than the tests, so the result does not wait for them. */

@@ -17,7 +17,7 @@ import { createHash } from '../platform/util.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
 import { currentFiles, isWork, lessonAt, lessonOf, load, save, startersOf, workOn, type Work } from './store.ts';
-import { CancelledError, WorkerClient } from './worker-client.ts';
+import { CancelledError, TimeoutError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
 export const TEST_TIMEOUT_MS = 10_000;
@@ -25,6 +25,12 @@ export const TEST_TIMEOUT_MS = 10_000;
 const background = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
 let described: { readonly key: string; readonly steps: readonly Written[] } | undefined;
 let latestSurvey = 0;
+let isPatient = false;
+
+/** It lasts until the page is closed. */
+export function allowMoreTime(): void {
+  isPatient = true;
+}
 
 /** Tests a step and records whether it passed. */
 export async function testStep(lesson: Lesson, runner = background): Promise<TestReport> {
@@ -43,12 +49,17 @@ export async function testStep(lesson: Lesson, runner = background): Promise<Tes
 /** Records nothing. A worker that had to be stopped also produces a report. */
 export async function tryStep({ number }: Step, files: Files, runner = background): Promise<TestReport> {
   try {
-    const report = await runner.call('test', files, number);
+    const report = await runner.call('test', files, number, false, isPatient);
     return report.outcome.trouble?.isSyntax ? await locateSyntaxError(report, files) : report;
   } catch (error) {
     if (error instanceof CancelledError) throw error;
     const { message } = error as Error;
-    const outcome = { step: number, tests: [], printed: '', trouble: { message } };
+    const outcome = {
+      step: number,
+      tests: [],
+      printed: '',
+      trouble: { message, ...(error instanceof TimeoutError && { stopped: true as const }) },
+    };
     const text = { warnings: [], details: [line(message, 'bad')], counts: [] };
     return { outcome, text, hints: [], gap: undefined, replays: {} };
   }

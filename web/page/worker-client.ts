@@ -7,7 +7,7 @@ const TICK_MS = 1000;
 
 export class CancelledError extends Error {}
 
-class TimeoutError extends Error {}
+export class TimeoutError extends Error {}
 
 export class WorkerError extends Error {
   /** The file with a syntax error, if that was the cause. */

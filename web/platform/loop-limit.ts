@@ -5,6 +5,9 @@ import type * as CpuLimit from '../../src/host/watchdog/cpu-limit.ts';
 const ITERATIONS_PER_MILLISECOND = 2500;
 /** For one execution of one loop. It stops a loop that allocates in each iteration before memory runs short. */
 const MAX_ITERATIONS_PER_LOOP = 300_000;
+/** By this much the limits grow for a learner who says that their code is only slow. */
+const PATIENT_FACTOR = 10;
+let factor = 1;
 let budget = Infinity;
 let remaining = Infinity;
 
@@ -23,7 +26,7 @@ export class EndlessError extends Error {
 
 /** The compiler inserts a call to this into each of the learner's loops, with that loop's own count. */
 export function countIteration(inThisLoop = 0): void {
-  if (inThisLoop > MAX_ITERATIONS_PER_LOOP) remaining = 0;
+  if (inThisLoop > factor * MAX_ITERATIONS_PER_LOOP) remaining = 0;
   if (--remaining < 0) throw new EndlessError();
 }
 
@@ -41,7 +44,7 @@ export function weRun(): void {}
 
 export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body) => {
   const outer = { budget, remaining };
-  budget = milliseconds * ITERATIONS_PER_MILLISECOND;
+  budget = factor * milliseconds * ITERATIONS_PER_MILLISECOND;
   remaining = budget;
   try {
     const result = body();
@@ -54,6 +57,10 @@ export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body)
     ({ budget, remaining } = outer);
   }
 };
+
+export function allowMoreTime(): void {
+  factor = PATIENT_FACTOR;
+}
 
 /** Forgets a loop that was stopped outside `stopIfEndless`. */
 export function resetLoopLimit(): void {

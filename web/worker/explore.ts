@@ -9,7 +9,7 @@ import { stepsOf } from '../../src/explore/lab/experiments/experiment.ts';
 import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/request.ts';
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
-import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
+import { measureDesigns, type Scorecard } from '../../src/explore/scorecard/designs.ts';
 import { parse, UsageError, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
 import type { Author, Exploration, HuntInspection } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
@@ -91,10 +91,15 @@ function explorationOf({ step, author, result }: Search): Exploration {
   return { author, share: 1, findings: { kind: 'hunt', story: found?.story, lines }, printed: result.printed };
 }
 
+/** For the end of the course. */
+export function ownScorecard(): Promise<Scorecard> {
+  return measureDesigns('/steps', { seed: 1, hasOwnStore: true }, (share) => report({ author: 'learner', share }));
+}
+
 async function scorecard(args: Arguments): Promise<Exploration> {
   const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
   // The scorecard has a column for the reference, so the learner's column is always the learner's code.
   const author = 'learner';
-  const card = await measureDesigns('/steps', seed, (share) => report({ author, share }));
+  const card = await measureDesigns('/steps', { seed }, (share) => report({ author, share }));
   return { author, share: 1, findings: { kind: 'scorecard', card }, fault: card.fault };
 }

@@ -44,7 +44,9 @@ export async function record(text: string, view?: ViewName, seeksHarm = false): 
   const wanted = planOf(text);
   const tryRun = (request: RunRequest): Promise<RunRecording> => recordWithinLimits({ ...wanted, request }, {});
   const printer = captureConsole();
-  const plan = seeksHarm ? { ...wanted, request: await chooseHarmedRun(wanted.request, tryRun) } : wanted;
+  const plan = seeksHarm
+    ? { ...wanted, request: await chooseHarmedRun({ ...wanted.request, seeksHarm }, tryRun) }
+    : wanted;
   const { step, author, spot } = plan;
   const sample = new FlightSample();
   const recording = await recordWithinLimits(plan, {

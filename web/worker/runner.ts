@@ -1,7 +1,7 @@
 /** The only place where learner code runs. */
 import { stepExports } from 'generated:tests';
 import type { Figure } from '../../src/course/claims/measures.ts';
-import { conclude, runsToMeasure, type Conclusion, type Prediction } from '../../src/course/content/experiments.ts';
+import { conclude, type Conclusion, type Prediction } from '../../src/course/content/experiments.ts';
 import { hintsOf } from '../../src/course/content/hints.ts';
 import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
@@ -26,11 +26,11 @@ import { locationLines, verdictParts, warningLines } from '../../src/runner/test
 import { givenCode, lineOfGap, readPartialStep } from '../../src/course/source/partial-step.ts';
 import { judgeFile } from '../../src/runner/tests/verdict.ts';
 import { filesBelow, mount, replaceFile, ROOT } from '../platform/files.ts';
-import { EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
+import { allowMoreTime, EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
 import { process } from '../platform/process.ts';
 import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
-import { explore, inspectHunt } from './explore.ts';
+import { explore, inspectHunt, ownScorecard } from './explore.ts';
 import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
 import { loadPlayground, playRound } from './playground.ts';
 import { compare, inspect, measure, observe, record, trial } from './record.ts';
@@ -56,6 +56,7 @@ serve<RunnerApi>(
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
     explore: withFiles(explore),
+    ownScorecard: withFiles(ownScorecard),
     loadPlayground: withFiles(loadPlayground),
     playRound,
   },
@@ -64,7 +65,7 @@ serve<RunnerApi>(
 
 async function concludeExperiment(experiment: Prediction, prediction: string): Promise<Conclusion> {
   const figures: Figure[] = [];
-  for (const { run, readings } of runsToMeasure(experiment)) figures.push(...(await measure(run.join(' '), readings)));
+  for (const { run, readings } of experiment.measurements) figures.push(...(await measure(run.join(' '), readings)));
   return conclude(experiment, prediction, figures);
 }
 
@@ -111,7 +112,8 @@ async function runStep(step: Step, options: Trial): Promise<StepOutcome> {
   }
 }
 
-async function test(files: Files, number: number, untilFailure = false): Promise<TestReport> {
+async function test(files: Files, number: number, untilFailure = false, isPatient = false): Promise<TestReport> {
+  if (isPatient) allowMoreTime();
   begin(files);
   const step = ALL_STEPS[number - 1]!;
   trustIfReference(step);
@@ -174,7 +176,7 @@ function needsNode({ missing, place }: Partial<Trouble> = {}): Trouble | undefin
 function troubleOf(error: unknown): Trouble {
   if (error instanceof CompileError)
     return { message: error.message, isSyntax: true, place: { file: error.path, line: 1 } };
-  if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.` };
+  if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.`, stopped: true };
   const stack = error instanceof Error ? error.stack : undefined;
   const message = String(error);
   const place = placeIn(stack ?? '', '/steps', ROOT);

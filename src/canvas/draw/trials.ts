@@ -1,5 +1,5 @@
-/** The runs of a decision as marks, which appear as the runs finish. The lessons and the deck share it. */
-import { SEEDS, Trials, type Decision, type GoalRow } from '../../course/claims/decision.ts';
+/** The runs of a decision as marks, which appear as the runs finish. The tour and the deck run them here. */
+import { SEEDS, Trials, type Decision, type GoalRow, type Option } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import { el } from './controls.ts';
 
@@ -7,13 +7,9 @@ export type MeasureTrial = (value: string, seed: number, signal: AbortSignal) =>
 
 export class TrialsView {
   readonly trials: Trials;
-  /** One row for each goal of the current value. */
-  readonly goals = el('div', { class: 'trial-goals' });
   /** One row for each value that has been tried. */
   readonly history = el('table', { class: 'trial-history' });
   readonly #measure: MeasureTrial;
-  #current: string | undefined;
-  #previous: string | undefined;
   #running = new AbortController();
   #lastRun: Promise<unknown> = Promise.resolve();
 
@@ -26,7 +22,7 @@ export class TrialsView {
   async run(value: string): Promise<boolean> {
     this.stop();
     const { signal } = this.#running;
-    this.draw(value);
+    this.#draw();
     // Otherwise, dragging a slider would queue up one run for each value that it passes.
     await this.#lastRun.catch(() => undefined);
     if (signal.aborted) return false;
@@ -37,7 +33,7 @@ export class TrialsView {
         const figures = await run;
         if (signal.aborted) break;
         this.trials.add(value, figures);
-        this.draw(value);
+        this.#draw();
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -50,40 +46,35 @@ export class TrialsView {
     this.#running = new AbortController();
   }
 
-  draw(current: string): void {
-    const { trials } = this;
-    if (this.#current !== current && trials.verdict(this.#current ?? '') !== undefined) this.#previous = this.#current;
-    this.#current = current;
-    const describe = (row: GoalRow): HTMLElement =>
-      el(
-        'div',
-        {},
-        el('div', {}, row.goal.label, el('span', { class: 'average' }, `average ${row.average}`)),
-        el('div', {}, marksOf(row), el('span', { class: classOf(row.isMet) }, row.tally)),
-      );
-    const cellOf = (row: GoalRow): HTMLElement =>
-      el(
-        'td',
-        {},
-        marksOf(row),
-        el('b', { class: classOf(row.isMet) }, row.isMet === undefined ? '…' : String(row.count)),
-      );
-    const headings = trials.decision.goals.flatMap(({ label }) => [
-      el('th', { scope: 'col' }, label),
-      el('th', { scope: 'col', class: 'average' }, 'average'),
-    ]);
-    const rows = trials.tried.map(({ value, label }) =>
-      el(
-        'tr',
-        trials.verdict(value)?.isRight === true ? { class: 'winner' } : {},
-        el('th', { scope: 'row' }, label),
-        ...trials.rows(value).flatMap((row) => [cellOf(row), el('td', { class: 'average' }, el('b', {}, row.average))]),
-      ),
-    );
-    this.goals.replaceChildren(...trials.rows(current, this.#previous).map(describe));
-    this.history.replaceChildren(el('tr', {}, el('td'), ...headings), ...rows);
-    this.history.classList.toggle('single', rows.length < 2);
+  #draw(): void {
+    this.history.replaceChildren(...trialRows(this.trials, this.trials.tried));
   }
+}
+
+/** The headings, and a row for each of `options`. */
+export function trialRows(trials: Trials, options: readonly Option[]): HTMLElement[] {
+  const cellsOf = (row: GoalRow): HTMLElement[] => [
+    el(
+      'td',
+      {},
+      marksOf(row),
+      el('b', { class: classOf(row.isMet) }, row.isMet === undefined ? '' : String(row.count)),
+    ),
+    el('td', { class: 'average' }, el('b', {}, row.marks.length === 0 ? '' : row.average)),
+  ];
+  const headings = trials.decision.goals.flatMap(({ label }) => [
+    el('th', { scope: 'col' }, label),
+    el('th', { scope: 'col', class: 'average' }, 'average'),
+  ]);
+  const rows = options.map(({ value, label }) =>
+    el(
+      'tr',
+      trials.verdict(value)?.isRight === true ? { class: 'winner' } : {},
+      el('th', { scope: 'row' }, label),
+      ...trials.rows(value).flatMap(cellsOf),
+    ),
+  );
+  return [el('tr', {}, el('td'), ...headings), ...rows];
 }
 
 /** The count beside them says the same to a screen reader. */

@@ -17,14 +17,19 @@ export function trialSettings(decision: Decision, value: string, seed: number): 
   const standard = standardScenario(step);
   const valueOf = (flag: string): string | null =>
     words.filter((_, i) => words[i - 1] === `--${flag}`).join(' ') || null;
-  const given = readSettings({ getAttribute: valueOf });
+  // These two attributes differ from their flags.
+  const renamed: Record<string, string | undefined> = {
+    cut: valueOf('partition') ?? undefined,
+    writes: valueOf('write')?.replace(/(\d+)=(\S*)@(\d+)/g, '$3:$1:$2'),
+  };
+  const given = readSettings({ getAttribute: (name) => renamed[name] ?? valueOf(name) });
   const defaults = KNOB_NAMES.filter((name) => valueOf(knobRow(name).flag) === null);
   return {
     ...given,
     ...Object.fromEntries(defaults.map((name) => [name, standard[name]])),
     step: step.number,
     view: step.topic,
-    writes: standard.writes,
+    writes: renamed.writes === undefined ? standard.writes : given.writes,
     faults: given.faults.length > 0 ? given.faults : standard.faults,
   };
 }

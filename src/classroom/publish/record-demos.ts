@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { scenarioOf } from '../../canvas/model/settings.ts';
 import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/model/tour.ts';
 import { measureTrial } from '../../canvas/model/trial.ts';
-import { SEEDS } from '../../course/claims/decision.ts';
+import { isDecision, SEEDS } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
 import {
@@ -32,7 +32,7 @@ import { queryFor, type Query } from '../../course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../course/incidents/queries.ts';
 import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
-import { decisionsOf, experimentsOf, isDecision } from '../../course/content/experiments.ts';
+import { decisionsOf, experimentsOf } from '../../course/content/experiments.ts';
 
 /** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
 type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
@@ -52,7 +52,7 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
   const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step))
-    .filter((each) => !isDecision(each))
+    .flatMap((each) => (isDecision(each) ? [] : each.measurements))
     .map(({ run }) => run.join(' '));
   const commands = [FINALE.run, FINALE.baseline, ...experiments, ...pages.flatMap(commandsIn)];
   const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({

@@ -17,7 +17,7 @@ export const scorecard: Command = {
     const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER);
     const display = displayOf({ plain: false });
     if (process.stderr.isTTY) process.stderr.write('Running all five levels with each design …\n');
-    const card = await measureScorecard(code, seed);
+    const card = await measureScorecard(code, { seed: seed ?? 1 });
     display.print(scorecardLines(card, process.stdout.columns ?? Infinity));
     return card.fault === undefined ? 0 : 1;
   },

@@ -21,7 +21,7 @@ import { displayOf } from '../../terminal/display.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { drawReplicas } from '../../view/close-up/replicas.ts';
 import { drawTraffic } from '../../view/close-up/traffic.ts';
-import { firstFailure, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { firstFailure, isDone, ranOutOfTime, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -79,6 +79,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);
   const display = displayOf(options);
   display.print([...renderVerdict(step, shown, code, above, display.width), ...below]);
+  if (ranOutOfTime(outcome)) process.stdout.write('  If your code is only slow, run npm start, and press r to retry with more time.\n');
   if (picture !== undefined) {
     const size = { columns: Math.min(80, display.width ?? 80), rows: 14, unicode: false };
     display.print('traffic' in picture ? drawTraffic(picture.traffic, size) : drawReplicas(picture.frames.at(-1)!, size));

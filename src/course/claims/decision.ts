@@ -12,7 +12,12 @@ const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
   sent: (amount) => `took ${counted(amount, 'message')}`,
   falseDeaths: (amount) => `made ${counted(amount, 'mistake')}`,
   allAware: (amount) => `took until round ${amount}`,
+  allReached: (amount) => `took until round ${amount}`,
+  sentPerRound: (amount) => `sent ${counted(amount, 'message')} per round`,
+  syncs: (amount) => `took ${counted(amount, 'sync')}`,
 };
+
+const UNKNOWN = 'n/a';
 
 export interface Decision {
   readonly title: string;
@@ -26,6 +31,8 @@ export interface Decision {
   readonly goals: readonly Goal[];
   /** What the learner reads after meeting them. */
   readonly lesson: string;
+  /** Compares two values. `{value}` and each goal's `{measure}` stand for a pair, such as `13 to 6`. */
+  readonly price: string | undefined;
 }
 
 export interface Option {
@@ -51,13 +58,17 @@ export interface GoalRow {
   readonly isMet: boolean | undefined;
   /** For example, `14 runs met it; 17 must`. */
   readonly tally: string;
-  /** The mean of the runs' figures, such as `2.4`, or `2.4 (was 7)` after another value. */
+  /** The mean of the runs' figures, such as `2.4`. */
   readonly average: string;
 }
 
 export interface Verdict {
   readonly isRight: boolean;
   readonly text: string;
+}
+
+export function isDecision(experiment: Pick<Decision, 'title'>): experiment is Decision {
+  return 'goals' in experiment;
 }
 
 /** The arguments of `play` for one of the runs. */
@@ -92,15 +103,13 @@ export class Trials {
     this.#figures.set(value, [...(this.#figures.get(value) ?? []), figures]);
   }
 
-  /** `previous` is the value to compare the averages with. */
-  rows(value: string, previous = value): GoalRow[] {
+  rows(value: string): GoalRow[] {
     const runs = this.#figures.get(value) ?? [];
     return this.decision.goals.map((goal, index) => {
       const marks = runs.map((figures) => isMet(goal.condition, figures[index]!));
       const count = marks.filter(Boolean).length;
       const isComplete = runs.length === SEEDS.length;
-      const hasPrevious = isComplete && previous !== value && this.pendingSeeds(previous).length === 0;
-      const average = this.#average(value, index) + (hasPrevious ? ` (was ${this.#average(previous, index)})` : '');
+      const average = this.#average(value, index);
       const tally = `${counted(count, 'run')} met it; ${goal.needed} must`;
       return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
@@ -141,6 +150,20 @@ export class Trials {
     return phrases.length === 0 ? '' : `This run ${phrases.join(' and ')}.`;
   }
 
+  /** Compares the first value whose runs have finished with the winner, or else with the last such value. */
+  describePrice(): string | undefined {
+    const { price, goals } = this.decision;
+    const hasAverages = ({ value }: Option): boolean =>
+      this.rows(value).every(({ isMet, average }) => isMet !== undefined && average !== UNKNOWN);
+    const [first, ...others] = this.tried.filter(hasAverages);
+    const other = others.find(({ value }) => this.verdict(value)!.isRight) ?? others.at(-1);
+    if (first === undefined || other === undefined) return undefined;
+    return price?.replace(/\{(\w+)\}/g, (_, name: string) => {
+      const goal = goals.findIndex(({ condition }) => condition.measure === name);
+      return [first, other].map(({ value, label }) => (goal === -1 ? label : this.#average(value, goal))).join(' to ');
+    });
+  }
+
   #run(value: string, seed: number): readonly Figure[] {
     return this.#figures.get(value)?.[SEEDS.indexOf(seed)] ?? [];
   }
@@ -149,7 +172,8 @@ export class Trials {
   #average(value: string, goal: number): string {
     if (this.pendingSeeds(value).length > 0) return '…';
     const mean = SEEDS.reduce((sum, seed) => sum + Number(this.#run(value, seed)[goal]), 0) / SEEDS.length;
-    return Number.isNaN(mean) ? 'unknown' : formatAmount(mean);
+    // In some run, the measured event never happened.
+    return Number.isNaN(mean) ? UNKNOWN : formatAmount(mean);
   }
 }
 

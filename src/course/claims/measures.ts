@@ -28,7 +28,15 @@ export const MEASURES = {
   hot: (run) => run.live.filter((node) => node.isHot(run.key)).length,
   /** The last round in which a node's value changed. */
   lastChange: (run) => run.lastChange,
+  /** The same, if every node has a value by then. */
+  allReached: (run): Figure => (run.values.includes(NONE) ? 'never' : run.lastChange),
   sent: (run) => run.simulation.sent,
+  /** The messages of the last round. */
+  sentPerRound: (run) => run.simulation.sent - run.sentBefore,
+  /** The digests that were sent. */
+  syncs: (run) => run.syncs,
+  /** The updates that the average node has pushed, rounded. */
+  updatesPerNode: (run) => Math.round(run.pushedUpdates / run.picks.length),
   lost: (run) => run.simulation.lost,
   /** Nodes to which nothing was sent. */
   unpicked: (run) => run.picks.filter((count) => count === 0).length,
@@ -88,6 +96,9 @@ export class MeasuredRun {
   readonly accusers = new Set<NodeId>();
   readonly wrongPairs = new WrongPairs();
   peakFalsePositives = 0;
+  sentBefore = 0;
+  syncs = 0;
+  pushedUpdates = 0;
   lastChange = 0;
   lastFlap = 0;
   flaps = 0;
@@ -132,6 +143,7 @@ export class MeasuredRun {
 
   playRound(): void {
     this.#isRoundStart = true;
+    this.sentBefore = this.simulation.sent;
     this.bytesByRound.push(0);
     this.clients?.route(this.simulation.round + 1);
     this.simulation.playRound();
@@ -141,13 +153,21 @@ export class MeasuredRun {
   #listen(event: TraceEvent): void {
     this.#listener?.(event);
     this.wrongPairs.listen(event);
-    if (event.type === 'sent' && this.#countsBytes) this.bytesByRound[event.round - 1]! += bytesOf(event.message);
-    if (event.type === 'sent') this.picks[event.to]!++;
+    if (event.type === 'sent') this.#noteSent(event);
     else if (event.type === 'delivered') this.#isRoundStart = false;
     else if (event.type === 'believes') this.#noteBelief(event);
     else if (event.type === 'crashed') this.down.add(event.node);
     else if (event.type === 'recovered' || event.type === 'restarted') this.down.delete(event.node);
     else if (event.type === 'learned' && event.update.key === this.key) this.lastChange = event.round;
+  }
+
+  #noteSent({ round, to, message }: Extract<TraceEvent, { type: 'sent' }>): void {
+    // In step 09, a message can be any JSON value.
+    const { type, updates } = Object(message) as { type?: unknown; updates?: unknown };
+    this.picks[to]!++;
+    if (this.#countsBytes) this.bytesByRound[round - 1]! += bytesOf(message);
+    if (type === 'digest') this.syncs++;
+    if (type === 'push' && Array.isArray(updates)) this.pushedUpdates += updates.length;
   }
 
   #noteBelief({ node, peer, belief, round }: Extract<TraceEvent, { type: 'believes' }>): void {

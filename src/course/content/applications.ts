@@ -36,7 +36,7 @@ export const APPLICATIONS: readonly Application[] = [
     name: 'counter',
     gap: 'createCounter',
     obvious: 'The obvious like counter reads a number, and writes back one more.',
-    opening: [like(0), SYNC, like(0), like(1), SYNC],
+    opening: [like(0), like(1), SYNC],
     actions: [{ key: 'l', label: 'like', move: like }],
     faults: '',
     standard: { name: 'a G-counter with one key per process', keys: 8, bytes: 80 },
@@ -81,8 +81,10 @@ export function applicationIn(gap: string | undefined): Application | undefined 
 
 export function openingFrames(application: Application): ReplicaFrame[] {
   const { opening, obvious } = application;
-  const frames = opening.map((_, index) => application.frameAfter(OBVIOUS_DESIGNS, opening.slice(0, index + 1)));
-  return [{ ...application.frameAfter(OBVIOUS_DESIGNS, []), caption: obvious }, ...frames];
+  const [first, ...rest] = opening.map((_, index) =>
+    application.frameAfter(OBVIOUS_DESIGNS, opening.slice(0, index + 1)),
+  );
+  return [{ ...first!, caption: `${obvious} ${first!.caption}` }, ...rest];
 }
 
 /** The arguments of `play` for its run on eight replicas. */

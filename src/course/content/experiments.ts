@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Refusal } from '../../platform/refusal.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { isMet, parseClaim, parseCondition, parseReading, type Condition, type Reading } from '../claims/claims.ts';
-import { SEEDS, type Decision, type Goal } from '../claims/decision.ts';
+import { isDecision, SEEDS, type Decision, type Goal } from '../claims/decision.ts';
 import type { Figure } from '../claims/measures.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
@@ -28,10 +28,8 @@ export interface Prediction {
   readonly round: number | undefined;
   /** The lesson's answer is correct for a run that meets these. */
   readonly conditions: readonly Condition[];
-  /** What to measure: the conditions, followed by the caption's figures. */
-  readonly readings: readonly Reading[];
-  /** The caption's `{standard measure}` figures, which are taken from the step's standard run for comparison. */
-  readonly standardReadings: readonly Reading[];
+  /** What to measure: first `run`, for the conditions and its figures, and then a run for each other figure. */
+  readonly measurements: readonly { readonly run: readonly string[]; readonly readings: readonly Reading[] }[];
 }
 
 /** What a learner is told after the run. */
@@ -45,13 +43,10 @@ export interface Conclusion {
 
 /** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
-const PLACEHOLDER = /\{(standard )?(.*?)\}/g;
+/** `{missed}`, or the figure of another run: `{standard missed}` or `{missed --nodes 20}`. */
+const PLACEHOLDER = /\{(standard )?(.*?)(?: (--.+?))?\}/g;
 const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.+?); otherwise: (.+) -->`, 'gm');
 const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
-
-export function isDecision(experiment: Experiment): experiment is Decision {
-  return 'goals' in experiment;
-}
 
 /** The first decision of each lesson that has one, by step number. The tour and the deck show these. */
 export function decisionsOf(root: string): Record<number, Decision> {
@@ -93,9 +88,12 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   if (question === undefined) throw missing('the options a) to c), and an answer that starts like "**c)**"');
   const caption = /^<!-- caption: (.+) -->/m.exec(details)?.[1] ?? '';
   const figures: Reading[] = [];
-  const standardReadings: Reading[] = [];
-  for (const [, standard, name] of caption.matchAll(PLACEHOLDER)) {
-    (standard ? standardReadings : figures).push(parseReading(name!));
+  const others: Prediction['measurements'][number][] = [];
+  for (const [, standard, name, flags] of caption.matchAll(PLACEHOLDER)) {
+    const readings = [parseReading(name!)];
+    if (standard) others.push({ run: featuredArguments(pickStep(run[0], ALL_STEPS)).split(' '), readings });
+    else if (flags) others.push({ run: [...run, ...flags.split(' ')], readings });
+    else figures.push(...readings);
   }
   if (figures.length === 0) throw missing('a caption with a figure of the run, such as {missed}');
   const claims = details.split('\n').flatMap((line) => parseClaim(line) ?? []);
@@ -104,8 +102,8 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
     .flatMap((claim) => claim.conditions)
     .filter(({ seeds }) => seeds === 'every');
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
-  const readings = [...conditions, ...figures];
-  return { title, question, run, caption, round: figures[0]!.round, conditions, readings, standardReadings };
+  const measurements = [{ run, readings: [...conditions, ...figures] }, ...others];
+  return { title, question, run, caption, round: figures[0]!.round, conditions, measurements };
 }
 
 function parseDecision(
@@ -132,7 +130,13 @@ function parseDecision(
   }
   const lesson = /^\*\*.+?\*\* (.+)/m.exec(details)?.[1];
   if (lesson === undefined) throw missing('an explanation that starts with the winning value in bold');
+  const price = /^<!-- price: (.+) -->/m.exec(details)?.[1];
+  const names = ['value', ...goals.map(({ condition }) => condition.measure)];
+  if (price?.match(/(?<=\{).*?(?=\})/g)?.some((name) => !names.includes(name))) {
+    throw missing(`a price that uses only {${names.join('}, {')}}`);
+  }
   return {
+    price,
     prompt: plain(prompt.split('\n', 1)),
     run: words.slice(0, -2),
     flag,
@@ -143,21 +147,18 @@ function parseDecision(
   };
 }
 
-/** The experiment's own run, followed by the step's standard run if the caption compares the two. */
-export function runsToMeasure({ run, readings, standardReadings }: Prediction): Pick<Prediction, 'run' | 'readings'>[] {
-  const standard = { run: featuredArguments(pickStep(run[0], ALL_STEPS)).split(' '), readings: standardReadings };
-  return [{ run, readings }, ...(standardReadings.length > 0 ? [standard] : [])];
-}
-
 /**
- * `figures` has one entry for each reading of `runsToMeasure`. Code that passes its tests can still behave
+ * `figures` has one entry for each reading of `measurements`. Code that passes its tests can still behave
  * differently from the lesson, and then the prediction is not judged. An empty prediction gets only the answer.
  */
 export function conclude(experiment: Prediction, prediction: string, figures: readonly Figure[]): Conclusion {
-  const { question, caption, conditions, readings } = experiment;
+  const { question, caption, conditions } = experiment;
+  const { readings } = experiment.measurements[0]!;
   const own = figures.slice(conditions.length, readings.length);
-  const standard = figures.slice(readings.length);
-  const result = caption.replace(PLACEHOLDER, (_, prefix?: string) => String((prefix ? standard : own).shift()));
+  const others = figures.slice(readings.length);
+  const result = caption.replace(PLACEHOLDER, (_, standard?: string, _name?: string, flags?: string) =>
+    String(((standard ?? flags) ? others : own).shift()),
+  );
   const answer = labeledAnswer(question, question.right);
   const explanation = question.because;
   if (!conditions.every((condition, index) => isMet(condition, figures[index]!))) {

@@ -67,7 +67,8 @@ export interface Symptom {
 }
 
 export function isAtCrash({ file, line }: Problem, symptom: Symptom | undefined): boolean {
-  return [symptom?.place, symptom?.place?.caller].some((each) => each?.file === file && each.line === line);
+  const { place } = symptom ?? {};
+  return [place, place?.caller, ...(place?.through ?? [])].some((each) => each?.file === file && each.line === line);
 }
 
 /** Whether a problem has no effect at run time, and is outside the gap that the learner is working on. */

@@ -17,7 +17,7 @@ import { suggestSimilarFile } from '../source/misplaced-files.ts';
 export const SCENARIO_FLAGS: Flags = {
   ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
   ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
-  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable); 0=b@2:v1 also sets its version" },
+  write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable); 0=b@2:v1 also sets its version; with all=a@1, every node writes a key of its own" },
   scenario: { type: 'string', value: 'FILE', help: 'load a scenario from a JSON file; other flags override it' },
 };
 
@@ -39,7 +39,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
   const nodes = (changes.nodes ?? base.nodes) as number;
   checkRounds(args, (changes.rounds ?? base.rounds) as number);
-  const writes = args.texts('write').map((text) => writeOf(text, nodes));
+  const writes = args.texts('write').flatMap((text) => writesOf(text, nodes));
   if (writes.length > 0) changes.writes = withDefaultVersions(writes);
   const faults = FAULT_FLAGS.flatMap((flag) =>
     flagNames(flag).flatMap((name) => args.texts(name).map((text) => flag.read(text, nodes, name))),
@@ -153,9 +153,11 @@ function bytesOf(file: string): Buffer {
   }
 }
 
-function writeOf(text: string, nodes: number): TypedWrite {
-  const match = /^(\d+)=(.*)@(\d+)(?::v([1-9]\d{0,14}))?$/.exec(text);
+function writesOf(text: string, nodes: number): TypedWrite[] {
+  const match = /^(\d+|all)=(.*)@(\d+)(?::v([1-9]\d{0,14}))?$/.exec(text);
   if (match === null) throw new UsageError(`--write ${text}: expected NODE=VALUE@ROUND, for example --write 0=a@1`);
   const version = match[4] === undefined ? undefined : Number(match[4]);
-  return { node: existing(Number(match[1]), nodes, `--write ${text}`), key: 'rumor', value: match[2]!, round: Number(match[3]), version };
+  const write = { key: 'rumor', value: match[2]!, round: Number(match[3]), version };
+  if (match[1] !== 'all') return [{ node: existing(Number(match[1]), nodes, `--write ${text}`), ...write }];
+  return Array.from({ length: nodes }, (_, node) => ({ node, ...write, key: `node/${node}` }));
 }

@@ -12,6 +12,8 @@ export interface Place {
   readonly line: number;
   /** The learner's call that led here, if this line is given code or belongs to an earlier step. */
   readonly caller?: Place;
+  /** The learner's other lines in the stack. One of them may have passed a wrong argument. */
+  readonly through?: readonly Place[];
   /** After a stack overflow, the functions that kept calling each other, in order, from one that the learner wrote. */
   readonly cycle?: readonly string[];
 }
@@ -43,7 +45,8 @@ export function placeAmong(frames: readonly Frame[], message: string, folder: st
   // Steps import only earlier steps, so the last file in alphabetical order is the one being worked on.
   const latest = written.map(({ file }) => file).filter((file) => STEP_FILE.test(file)).sort().at(-1);
   const caller = written.find(({ file }) => file === latest);
-  return caller === undefined || caller === inside[0] ? inside[0] : { ...inside[0]!, caller };
+  const through = written.filter((each) => each !== inside[0] && each !== caller);
+  return inside[0] && { ...inside[0], ...(caller !== undefined && caller !== inside[0] && { caller }), ...(through.length > 0 && { through }) };
 }
 
 const STEP_FILE = /\/\d\d-[^/]+\/[^/]+$/;

@@ -1,16 +1,16 @@
 /** Measures the scorecard in a child process, where an infinite loop can be stopped. */
 import type { RoundProgress } from '../../runner/jobs/job.ts';
 import { reportProgress, serveJob } from '../../runner/jobs/serve-job.ts';
-import { measureDesigns, type Scorecard } from './designs.ts';
+import { measureDesigns, type Scorecard, type ScorecardOptions } from './designs.ts';
 
 export type { Scorecard };
 
 export interface ScorecardJob {
-  readonly request: { readonly code: string; readonly seed: number };
+  readonly request: { readonly code: string } & ScorecardOptions;
   readonly progress: RoundProgress;
   readonly result: Scorecard;
 }
 
-serveJob<ScorecardJob>(({ code, seed }) =>
-  measureDesigns(code, seed, (_, round) => reportProgress<ScorecardJob>({ type: 'playing', round })),
+serveJob<ScorecardJob>(({ code, ...options }) =>
+  measureDesigns(code, options, (_, round) => reportProgress<ScorecardJob>({ type: 'playing', round })),
 );

@@ -5,7 +5,7 @@ import { createLevel, LEVEL_COUNT } from '../../course/challenge/levels.ts';
 import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 import { runLevel } from '../../course/challenge/run-level.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { CHALLENGE, fileOf, STEPS } from '../../course/content/steps.ts';
+import { CHALLENGE, fileOf, labelOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
@@ -28,28 +28,50 @@ export interface Scorecard {
 /** `share` is the fraction of all levels that are done. */
 type ProgressListener = (share: number, round: number) => void;
 
-export async function measureDesigns(code: string, seed: number, onProgress: ProgressListener): Promise<Scorecard> {
+export interface ScorecardOptions {
+  readonly seed: number;
+  /** Measures the learner's step 07 instead of its solution, and their step 09 only if it is written. */
+  readonly hasOwnStore?: boolean;
+}
+
+export async function measureDesigns(
+  code: string,
+  { seed, hasOwnStore = false }: ScorecardOptions,
+  onProgress: ProgressListener,
+): Promise<Scorecard> {
+  const solutions = join(ROOT, 'solutions');
   const baselines = new Map<string, CreateReplica>([['flooding', createFloodingNode]]);
-  for (const [name, step] of Object.entries({ 'step 07': STEPS[6]!, reference: CHALLENGE })) {
-    if (!hasSolutions(ROOT, step.number)) continue;
-    const createReplica = loadIsolated(join(ROOT, 'solutions', fileOf(step)));
-    // The levels have no deletes. Step 07 takes an empty value for a tombstone, so it must never expire one.
-    baselines.set(name, (setup) => createReplica({ ...setup, graceRounds: Infinity }));
-  }
+  const own = hasOwnStore ? [CHALLENGE, STORE_STEP] : [CHALLENGE];
+  if (!hasOwnStore && hasSolutions(ROOT, STORE_STEP.number))
+    baselines.set('step 07', loadDesign(solutions, STORE_STEP));
+  if (hasSolutions(ROOT, CHALLENGE.number)) baselines.set('reference', loadDesign(solutions, CHALLENGE));
   let measured = 0;
   const measureNext = (createReplica: CreateReplica): Score[] => {
     const done = measured++;
-    return measure(createReplica, seed, (share, round) => onProgress((done + share) / (baselines.size + 1), round));
+    return measure(createReplica, seed, (share, round) =>
+      onProgress((done + share) / (baselines.size + own.length), round),
+    );
   };
   const designs = [...baselines].map(([name, createReplica]) => ({ name, levels: measureNext(createReplica) }));
-  try {
-    // The ordinary loader explains files that do not load.
-    await loadGuarded(code, CHALLENGE, 1);
-    const levels = measureNext(loadIsolated(join(code, fileOf(CHALLENGE))));
-    return { designs: [{ name: 'yours', levels }, ...designs] };
-  } catch (error) {
-    return { designs, fault: error instanceof NodeFault ? faultOf(error, undefined, code) : faultOutside(error, code) };
+  let fault: RunFault | undefined;
+  for (const step of own) {
+    try {
+      // The ordinary loader explains files that do not load.
+      await loadGuarded(code, step, 1);
+      const name = hasOwnStore ? `your ${labelOf(step.number)}` : 'yours';
+      designs.unshift({ name, levels: measureNext(loadDesign(code, step)) });
+    } catch (error) {
+      const found = error instanceof NodeFault ? faultOf(error, undefined, code) : faultOutside(error, code);
+      if (!hasOwnStore || step !== CHALLENGE || found.failure?.kind !== 'todo') fault = found;
+    }
   }
+  return fault === undefined ? { designs } : { designs, fault };
+}
+
+function loadDesign(code: string, step: Step): CreateReplica {
+  const createReplica = loadIsolated(join(code, fileOf(step)));
+  // The levels have no deletes. Step 07 takes an empty value for a tombstone, so it must never expire one.
+  return step === STORE_STEP ? (setup) => createReplica({ ...setup, graceRounds: Infinity }) : createReplica;
 }
 
 function measure(createReplica: CreateReplica, seed: number, onProgress: ProgressListener): Score[] {

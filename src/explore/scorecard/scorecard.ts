@@ -4,13 +4,18 @@ import { runJob } from '../../runner/jobs/run-job.ts';
 import { inline, line, type Line } from '../../terminal/line.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { Scorecard, ScorecardJob } from './child.ts';
+import type { ScorecardOptions } from './designs.ts';
 import { SCORECARD_KEY, scorecardRows } from './rows.ts';
 
 /** Runs every level with the step 09 in `code` and with the baselines. */
-export async function measureScorecard(code: string, seed = 1, signal?: AbortSignal): Promise<Scorecard> {
+export async function measureScorecard(
+  code: string,
+  options: ScorecardOptions,
+  signal?: AbortSignal,
+): Promise<Scorecard> {
   const job = await runJob<ScorecardJob>(
     join(import.meta.dirname, 'child.ts'),
-    { code, seed },
+    { code, ...options },
     { step: CHALLENGE, code, signal },
   );
   return job.ok ? job.result : { designs: [], fault: job.fault };

@@ -49,6 +49,12 @@ export function updateText(update: unknown): string {
   return `${key === DEFAULT_KEY ? '' : `${keyText(key)}=`}${quoted(value)} v${version} by ${writer}`;
 }
 
+/** A call of `write` in a test's story. Clients write data, and never membership. */
+export function writeText(update: Update): string {
+  const isMembership = isUpdate(update) && membershipParts(update) !== undefined;
+  return `${isMembership ? 'your node was told that' : 'a client wrote'} ${updateText(update)}`;
+}
+
 /** For a label with little room, longest first: `"a" v1 by 0` and `"a" v1`. `value` comes from `valueText`. */
 export function updateLabels(value: string, { version, writer }: Version): string[] {
   return [`${value} v${version} by ${writer}`, `${value} v${version}`];

@@ -62,7 +62,10 @@ export function problemLines(problems: readonly Problem[], focus: Focus, symptom
 
 /** A test's result, as it is shown below these problems. The cause replaces its reason, and the line that threw. */
 export function belowAdvice(test: TestOutcome, { cause }: ProblemLines): TestOutcome {
-  return cause?.replacesReason === true ? { ...withoutReason(test), place: undefined } : test;
+  if (cause?.replacesReason !== true) return test;
+  // If a wrong argument made correct code throw, the call is the place to go to.
+  const place = test.place?.through?.find(({ file, line }) => file === cause.file && line === cause.line);
+  return { ...withoutReason(test), place };
 }
 
 export function allLines({ advice, errors, earlier }: ProblemLines): Line[] {

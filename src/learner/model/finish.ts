@@ -1,10 +1,20 @@
-/** The summary at the end of the core course, and at the end of the whole one. Both editions present it. */
-import { ALL_STEPS, APPLICATIONS_STEP, CHALLENGE, labelOf, nextStep, type Step } from '../../course/content/steps.ts';
+/** The summary after the core course, and the page that ends the whole one. Both editions present them. */
+import {
+  ALL_STEPS,
+  APPLICATIONS_STEP,
+  CHALLENGE,
+  labelOf,
+  nextStep,
+  STEPS,
+  type Step,
+} from '../../course/content/steps.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import { isFinished, type Standing } from './standing.ts';
 
 /** The exit code with which a cluster that watch mode has started asks it to open step 10. */
 export const OPEN_APPLICATIONS = 110;
+
+export const SCORECARD_TITLE = 'Your protocol beside other designs, on 16 nodes under five conditions';
 
 const FALSE_POSITIVES = 'Still broken: a node that is only slow is declared dead.';
 const MISSED_RUMORS = 'Still broken: nothing repairs a node that a rumor missed, as in a partition.';
@@ -15,7 +25,7 @@ export interface Summary {
   readonly ideas: readonly string[];
   /** What the protocol still cannot do. */
   readonly limit: string;
-  /** After the core course, the first one fixes `limit`. */
+  /** The first one fixes `limit`. */
   readonly offers: readonly Offer[];
 }
 
@@ -27,8 +37,10 @@ export interface Offer {
   readonly topic: string;
 }
 
-export function hasSummary(step: Step): boolean {
-  return step.endsCore === true || nextStep(step) === undefined;
+export interface Finish {
+  readonly title: string;
+  readonly limit: string;
+  readonly offers: readonly Offer[];
 }
 
 /** `standings` and `takeaways` have one entry for each step. A class stays together, and goes on in order. */
@@ -39,25 +51,25 @@ export function summaryAfter(
   isInClass = false,
 ): Summary {
   const ideaOf = ({ number, builds, title }: Step): string => takeaways[number - 1]?.headline ?? builds ?? title;
-  const next = nextStep(step);
   const offers = openOptionalSteps(standings).map(offerOf);
-  if (next !== undefined) {
-    const inOrder = offerOf(next);
-    const wholeNode = isInClass ? undefined : offers.find((offer) => offer.step === CHALLENGE);
-    return {
-      title: 'The core course is complete. Together, these ideas make a gossip protocol:',
-      ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
-      limit: wholeNode === undefined ? FALSE_POSITIVES : MISSED_RUMORS,
-      offers: [...new Set([wholeNode ?? inOrder, inOrder, ...offers])],
-    };
-  }
-  // A step that was caught up is not the learner's work.
-  const built = ALL_STEPS.filter((_, index) => standings[index] === 'done');
+  const inOrder = offerOf(nextStep(step)!);
+  const wholeNode = isInClass ? undefined : offers.find((offer) => offer.step === CHALLENGE);
   return {
-    title: built.length === 0 ? 'This step passes, on the reference solutions.' : 'You built these ideas yourself:',
-    ideas: built.map(ideaOf),
+    title: 'The core course is complete. Together, these ideas make a gossip protocol:',
+    ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
+    limit: wholeNode === undefined ? FALSE_POSITIVES : MISSED_RUMORS,
+    offers: [...new Set([wholeNode ?? inOrder, inOrder, ...offers])],
+  };
+}
+
+/** `standings` has one entry for each step. A step that was caught up is not the learner's work. */
+export function finishOf(standings: readonly Standing[]): Finish {
+  const own = STEPS.filter((_, index) => standings[index] === 'done').length;
+  const share = own === STEPS.length ? `all ${own}` : `${own} of its ${STEPS.length}`;
+  return {
+    title: `This is your cluster. You wrote ${share} steps.`,
     limit: 'Gossip suits data that may be briefly stale. Locks and balances need consensus.',
-    offers,
+    offers: openOptionalSteps(standings).map(offerOf),
   };
 }
 

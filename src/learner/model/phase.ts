@@ -1,7 +1,6 @@
-/** Says where the learner is in a step, what to show there, and what comes next. Both editions present it. */
-import { applicationIn, APPLICATIONS, COUNTER, type Application } from '../../course/content/applications.ts';
-import type { Experiment } from '../../course/content/experiments.ts';
-import { ALL_STEPS, dependenciesOf, kindOf, nextStep, WHOLE_NODE, type Step } from '../../course/content/steps.ts';
+/** Says where the learner is in a step, and what to show there. Both editions present it. */
+import { applicationIn, APPLICATIONS, type Application } from '../../course/content/applications.ts';
+import { ALL_STEPS, dependenciesOf, kindOf, WHOLE_NODE, type Step } from '../../course/content/steps.ts';
 import type { OpenGap } from '../../course/source/partial-step.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
@@ -17,33 +16,30 @@ export interface Visit {
   readonly outcome?: StepOutcome | undefined;
   /** The first failure of newer code, whose other tests are still running. */
   readonly early?: TestOutcome | undefined;
-  /** The step's experiments, and the titles of those that the learner has ever finished. */
-  readonly experiments?: readonly Experiment[] | undefined;
-  readonly finishedExperiments?: readonly string[] | undefined;
-  /** The learner has yet to reach the takeaway of this step, or of its current milestone. */
-  readonly isFirstRun?: boolean | undefined;
-  /** In step 09, the learner has moved on from the milestone to the later levels. */
-  readonly isPastMilestone?: boolean | undefined;
-  /** In step 10, the unwritten application that the learner has moved on to. */
-  readonly introduced?: Application | undefined;
+  readonly flow?: MilestoneState;
   /** In step 10, the application that was edited last. */
   readonly edited?: Application | undefined;
-  /** The experiment that the learner has open. */
-  readonly experiment?: Experiment | undefined;
 }
 
-/** What follows a pass: the run, the takeaway, any untried experiment, and then the next step. */
-export interface NextActions {
-  /** Until the first run is over, nothing else is offered. */
-  readonly isWatching: boolean;
-  readonly untried: Experiment | undefined;
-  /** Undefined after the last required step. */
-  readonly nextStep: Step | undefined;
-  /** In step 10, the first application that is still unwritten. */
-  readonly nextApplication?: Application;
-  /** In step 09, the first level that still fails. */
-  readonly nextLevel?: number;
+export interface MilestoneState {
+  /** The learner has moved on from a milestone: to step 09's later levels, or to an application of step 10. */
+  readonly isPastMilestone?: boolean | undefined;
+  /** That application. */
+  readonly introduced?: Application | undefined;
 }
+
+/** What follows either kind is in `flow.ts`. */
+export type Pass =
+  | { readonly kind: 'passed' }
+  /** Step 09's first levels or one of step 10's applications pass, and the learner has not moved on. */
+  | {
+      readonly kind: 'milestone';
+      readonly application?: Application;
+      /** The first that is still unwritten. */
+      readonly nextApplication?: Application;
+      /** The first that still fails. */
+      readonly nextLevel?: number;
+    };
 
 export type Phase =
   /** Shows the step's problem. */
@@ -58,17 +54,13 @@ export type Phase =
   | { readonly kind: 'broken'; readonly test: TestOutcome | undefined }
   /** Shows the failure, with the picture that explains it best. */
   | { readonly kind: 'failing'; readonly test: TestOutcome; readonly evidence: Evidence | undefined }
-  /** Step 09's first levels or one of step 10's applications pass, and the learner has not moved on. Shows that run. */
-  | ({ readonly kind: 'milestone'; readonly application?: Application } & NextActions)
-  /** Shows the standard run. */
-  | ({ readonly kind: 'passed' } & NextActions)
-  | ({ readonly kind: 'experiment'; readonly experiment: Experiment } & NextActions);
+  | Pass;
 
 /** A failure in a simulation sums up the whole run, unless the code threw in one event. */
 export type Evidence = 'event' | 'run';
 
 export function phaseOf(visit: Visit): Phase {
-  const { awaited, isOpening, outcome, early, experiment } = visit;
+  const { awaited, isOpening, outcome, early } = visit;
   if (isOpening === true) return { kind: 'opening' };
   if (awaited !== undefined) return { kind: 'waiting', awaited };
   if (early !== undefined) return levelMilestone(early, visit) ?? failing(early);
@@ -80,25 +72,18 @@ export function phaseOf(visit: Visit): Phase {
     return (isComplete ? levelMilestone(test, visit) : undefined) ?? failing(test);
   }
   if (!isDone(outcome)) return applicationMilestone(outcome, visit) ?? { kind: 'writing', gap: outcome.gaps?.open[0] };
-  const nextActions = {
-    isWatching: visit.isFirstRun === true,
-    untried: untriedIn(visit),
-    nextStep: nextStep(ALL_STEPS[outcome.step - 1]!),
-  };
-  return experiment === undefined
-    ? { kind: 'passed', ...nextActions }
-    : { kind: 'experiment', experiment, ...nextActions };
+  return { kind: 'passed' };
 }
 
-function untriedIn({ experiments = [], finishedExperiments = [] }: Visit): Experiment | undefined {
-  return experiments.find(({ title }) => !finishedExperiments.includes(title));
+export function isPass(phase: Phase): phase is Pass {
+  return phase.kind === 'passed' || phase.kind === 'milestone';
 }
 
 /** The levels run in order, so all those before the first failure have passed. */
-function levelMilestone(failure: TestOutcome, { isPastMilestone, isFirstRun }: Visit): Phase | undefined {
+function levelMilestone(failure: TestOutcome, { flow }: Visit): Phase | undefined {
   const nextLevel = levelOf(failure);
-  if (isPastMilestone === true || nextLevel === undefined || nextLevel <= WHOLE_NODE.levels) return undefined;
-  return { kind: 'milestone', isWatching: isFirstRun === true, untried: undefined, nextStep: undefined, nextLevel };
+  if (flow?.isPastMilestone === true || nextLevel === undefined || nextLevel <= WHOLE_NODE.levels) return undefined;
+  return { kind: 'milestone', nextLevel };
 }
 
 /** The level of step 09 that a test declares. */
@@ -111,27 +96,12 @@ function applicationMilestone({ step, gaps, tests }: StepOutcome, visit: Visit):
   if (!kindOf(ALL_STEPS[step - 1]!).hasApplications || gaps === undefined) return undefined;
   // A provisional outcome has only the test that reached a TODO, and proves nothing yet.
   if (!tests.some(({ passed }) => passed)) return undefined;
-  const { introduced, edited, experiment } = visit;
+  const introduced = visit.flow?.introduced;
   const open = gaps.open.map(({ name }) => applicationIn(name));
   const [nextApplication] = open;
-  const application = [...APPLICATIONS, introduced, edited].findLast((each) => each && !open.includes(each));
+  const application = [...APPLICATIONS, introduced, visit.edited].findLast((each) => each && !open.includes(each));
   if (application === undefined || nextApplication === undefined || nextApplication === introduced) return undefined;
-  const untried = application === COUNTER ? untriedIn(visit) : undefined;
-  const nextActions = { isWatching: visit.isFirstRun === true, untried, nextStep: undefined, nextApplication };
-  return experiment === undefined
-    ? { kind: 'milestone', application, ...nextActions }
-    : { kind: 'experiment', experiment, ...nextActions };
-}
-
-/** What follows a milestone within its step, such as `the cart` or `level 4`. */
-export function nextPartOf({ nextApplication, nextLevel }: NextActions): string | undefined {
-  if (nextApplication !== undefined) return `the ${nextApplication.name}`;
-  return nextLevel === undefined ? undefined : `level ${nextLevel}`;
-}
-
-/** The words that introduce an experiment's title. */
-export function announce(experiment: Experiment): string {
-  return 'goals' in experiment ? 'Now make a design decision' : 'Now break it';
+  return { kind: 'milestone', application, nextApplication };
 }
 
 /** The application of step 10 that a phase is about, if it singles one out. */

@@ -3,10 +3,12 @@ import { describeCost, type Application } from '../../course/content/application
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { describeGrowth } from '../../recording/story/gain.ts';
+import type { Flow } from './flow.ts';
 import type { Phase } from './phase.ts';
 
 export interface Achievement {
   readonly phase: Phase['kind'];
+  readonly flow: Flow;
   /** The takeaway in the step's lesson. */
   readonly ofLesson: Takeaway | undefined;
   /** In step 10, the application whose run is shown. */
@@ -15,11 +17,14 @@ export interface Achievement {
   readonly recording?: Recording | undefined;
 }
 
-export function takeawayFor({ phase, ofLesson, application, recording }: Achievement): Takeaway | undefined {
-  const isMilestone = phase === 'milestone';
+export function takeawayFor({ phase, flow, ofLesson, application, recording }: Achievement): Takeaway | undefined {
   const ofMilestone = application ? { headline: `Your ${application.name} passes.`, points: [] } : ofLesson?.milestone;
-  const takeaway = isMilestone ? ofMilestone : ofLesson;
-  if (takeaway === undefined || recording === undefined) return takeaway;
-  const text = application === undefined ? describeGrowth(recording) : describeCost(application, recording);
-  return text === undefined ? takeaway : { ...takeaway, points: [...takeaway.points, { label: 'Result', text }] };
+  const takeaway = phase === 'milestone' ? ofMilestone : ofLesson;
+  if (takeaway === undefined) return undefined;
+  const price = flow.decision?.trials.describePrice();
+  const points = takeaway.points.map((point) =>
+    point.label === 'Price' && price !== undefined ? { ...point, text: `${point.text} ${price}` } : point,
+  );
+  const result = recording && (application ? describeCost(application, recording) : describeGrowth(recording));
+  return { ...takeaway, points: result === undefined ? points : [...points, { label: 'Result', text: result }] };
 }

@@ -103,7 +103,7 @@ const OUTCOMES = new WeakMap<Recording, { readonly outcome: Outcome | undefined 
 
 /** The picture that says what happened in a finished run, if its view has one. */
 export function outcomeOf(recording: Recording): Outcome | undefined {
-  if (recording.ending === undefined) return undefined;
+  if (recording.ending === undefined || recording.isBelowFailure === true) return undefined;
   if (!OUTCOMES.has(recording)) {
     const outcome = VIEWS[recording.view].outcome?.(contextOf(recording, recording.frames.at(-1)!));
     OUTCOMES.set(recording, { outcome: outcome?.links.length === 0 ? undefined : outcome });

@@ -1,4 +1,4 @@
-import { latestHolders, liveNodes, valueIn } from '../reading.ts';
+import { isFinal, latestHolders, liveNodes, valueIn } from '../reading.ts';
 import type { Frame, Recording } from '../recording.ts';
 import { describeOpaque, describeSpread } from './messages.ts';
 import { valueTree } from './outcomes.ts';
@@ -10,13 +10,25 @@ const VALUE_SYMBOLS = 7;
 /** With more values than this, a legend leaves out those that no node holds. */
 const FEW_VALUES = 4;
 const NO_VALUE: Category = { label: 'no value', role: 'empty', meaning: 'has no value' };
+const WRONG_VALUE: Category = { label: 'wrong value', role: 'wrong', meaning: 'holds a value that should have lost' };
+
+/** The last frame below a failing test marks the nodes that hold a losing value. */
+function isJudged(recording: Recording, frame: Frame): boolean {
+  return recording.isBelowFailure === true && isFinal(recording, frame);
+}
 
 /** Do the replicas converge, and on which value? */
 export const VALUES_VIEW: View = {
   messages: 'watched',
-  legend: ({ recording }) => [NO_VALUE, ...valueGroups(recording)],
-  classify({ recording }) {
-    return ({ cell }) => groupOf(recording, valueIn(cell)) ?? 'empty';
+  legend({ recording, frame }) {
+    const groups = valueGroups(recording);
+    if (!isJudged(recording, frame)) return [NO_VALUE, ...groups];
+    const winner = groups.filter(({ value }) => value === frame.latest);
+    return [NO_VALUE, WRONG_VALUE, ...winner.map((group) => ({ ...group, label: `${group.label} (right)` }))];
+  },
+  classify({ recording, frame }) {
+    const isWrong = (held: number): boolean => isJudged(recording, frame) && held !== -1 && held !== frame.latest;
+    return ({ cell }) => (isWrong(valueIn(cell)) ? 'wrong' : (groupOf(recording, valueIn(cell)) ?? 'empty'));
   },
   describeMessages(flights, context) {
     return describeSpread(flights, context, (index) => {

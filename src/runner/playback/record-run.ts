@@ -75,8 +75,9 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
     for (let round = 0; ; round = session.record(round + 1)) {
       const { isOver } = session;
       const stop = (await options.onRound(session, round)) ?? undefined;
-      if (isOver || stop)
-        return { fault: stop, ...session.recording, note, condition: request.condition, history: session.history };
+      if (!isOver && !stop) continue;
+      const { condition, seeksHarm: isBelowFailure } = request;
+      return { fault: stop, ...session.recording, note, condition, isBelowFailure, history: session.history };
     }
   } catch (error) {
     const empty = new Recorder(settings);

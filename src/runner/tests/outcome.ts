@@ -46,6 +46,8 @@ export interface FailureDetails {
   readonly example?: ExampleResult;
   /** The learner's code threw, or provided code did on what the learner's code returned. */
   readonly hasThrown?: true;
+  /** The code exceeded its time limit. */
+  readonly isStopped?: true;
 }
 
 /** What the harness tells every runner, through Vitest's `task.meta`. */
@@ -115,6 +117,13 @@ export interface Trouble {
   readonly inGrader?: true;
   /** The code runs, but it waits for a promise, which the tests cannot do. */
   readonly promise?: true;
+}
+
+/** Correct code can do that too, on a slow machine. */
+export function ranOutOfTime(outcome: StepOutcome | undefined): boolean {
+  const { trouble } = outcome ?? {};
+  if (trouble !== undefined) return trouble.stopped === true || trouble.failure?.kind === 'timeout';
+  return outcome !== undefined && firstFailure(outcome)?.isStopped === true;
 }
 
 /** What became of the tests of one step. */

@@ -72,7 +72,7 @@ export interface RunOptions extends EarlyResults {
   /** Environment variables of the child that runs the tests. */
   readonly env?: Readonly<Record<string, string>>;
   /** How much of the processor one test may take, in seconds, where the usual two may be too short. */
-  readonly patience?: number;
+  readonly patience?: number | undefined;
   /** Run only the test with this title. */
   readonly only?: string;
   /** Leave out what comes after the first failure. */

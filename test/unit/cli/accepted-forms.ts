@@ -72,7 +72,7 @@ const SCENARIO_TEXTS: Readonly<Record<string, readonly string[]>> = {
   partition: ['3@2-5', '3@2', '0-3@2-5', '3@2-99'],
   cut: ['3@2-5', '3@2', '0-3@2-5', '3@2-99'],
   slow: ['3@2:600', '3@2-5:600'],
-  write: ['0=a@1', '0=@1', '0=a b@c@1', '0=b@2:v1'],
+  write: ['0=a@1', '0=@1', '0=a b@c@1', '0=b@2:v1', 'all=a@1'],
 };
 
 /** Other flags with a syntax: their texts, and a flag that the command reads once it has checked them. */

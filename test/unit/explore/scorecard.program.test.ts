@@ -4,7 +4,7 @@ import { measureScorecard } from '../../../src/explore/scorecard/scorecard.ts';
 import { ROOT } from '../support/cli.ts';
 
 test('step 07 converges on every level, as lesson 09 says, but is too expensive when idle', async () => {
-  const { designs } = await measureScorecard(join(ROOT, 'solutions'));
+  const { designs } = await measureScorecard(join(ROOT, 'solutions'), { seed: 1 });
   const { levels } = designs.find(({ name }) => name === 'step 07')!;
   expect(levels.map(({ rounds }) => rounds !== undefined)).toEqual([true, true, true, true, true]);
   expect(levels[4]!.passed).toBe(false);

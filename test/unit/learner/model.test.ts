@@ -1,15 +1,11 @@
 import { expect, test } from 'vitest';
-import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { stepBeyond, stepsKeptByCatchUp } from '../../../src/learner/model/catch-up.ts';
 import { phaseOf } from '../../../src/learner/model/phase.ts';
-import { ROOT } from '../../../src/platform/fs/root.ts';
 
 const PASS = { title: 'a', further: false, passed: true };
 const FAIL = { title: 'b', further: false, passed: false, message: 'wrong' };
 const GAP = { name: 'repair', line: 9, todo: 'TODO step 07: repair', about: '' };
-const experiments = experimentsOf(ROOT, ALL_STEPS[6]!);
-const [experiment, second] = experiments;
 const passing = { step: 7, tests: [PASS], printed: '' };
 const failing = { ...passing, tests: [PASS, FAIL] };
 
@@ -22,19 +18,7 @@ test.each([
     { outcome: passing, early: FAIL },
     { kind: 'failing', test: FAIL },
   ],
-  [
-    { outcome: failing, experiment },
-    { kind: 'failing', test: FAIL },
-  ],
-  [
-    { outcome: passing, experiments },
-    { kind: 'passed', untried: experiment, nextStep: ALL_STEPS[7] },
-  ],
-  [
-    { outcome: passing, experiments, experiment, finishedExperiments: [experiment!.title] },
-    { kind: 'experiment', untried: second },
-  ],
-  [{ outcome: { ...passing, step: 8 } }, { kind: 'passed', untried: undefined, nextStep: undefined }],
+  [{ outcome: passing }, { kind: 'passed' }],
 ])('phase %#', (visit, phase) => {
   expect(phaseOf(visit)).toMatchObject(phase);
 });

@@ -1,6 +1,7 @@
 /** Keeps the Guide panel up to date, without changing it under a learner who is typing or using it. */
 import { hasFailureCard } from '../../../src/course/content/steps.ts';
 import { failingEventIn } from '../../../src/recording/events/failing-event.ts';
+import { afterFailure } from '../../../src/learner/model/flow.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { Lesson, TestReport } from '../../protocol.ts';
@@ -8,7 +9,7 @@ import { byId, isShown } from '../dom.ts';
 import { on } from '../events.ts';
 import { selectPanel, sidePanel } from '../layout.ts';
 import { partsOf, type Material } from './parts.ts';
-import { currentPhase, noteInVisit } from './visit.ts';
+import { currentPhase, currentVisit, noteInVisit } from './visit.ts';
 import { isStarter, workOn } from '../store.ts';
 
 /** The tests run after a much shorter pause, which often falls in the middle of a line. */
@@ -45,7 +46,6 @@ export function setUpGuide(): void {
   on('movedOn', () => {
     const hadFocus = panel.contains(document.activeElement);
     render();
-    panel.querySelector<HTMLElement>('.decision input')?.focus({ preventScroll: true });
     if (hadFocus && !panel.contains(document.activeElement)) (primaryButton() ?? panel).focus({ preventScroll: true });
   });
   on('runEnded', () => markTab(render()));
@@ -110,7 +110,7 @@ function update(isFirst = false): void {
   const isHeld = isPending || (kind === 'broken' && !isFirst);
   panel.querySelector('.failed')?.classList.toggle('outdated', isHeld);
   if (isHeld) return;
-  if (kind === 'failing' || kind === 'writing') noteInVisit({ experiment: undefined });
+  if (kind === 'failing' || kind === 'writing') noteInVisit({ flow: afterFailure(currentVisit().flow) });
   const isFirstPass = kind === 'passed' && material!.hasSeenRun !== true;
   const hasChanged = render();
   const isReplaceable = sidePanel() === 'hints' || (sidePanel() === 'lesson' && !byId('lesson').matches(':hover'));
@@ -135,7 +135,8 @@ function render(): boolean {
   for (const [index, element] of elements.entries()) {
     if (panel.children[index] !== element) panel.insertBefore(element, panel.children.item(index));
   }
-  if (!hadTakeaway && panel.querySelector('.takeaway') !== null) panel.scrollTop = panel.scrollHeight;
+  if (!hadTakeaway && panel.querySelector('.run ~ .takeaway, .experiment + .takeaway:not(.scorecard)') !== null)
+    panel.scrollTop = panel.scrollHeight;
   return true;
 }
 

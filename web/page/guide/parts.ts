@@ -1,8 +1,9 @@
 /** What the guide shows in each phase of a step. */
+import { lessons } from 'generated:page';
 import { renderCard } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { APPLICATIONS, COUNTER, runOf, type Application } from '../../../src/course/content/applications.ts';
-import type { Experiment } from '../../../src/course/content/experiments.ts';
+import type { Prediction } from '../../../src/course/content/experiments.ts';
 import {
   dependenciesOf,
   featuredArguments,
@@ -13,7 +14,17 @@ import {
   type Step,
 } from '../../../src/course/content/steps.ts';
 import type { Takeaway } from '../../../src/course/content/takeaways.ts';
-import { applicationOf, type NextActions, type Phase } from '../../../src/learner/model/phase.ts';
+import { finishOf } from '../../../src/learner/model/finish.ts';
+import {
+  afterRun,
+  leadsToDecision,
+  restAfterRun,
+  withFinished,
+  withPage,
+  type Flow,
+  type FlowPage,
+} from '../../../src/learner/model/flow.ts';
+import { applicationOf, isPass, type Pass, type Phase } from '../../../src/learner/model/phase.ts';
 import { takeawayFor } from '../../../src/learner/model/takeaway.ts';
 import { withPast } from '../../../src/recording/cards/card.ts';
 import { exchangesIn, hasState, type FailingEvent } from '../../../src/recording/events/failing-event.ts';
@@ -22,19 +33,21 @@ import { exampleOf, openingOf } from '../../../src/recording/walkthrough.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { TestOutcome } from '../../../src/runner/tests/outcome.ts';
 import type { Lesson, PageRecording, TestReport } from '../../protocol.ts';
+import { byId } from '../dom.ts';
 import { focusEditor } from '../editor/editor.ts';
 import { replayRun } from '../lesson/commands.ts';
-import { renderExperiment, renderFinale } from '../lesson/experiment.ts';
+import { renderDecision } from '../lesson/decision.ts';
+import { renderFinale, renderPrediction } from '../lesson/experiment.ts';
 import { addFigure, renderFigure, type Figure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
-import { actionsAfter, renderSummary, renderTakeaway } from './ending.ts';
-import { currentPhase, endFirstRun, finishExperiment, moveOn, showsAll, showsSummary, triedByHand } from './visit.ts';
+import { renderActions, renderOffers, renderScorecard, renderSummary, renderTakeaway } from './ending.ts';
+import { advanceFlow, currentPhase, currentVisit, moveOn } from './visit.ts';
 import { renderApplicationOpening, renderByHand, renderFrames } from './replicas.ts';
 import { renderTraffic } from './traffic.ts';
 import { catchUp } from '../actions.ts';
 import { lessonOf } from '../store.ts';
-import { hasPassed } from '../testing.ts';
+import { hasPassed, shownStanding } from '../testing.ts';
 import { linkToTour } from '../route.ts';
 import { FINALE } from '../../../src/course/content/finale.ts';
 
@@ -57,14 +70,24 @@ let reward: { readonly args: string; readonly figure: Figure } | undefined;
 /** There, a run's ending leaves out its details. */
 const SMALL_SCREEN = matchMedia('(max-width: 1000px)');
 
+const MOSTLY_IN_VIEW = 0.7;
+
+const FLOW_PAGES: Readonly<Record<FlowPage, (phase: Pass, material: Material, flow: Flow) => Part[]>> = {
+  run: runParts,
+  decision: decisionParts,
+  takeaway: runParts,
+  prediction: predictionParts,
+  summary: (_, { lesson }) => [{ key: 'summary', render: () => renderSummary(lesson) }],
+  finish: finishParts,
+};
+
 export function partsOf(phase: Phase, material: Material): Part[] {
   const { lesson } = material;
-  const byHand = triedByHand();
+  const { byHand, showsAll, flow } = currentVisit();
   if (byHand !== undefined) return [...byHandParts(byHand), onwardPart('Go to the code', () => focusEditor())];
-  if (showsSummary() && phase.kind === 'passed') return [{ key: 'summary', render: () => renderSummary(lesson) }];
   switch (phase.kind) {
     case 'opening':
-      return [{ key: `opening ${showsAll()}`, render: () => renderOpening(lesson) }];
+      return [{ key: `opening ${showsAll === true}`, render: () => renderOpening(lesson) }];
     case 'waiting':
       return [
         heading(titleOf(lesson)),
@@ -73,18 +96,13 @@ export function partsOf(phase: Phase, material: Material): Part[] {
       ];
     case 'milestone':
     case 'passed':
-      return [...runParts(phase, material), ...takeawayParts(phase, lesson), nextPart(lesson, phase)];
-    case 'experiment':
-      return [
-        experimentPart(lesson, phase.experiment),
-        ...(phase.untried === phase.experiment ? [] : [nextPart(lesson, phase)]),
-      ];
+      return FLOW_PAGES[flow.page](phase, material, flow);
     default:
       // The task comes first in every phase, so that no test result moves it.
       return [
         (kindOf(lesson).hasApplications ? applicationHeading : heading)('Your task'),
         taskPart(lesson),
-        ...evidenceParts(phase, material),
+        ...withAnnouncement(evidenceParts(phase, material)),
         onwardPart('Go to the code', goToTask),
       ];
   }
@@ -92,6 +110,30 @@ export function partsOf(phase: Phase, material: Material): Part[] {
 
 function taskPart(lesson: Lesson): Part {
   return { key: 'task', render: () => renderExcerpt(lesson.task, lesson) };
+}
+
+/** A long task pushes the first picture out of view, and a link then leads to it. */
+function withAnnouncement(parts: Part[]): Part[] {
+  function render(): HTMLElement {
+    const pictureOf = (): Element | null =>
+      link.parentElement?.querySelector(':scope > figure, :scope > .example') ?? null;
+    const link = button('↓ A picture follows', () => pictureOf()?.scrollIntoView({ block: 'end' }), 'below-fold');
+    const observer = new IntersectionObserver(
+      (entries) => {
+        const { intersectionRatio, boundingClientRect, rootBounds } = entries.at(-1)!;
+        link.hidden = intersectionRatio >= MOSTLY_IN_VIEW || boundingClientRect.top < (rootBounds?.top ?? 0);
+      },
+      { root: byId('guide'), threshold: MOSTLY_IN_VIEW },
+    );
+    link.hidden = true;
+    // The guide inserts the parts after it has rendered them.
+    queueMicrotask(() => {
+      const picture = pictureOf();
+      if (picture !== null) observer.observe(picture);
+    });
+    return link;
+  }
+  return parts.length === 0 ? [] : [...parts, { key: `below ${parts.map(({ key }) => key).join()}`, render }];
 }
 
 function evidenceParts(phase: Phase, material: Material): Part[] {
@@ -125,13 +167,14 @@ function spreadParts({ title, hasThrown }: TestOutcome, { lesson, report }: Mate
   // Such a run would stop at the same error, or at a TODO, or would not run this step's code at all.
   const hasEmptyGap = report?.outcome.gaps?.open[0]?.isWithheld === true;
   if (hasThrown === true || hasEmptyGap || lesson.simulates !== undefined || kindOf(lesson).hasLevels) return [];
-  function describeHarm(recording: PageRecording): string {
-    if (currentPhase({ isOpening: false }).kind !== 'failing') return '';
-    const condition = recording.condition === undefined ? '' : `Here, ${recording.condition}. `;
-    return condition + (harmIn(recording, lesson.improves) ?? NO_HARM);
-  }
   function render(): HTMLElement {
-    const { element } = addFigure({ args: featuredArguments(lesson) }, '', { describeHarm });
+    function describeHarm(recording: PageRecording): string {
+      if (currentPhase({ isOpening: false }).kind !== 'failing') return '';
+      const harm = harmIn(recording, lesson.improves);
+      element.classList.toggle('harmed', harm !== undefined);
+      return (recording.condition === undefined ? '' : `Here, ${recording.condition}. `) + (harm ?? NO_HARM);
+    }
+    const { element } = addFigure({ args: featuredArguments(lesson) }, '', { describeHarm, isQuick: true });
     element.classList.add('spread', 'concluded');
     return element;
   }
@@ -149,7 +192,7 @@ function heading(text: string): Part {
 }
 
 function currentApplication(): Application {
-  const phase = currentPhase({ isOpening: false, experiment: undefined });
+  const phase = currentPhase({ isOpening: false });
   return applicationOf(phase) ?? (phase.kind === 'passed' ? APPLICATIONS.at(-1)! : COUNTER);
 }
 
@@ -181,20 +224,20 @@ function titleRow(...content: HTMLElement[]): HTMLElement {
 }
 
 /** A small screen shows the guide without the editor and the result, so it needs a way on of its own. */
-function onwardPart(label: string, run: () => void, style = 'primary'): Part {
-  return { key: label, render: () => el('div', { class: 'onward row' }, button(label, run, style)) };
+function onwardPart(label: string, run: () => void): Part {
+  return { key: label, render: () => el('div', { class: 'onward row' }, button(label, run, 'primary')) };
 }
 
-function nextPart(lesson: Lesson, actions: NextActions): Part {
-  const action = actionsAfter(lesson, actions)[0]!;
-  const run = 'run' in action ? action.run : () => location.assign(action.href);
-  return onwardPart(action.label, run, actions.isWatching ? 'link' : 'primary');
+function actionsPart(): Part {
+  const actions = renderActions();
+  const action = actions.find((each) => each.matches('.primary')) ?? actions.at(-1);
+  return { key: action!.outerHTML, render: () => el('div', { class: 'onward row' }, action!) };
 }
 
 function goToTask(): void {
   moveOn({ isOpening: false });
   const phase = currentPhase();
-  if (phase.kind === 'waiting' || 'untried' in phase) return;
+  if (phase.kind === 'waiting' || isPass(phase)) return;
   focusEditor(phase.kind === 'writing' ? phase.gap?.line : undefined);
 }
 
@@ -217,7 +260,7 @@ function renderOpening(lesson: Lesson): HTMLElement {
   }
   const href = tourLink(lesson);
   const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
-  const shown = showsAll() ? walkthrough : openingOf(walkthrough);
+  const shown = currentVisit().showsAll ? walkthrough : openingOf(walkthrough);
   const scene = renderWalkthrough(shown, { onward: { label: 'Your turn', run: goToTask }, alternative });
   return el('div', { class: 'opening' }, titleRow(name, skip), problem, scene);
 }
@@ -248,17 +291,23 @@ function eventParts(event: FailingEvent | undefined): Part[] {
 }
 
 /** The page cannot start real processes, so the cluster's step ends on the finale. */
-function runParts(phase: Phase, { lesson, hasSeenRun }: Material): Part[] {
-  const opensAtResult = hasSeenRun === true && !('untried' in phase && phase.isWatching);
-  if (lesson.reward === 'cluster') {
-    return [heading(FINALE.title), { key: 'run', render: () => renderFinale(opensAtResult, endFirstRun) }];
-  }
+function runParts(phase: Pass, { lesson, hasSeenRun }: Material, flow: Flow): Part[] {
+  const opensAtResult = hasSeenRun === true && !flow.isFirstRun;
   const { hasApplications } = kindOf(lesson);
   const args = rewardRun(phase, lesson);
-  return [
-    hasApplications ? applicationHeading('Your run') : heading('Your code in a cluster'),
-    { key: args, render: () => renderStandardRun(args, opensAtResult && !hasApplications) },
-  ];
+  const run =
+    lesson.reward === 'cluster'
+      ? [heading(FINALE.title), finalePart(opensAtResult)]
+      : [
+          hasApplications ? applicationHeading('Your run') : heading('Your code in a cluster'),
+          { key: args, render: () => renderStandardRun(args, opensAtResult && !hasApplications) },
+        ];
+  return [...run, ...takeawayParts(phase, lesson), actionsPart()];
+}
+
+function finalePart(opensAtResult: boolean): Part {
+  const onEnd = (): void => advanceFlow((flow) => (flow.isFirstRun ? afterRun(flow) : flow));
+  return { key: 'finale', render: () => renderFinale(opensAtResult, onEnd) };
 }
 
 function rewardRun(phase: Phase, lesson: Lesson): string {
@@ -271,16 +320,17 @@ function rewardFigure(phase: Phase, lesson: Lesson): Figure | undefined {
 }
 
 /** A laptop shows it with the test result, so that the run keeps its size. A small screen shows it below the run. */
-export function takeawayOf(phase: Phase & NextActions, lesson: Lesson): Takeaway | undefined {
-  if (phase.isWatching) return undefined;
+export function takeawayOf(phase: Pass, lesson: Lesson): Takeaway | undefined {
+  const { flow } = currentVisit();
+  if (flow.isFirstRun) return undefined;
   const application = kindOf(lesson).hasApplications ? currentApplication() : undefined;
   const figure = rewardFigure(phase, lesson);
   const isRepeated = application !== undefined || SMALL_SCREEN.matches;
   const recording = isRepeated && figure?.isChanged === false ? figure.stage.recording : undefined;
-  return takeawayFor({ phase: phase.kind, ofLesson: lesson.takeaway, application, recording });
+  return takeawayFor({ phase: phase.kind, flow, ofLesson: lesson.takeaway, application, recording });
 }
 
-function takeawayParts(phase: Phase & NextActions, lesson: Lesson): Part[] {
+function takeawayParts(phase: Pass, lesson: Lesson): Part[] {
   const takeaway = takeawayOf(phase, lesson);
   if (takeaway === undefined) return [];
   const render = (): HTMLElement => {
@@ -292,10 +342,35 @@ function takeawayParts(phase: Phase & NextActions, lesson: Lesson): Part[] {
   return [{ key: JSON.stringify(takeaway), render }];
 }
 
-function experimentPart(lesson: Lesson, experiment: Experiment): Part {
-  const onFinished = (): void => finishExperiment(lesson, experiment);
-  const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderExperiment(experiment, onFinished));
-  return { key: `experiment ${experiment.title}`, render };
+function decisionParts(phase: Pass, { lesson }: Material, { decision: model }: Flow): Part[] {
+  const onResult = (): void =>
+    advanceFlow((flow) => (flow.decision === model && model!.isWon ? withFinished(flow, model!.decision) : flow));
+  const back = (): void => moveOn({ flow: withPage(currentVisit().flow, 'takeaway') });
+  const title = (): HTMLElement => titleRow(el('h2', {}, 'Your decision'), button('Back to the run', back, 'link'));
+  return [
+    { key: 'Your decision', render: title },
+    { key: model!.decision.title, render: () => renderDecision(model!, onResult) },
+    ...takeawayParts(phase, lesson),
+    actionsPart(),
+  ];
+}
+
+function predictionParts(_phase: Pass, _material: Material, { experiment, finished }: Flow): Part[] {
+  const prediction = experiment as Prediction;
+  const onFinished = (): void =>
+    advanceFlow((flow) => (flow.experiments.includes(prediction) ? withFinished(flow, prediction) : flow));
+  const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderPrediction(prediction, onFinished));
+  return [{ key: prediction.title, render }, ...(finished.includes(prediction.title) ? [actionsPart()] : [])];
+}
+
+function finishParts(): Part[] {
+  const { title } = finishOf(lessons.map(shownStanding));
+  return [
+    subheading(title),
+    finalePart(false),
+    { key: 'scorecard', render: renderScorecard },
+    { key: 'offers', render: renderOffers },
+  ];
 }
 
 function titleOf({ number, title }: Step): string {
@@ -303,10 +378,17 @@ function titleOf({ number, title }: Step): string {
 }
 
 function renderStandardRun(args: string, opensAtResult: boolean): HTMLElement {
-  function onEnd(): void {
-    if (figure.element.isConnected) endFirstRun();
+  const { flow } = currentVisit();
+  const isQuick = leadsToDecision(flow);
+  function leave(): void {
+    if (!figure.element.isConnected || !currentVisit().flow.isFirstRun) return;
+    // A learner who has begun to play with the run keeps it.
+    const isInUse = isQuick && (figure.isChanged || !figure.stage.isAtEnd);
+    advanceFlow((now) => (isInUse ? withPage(now, 'takeaway') : afterRun(now)));
   }
-  const figure = addFigure({ args }, '', { allowsChanges: true, onEnd });
+  // A takeaway appears beside the run, but a decision replaces it.
+  const onEnd = (): void => void (isQuick ? setTimeout(leave, restAfterRun(flow)) : leave());
+  const figure = addFigure({ args }, '', { allowsChanges: true, isQuick, onEnd });
   reward = { args, figure };
   figure.openToChanges();
   if (opensAtResult) figure.skipToEnd();

@@ -48,23 +48,24 @@ class ReplicaFigure {
   }
 }
 
-/** With `onward`, it opens on the first frame and leads there. Otherwise, it opens on the last. */
-export function renderFrames(frames: readonly ReplicaFrame[], onward?: { label: string; run(): void }): HTMLElement {
+/** With `onward`, it opens on the first frame and leads there. Only the last frame has the `extra` button. */
+export function renderFrames(frames: readonly ReplicaFrame[], onward?: () => void, extra?: HTMLElement): HTMLElement {
   const last = frames.length - 1;
   let current = 0;
   const count = el('span', { class: 'dim' });
   const back = button('Back', () => select(Math.max(0, current - 1)));
   const next = button(
     '',
-    () => (current === last && onward ? onward.run() : select((current + 1) % frames.length)),
+    () => (current === last && onward ? onward() : select((current + 1) % frames.length)),
     onward && 'primary',
   );
-  const figure = new ReplicaFigure([count, back, next]);
+  const figure = new ReplicaFigure([count, back, ...(extra ? [extra] : []), next]);
   function select(index: number): void {
     current = index;
     figure.show(frames[index]!);
     count.textContent = `${index + 1} of ${frames.length}`;
-    next.textContent = index < last ? 'Next' : (onward?.label ?? 'From the start');
+    next.textContent = index < last ? 'Next' : onward ? 'Your turn' : 'From the start';
+    if (extra) extra.hidden = index < last;
   }
   select(onward === undefined ? last : 0);
   figure.element.onkeydown = ({ key }) => ({ ArrowLeft: back, ArrowRight: next })[key]?.click();
@@ -77,8 +78,8 @@ export function renderApplicationOpening(application: Application, lesson: Lesso
     frames.replaceWith(guess);
     guess.focus();
   }
-  const onward = application === COUNTER ? { label: 'Next', run: askGuess } : { label: 'Your turn', run: goToTask };
-  const frames = renderFrames(openingFrames(application), onward);
+  const extra = application === COUNTER ? button('Try 8 replicas', askGuess) : undefined;
+  const frames = renderFrames(openingFrames(application), goToTask, extra);
   return frames;
 }
 

@@ -1,7 +1,9 @@
 /** A question beside its network, then the run, and at its end what happened. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { isDecision } from '../../../src/course/claims/decision.ts';
 import type { Experiment, Prediction } from '../../../src/course/content/experiments.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
+import { DecisionPage } from '../../../src/learner/model/decision.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { ConcludedRun } from './concluded-run.ts';
@@ -10,12 +12,12 @@ import { renderDecision } from './decision.ts';
 const LETTERS = 'abc';
 const recorder = createRecorder();
 
-/** `onFinished` is called once the learner has seen the result, or has found the winning value. */
-export function renderExperiment(experiment: Experiment, onFinished?: () => void): HTMLElement[] {
-  return 'goals' in experiment ? [renderDecision(experiment, onFinished)] : renderPrediction(experiment, onFinished);
+export function renderExperiment(experiment: Experiment): HTMLElement[] {
+  return isDecision(experiment) ? [renderDecision(new DecisionPage(experiment))] : renderPrediction(experiment);
 }
 
-function renderPrediction(experiment: Prediction, onFinished?: () => void): HTMLElement[] {
+/** `onFinished` is called once the learner has seen the result. */
+export function renderPrediction(experiment: Prediction, onFinished?: () => void): HTMLElement[] {
   const { title, question, round } = experiment;
   let prediction = '';
   const run = new ConcludedRun({ args: experiment.run.join(' ') }, { round, conclude });

@@ -69,6 +69,8 @@ export interface FigureOptions {
   readonly allowsChanges?: boolean;
   /** Until `release`, it shows the network just before the first fault, and gives nothing else away. */
   readonly isHeld?: boolean;
+  /** It goes quickly to its result, without the story. */
+  readonly isQuick?: boolean;
   /** For a run below a failing test, which prefers one that the code harms. Returns each recording's caption. */
   readonly describeHarm?: (recording: PageRecording) => string;
 }
@@ -100,6 +102,7 @@ export class Figure {
   #isOpen = false;
   #isHeld: boolean;
   readonly #describeHarm: FigureOptions['describeHarm'];
+  readonly #isQuick: boolean;
   #resultRound: number | undefined;
   /** The inputs of the run on screen. */
   #recorded = '';
@@ -118,6 +121,7 @@ export class Figure {
     this.#view = firstView as ViewName | undefined;
     this.#isHeld = isHeld;
     this.#describeHarm = options.describeHarm;
+    this.#isQuick = options.isQuick === true;
     this.stage = new Stage({
       node: (node) => {
         if (this.#isLive) this.#change((each, round) => toggleNode(each, node, round));
@@ -228,7 +232,7 @@ export class Figure {
       this.files = files;
       // Many figures show a problem, which must not be labeled as the goal.
       const author = recording.author === 'goal' ? 'reference' : recording.author;
-      this.stage.show({ ...recording, author }, this.#startOf(recording, from), { isQuick: seeksHarm });
+      this.stage.show({ ...recording, author }, this.#startOf(recording, from), { isQuick: this.#isQuick });
       if (this.#isOpen && !this.isChanged) this.openToChanges();
       void addGain(this.stage, recorder, files, this.#command.args);
     } catch (error) {

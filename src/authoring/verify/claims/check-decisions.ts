@@ -1,6 +1,13 @@
 /** Checks that a lesson's answer to a decision meets the goals, and that the values on both sides of it do not. */
-import { conditionsOf, describeRow, SEEDS, trialArguments, Trials } from '../../../course/claims/decision.ts';
-import { experimentsOf, isDecision } from '../../../course/content/experiments.ts';
+import {
+  conditionsOf,
+  describeRow,
+  isDecision,
+  SEEDS,
+  trialArguments,
+  Trials,
+} from '../../../course/claims/decision.ts';
+import { experimentsOf } from '../../../course/content/experiments.ts';
 import type { Step } from '../../../course/content/steps.ts';
 import { runForArguments } from '../../../course/scenario/wanted-run.ts';
 import { measureRuns } from '../../../runner/claims/measure-runs.ts';

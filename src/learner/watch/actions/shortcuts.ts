@@ -6,7 +6,6 @@ import { byHandShortcut } from '../pages/by-hand.ts';
 import { compareShortcut } from '../pages/compare.ts';
 import { counterexampleShortcut } from '../pages/counterexample.ts';
 import { applicationsShortcut } from '../pages/end.ts';
-import { experimentShortcut, repeatExperimentShortcut } from '../pages/experiment.ts';
 import { helpShortcut } from '../pages/help.ts';
 import { hintShortcut, notesShortcut } from '../pages/hint.ts';
 import { incidentsShortcut } from '../pages/incidents.ts';
@@ -17,7 +16,7 @@ import { scorecardShortcut } from '../pages/scorecard.ts';
 import { stepsShortcut } from '../pages/steps.ts';
 import { testsShortcut } from '../pages/tests.ts';
 import { playbackShortcuts, timelineShortcut } from '../screen/picture.ts';
-import { next } from './next.ts';
+import { detourShortcut, next, repeatShortcut } from './next.ts';
 import { eventsShortcut } from './show-events.ts';
 import type { WatchState } from '../session/state.ts';
 import * as actions from './step-actions.ts';
@@ -27,13 +26,14 @@ import { walkthroughShortcut } from '../pages/walkthrough.ts';
 
 /** What to do after a pass comes before the playback keys in the menu, and so does help with a failure. */
 const FIRST: readonly Shortcut[] = [
-  experimentShortcut,
+  detourShortcut,
   next,
   applicationsShortcut,
   paperShortcut,
   incidentsShortcut,
   scorecardShortcut,
   actions.cluster,
+  actions.rerun,
   hintShortcut,
   eventsShortcut,
   byHandShortcut,
@@ -50,12 +50,11 @@ const REST: readonly Shortcut[] = [
   timelineShortcut,
   ownTestsShortcut,
   counterexampleShortcut,
-  repeatExperimentShortcut,
+  repeatShortcut,
   compareShortcut,
   stepsShortcut,
   actions.reset,
   actions.catchUp,
-  actions.rerun,
   joinClassShortcut,
 ];
 
@@ -95,7 +94,8 @@ export function shortcutsOn(screen: Screen | undefined): Shortcut[] {
 /** The keys that work on a page now, its own first. Both the dispatch and the menu use this list. */
 export function bindingsOn(page: Page, state: WatchState, screen: Screen | undefined): Shortcut[] {
   const own = available([...(screen === undefined ? [] : [hideNewsShortcut]), ...(page.bindings ?? [])], state);
-  const taken = own.flatMap(keysOf);
+  // A page that uses the arrow keys can still be scrolled with the others.
+  const taken = own.flatMap(keysOf).filter((key) => key !== 'up' && key !== 'down');
   const scroll = screen === undefined ? [] : [scrollShortcut(screen)];
   const usual = page.isExclusive === true ? [askInstructorShortcut, voteShortcut, ...scroll] : shortcutsOn(screen);
   return [...own, ...available(usual, state).filter(({ keys }) => !keys.some((key) => taken.includes(key)))];

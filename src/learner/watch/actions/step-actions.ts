@@ -1,4 +1,5 @@
 /** The shortcuts that act on the step instead of opening a page. */
+import { ranOutOfTime } from '../../../runner/tests/outcome.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../../course/content/steps.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Prompt, Session, Shortcut } from '../session/page.ts';
@@ -33,9 +34,11 @@ export const cluster: Shortcut = {
 export const rerun: Shortcut = {
   keys: ['r'],
   help: 'rerun the tests',
+  label: ({ tests }) => (ranOutOfTime(tests.outcome) && !tests.isRunning ? 'retry with more time' : undefined),
+  isHighlighted: true,
   run(session) {
     session.show(undefined);
-    session.host.runTests();
+    session.host.runTests({ isPatient: ranOutOfTime(session.state.tests.outcome) });
   },
 };
 

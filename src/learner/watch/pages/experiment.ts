@@ -1,120 +1,48 @@
 /** The lesson's experiment on a passing step: a prediction, the run, what happened, and why. */
 import type { Figure } from '../../../course/claims/measures.ts';
-import {
-  conclude,
-  isDecision,
-  runsToMeasure,
-  type Conclusion,
-  type Experiment,
-  type Prediction,
-} from '../../../course/content/experiments.ts';
+import { conclude, type Conclusion, type Prediction } from '../../../course/content/experiments.ts';
 import { labeledAnswer, LETTERS } from '../../../course/content/questions.ts';
 import { runForArguments, type RunRequest } from '../../../course/scenario/wanted-run.ts';
-import { join, line, type Line } from '../../../terminal/line.ts';
+import { join, line } from '../../../terminal/line.ts';
 import { plainStory } from '../../../view/plain.ts';
 import { textBlock, type Block, type Priority, type TextBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
-import { isPassing, phaseIn, type WatchState } from '../session/state.ts';
-import { DecisionPages } from './decision.ts';
-import { skipToTakeaway } from './takeaway.ts';
+import type { WatchState } from '../session/state.ts';
+import { withFinished } from '../../model/flow.ts';
 import { optionLines } from './question.ts';
 import type { Recording } from '../../../recording/recording.ts';
 import type { Measurement } from '../../../runner/claims/measure.ts';
 import { filmWorthShowing } from '../../../runner/playback/show-run.ts';
 import { wrap } from '../../../terminal/wrap.ts';
 import { isAtEnd, seek } from '../../../view/playing/player.ts';
-import { next } from '../actions/next.ts';
+import { detourShortcut, experimentPage } from '../actions/next.ts';
 import { viewRun } from '../actions/view-run.ts';
 
-const KEY = 'b';
-const LEAVING = [next, pageKey(['q'], undefined, (session) => session.show(undefined))];
 /** A low window shows a longer question without its introduction. */
 const QUESTION_ROWS = 2;
 const VIEW = 'rewind or change faults';
 
-/** Comes first in the menu until the learner has tried each of the step's experiments. */
-export const experimentShortcut: Shortcut = {
-  keys: [KEY],
-  help: 'break it: try a fault',
-  isAvailable: (state) => untriedExperiment(state) !== undefined,
-  label: (state) => (isDecision(untriedExperiment(state)!) ? 'decide' : 'break it'),
-  isHighlighted: true,
-  needsPass: true,
-  run: openExperiment,
-};
-
-export const repeatExperimentShortcut: Shortcut = {
-  ...experimentShortcut,
-  isAvailable: (state) => isPassing(state) && experimentsIn(state).length > 0 && untriedExperiment(state) === undefined,
-  label: undefined,
-  isHighlighted: false,
-};
-
-function experimentsIn({ lesson }: WatchState): readonly Experiment[] {
-  return lesson.experiments ?? [];
-}
-
-function untriedExperiment(state: WatchState): Experiment | undefined {
-  const phase = phaseIn(state);
-  return 'untried' in phase ? phase.untried : undefined;
-}
-
-function openExperiment(session: Session): void {
-  if (skipToTakeaway(session)) return;
-  const { state } = session;
-  const all = experimentsIn(state);
-  const last = all.findIndex(({ title }) => title === state.lastExperiment);
-  const experiment = untriedExperiment(state) ?? all[(last + 1) % all.length]!;
-  // The takeaway then waits behind the experiment's pages.
-  session.dispatch({ type: 'takeaway', isShown: true });
-  if (isDecision(experiment)) {
-    return new DecisionPages(session, experiment, {
-      page: (bindings, content) =>
-        experimentPage(experiment, [...bindings, pageKey([KEY], undefined, openExperiment)], content),
-      failureLines,
-    }).show();
-  }
+export function showPrediction(session: Session): void {
+  const experiment = session.state.flow.experiment as Prediction;
   session.show(predictionPage(experiment));
   // The run is recorded while the learner reads the question.
   session.request({ run: () => session.host.record(requestFor(experiment, session.state)) });
 }
 
-function requestFor({ run }: Pick<Experiment, 'run'>, { code }: WatchState): RunRequest {
+function requestFor({ run }: Pick<Prediction, 'run'>, { code }: WatchState): RunRequest {
   return runForArguments(run, code).request;
-}
-
-/** An experiment is about the code that passed, so a save or a failure ends it. */
-function isOngoing(state: WatchState, experiment: Experiment): boolean {
-  return phaseIn(state, { experiment }).kind === 'experiment' && !state.tests.isRunning;
-}
-
-function experimentPage(experiment: Experiment, bindings: readonly Shortcut[], content: Page['content']): Page {
-  return {
-    bindings: [...bindings, ...LEAVING],
-    isModal: true,
-    staysOpen: (state) => isOngoing(state, experiment),
-    content,
-  };
 }
 
 function predictionPage(experiment: Prediction): Page {
   const { title, question } = experiment;
   const predict = pageKey(LETTERS, 'predict', (session, key) => new ExperimentRun(session, experiment, key).start());
-  return experimentPage(experiment, [predict], (_state, { columns }) => [
+  return experimentPage([predict], (_state, { columns }) => [
     { priority: 'normal', lines: [line(`  Experiment: ${title}`, 'good')] },
     textBlock([line(`  ${question.text}`, 'bold')]),
     { priority: 'low', lines: [[]] },
     { priority: 'essential', lines: optionLines(question, columns) },
   ]);
-}
-
-function failureLines(sentence: string, place?: string): Line[] {
-  return [
-    line('  Your code passes its tests, but failed in this experiment:', 'bad'),
-    line(`    ${sentence}`),
-    ...(place === undefined ? [] : [join(line('    at '), line(place, 'place'))]),
-  ];
 }
 
 /** The pages that follow a prediction. Ten rows cannot hold the picture and the explanation, so each has its own. */
@@ -134,7 +62,7 @@ class ExperimentRun {
 
   start(): void {
     const session = this.#session;
-    session.dispatch({ type: 'predicted' });
+    session.dispatch({ type: 'recorded', run: 'experiment', recording: undefined });
     session.show(this.#runningPage());
     const show = session.whileCurrent((recording: Recording | undefined) =>
       session.dispatch({ type: 'recorded', run: 'experiment', recording }),
@@ -168,7 +96,7 @@ class ExperimentRun {
   async #measure(signal: AbortSignal): Promise<Measurement> {
     const { host, state } = this.#session;
     const figures: Figure[] = [];
-    for (const run of runsToMeasure(this.#experiment)) {
+    for (const run of this.#experiment.measurements) {
       signal.throwIfAborted();
       const measurement = (await host.measure([requestFor(run, state)], run.readings, signal))[0]!;
       if ('fault' in measurement) return measurement;
@@ -194,7 +122,7 @@ class ExperimentRun {
   }
 
   #finish(): void {
-    this.#session.dispatch({ type: 'experimented', title: this.#experiment.title });
+    this.#session.dispatch({ type: 'flow', flow: withFinished(this.#session.state.flow, this.#experiment) });
   }
 
   #runningPage(): Page {
@@ -206,7 +134,7 @@ class ExperimentRun {
       pageKey(LETTERS, undefined, () => undefined),
       this.#viewKey(undefined),
     ];
-    return this.#page(bindings, (state, viewport) => {
+    return experimentPage(bindings, (state, viewport) => {
       const whole = wrap(`  ${question.text}`, viewport.columns);
       const isTooLong = viewport.compact && whole.length > QUESTION_ROWS;
       const asked = isTooLong ? [`  ${question.text.split(/(?<=\.) /).at(-1)}`] : whole;
@@ -216,34 +144,34 @@ class ExperimentRun {
   }
 
   #resultPage(conclusion: Conclusion): Page {
-    return this.#page(
+    return experimentPage(
       [pageKey(['return'], 'why?', (session) => session.show(this.#explanationPage(conclusion))), this.#viewKey(VIEW)],
       (state, viewport) => [resultBlock(conclusion), ...runBlocks(state, viewport, 'essential')],
     );
   }
 
   #explanationPage(conclusion: Conclusion): Page {
-    const untried = untriedExperiment(this.#session.state);
-    const label = untried && (isDecision(untried) ? 'make a design decision' : 'next experiment');
-    return this.#page(
-      [...(label === undefined ? [] : [pageKey([KEY], label, openExperiment)]), this.#viewKey(VIEW)],
-      (state, viewport) => {
-        const recording = state.findings.players?.experiment?.recording;
-        const story = viewport.plain && recording !== undefined ? plainStory(recording) : [];
-        return [
-          textBlock(story.map((text) => line(text))),
-          resultBlock(conclusion),
-          { priority: 'normal', lines: [[]] },
-          textBlock([line(`  ${conclusion.verdict}`, 'bold')]),
-          textBlock([line(`  ${conclusion.explanation}`)]),
-          ...(viewport.compact ? [] : runBlocks(state, viewport, 'low')),
-        ];
-      },
-    );
+    return experimentPage([detourShortcut, this.#viewKey(VIEW)], (state, viewport) => {
+      const recording = state.findings.players?.experiment?.recording;
+      const story = viewport.plain && recording !== undefined ? plainStory(recording) : [];
+      return [
+        textBlock(story.map((text) => line(text))),
+        resultBlock(conclusion),
+        { priority: 'normal', lines: [[]] },
+        textBlock([line(`  ${conclusion.verdict}`, 'bold')]),
+        textBlock([line(`  ${conclusion.explanation}`)]),
+        ...(viewport.compact ? [] : runBlocks(state, viewport, 'low')),
+      ];
+    });
   }
 
   #failurePage(sentence: string, place?: string): Page {
-    return this.#page([this.#viewKey('view the run')], () => [textBlock(failureLines(sentence, place))]);
+    const lines = [
+      line('  Your code passes its tests, but failed in this experiment:', 'bad'),
+      line(`    ${sentence}`),
+      ...(place === undefined ? [] : [join(line('    at '), line(place, 'place'))]),
+    ];
+    return experimentPage([this.#viewKey('view the run')], () => [textBlock(lines)]);
   }
 
   #viewKey(label: string | undefined): Shortcut {
@@ -251,10 +179,6 @@ class ExperimentRun {
       const spot = { round: this.#experiment.round ?? Infinity };
       viewRun(session, () => ({ request: requestFor(this.#experiment, session.state), spot, which: 'experiment' }));
     });
-  }
-
-  #page(bindings: readonly Shortcut[], content: Page['content']): Page {
-    return experimentPage(this.#experiment, bindings, content);
   }
 }
 

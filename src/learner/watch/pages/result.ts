@@ -18,11 +18,20 @@ import { directionsBlock } from '../screen/header.ts';
 import type { Block, PictureBlock, Priority, TextBlock } from '../screen/layout.ts';
 import type { Page, Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
-import { isFailing, isPassing, phaseIn, problemsOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import {
+  isFailing,
+  isPassing,
+  isRewarded,
+  isWatching,
+  problemsOf,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
 import { ownTestBlocks } from './own-tests.ts';
-import { nextActionLine, replayFromTakeaway, showTakeaway, takeawayLines } from './takeaway.ts';
+import { actionLines, replayFromTakeaway, takeawayLines } from './takeaway.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
-import type { NextActions } from '../../model/phase.ts';
+import { leaveRun } from '../actions/next.ts';
 import { exampleShortcut } from './walkthrough.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
@@ -31,15 +40,14 @@ const WATCH_THE_RUN = line('  It works. Watch your code run in a cluster.', 'goo
 const CLUSTER_AHEAD = line('  Once the tests pass, this code runs as a cluster of real processes.', 'dim');
 
 export const resultPage: Page = {
-  bindings: [showTakeaway, replayFromTakeaway, exampleShortcut],
+  bindings: [leaveRun, replayFromTakeaway, exampleShortcut],
   content(state, viewport) {
     const { isRunning, early } = state.tests;
-    const phase = phaseIn(state);
-    const text = 'untried' in phase ? passingBlocks(state, phase, viewport) : unfinishedBlocks(state, viewport);
+    const text = isRewarded(state) ? passingBlocks(state, viewport) : unfinishedBlocks(state, viewport);
     // The result of the previous save must not be mistaken for the new one.
     const shown =
       isRunning && early === undefined ? text.map((block) => ({ ...block, lines: block.lines.map(dimmed) })) : text;
-    const picture = 'untried' in phase ? passingPicture(state, viewport) : unfinishedPicture(state, viewport);
+    const picture = isRewarded(state) ? passingPicture(state, viewport) : unfinishedPicture(state, viewport);
     const blocks = picture === undefined ? shown : [...shown, picture];
     if (!isFailing(state)) return blocks;
     return blocks.map((block) => (block.priority === 'low' || block === picture ? { ...block, isExtra: true } : block));
@@ -47,22 +55,22 @@ export const resultPage: Page = {
 };
 
 function passingPicture(state: WatchState, viewport: Viewport): PictureBlock | undefined {
-  return viewport.compact && state.showsTakeaway === true ? undefined : pictureBlock(state, viewport, 'essential');
+  return viewport.compact && state.flow.page === 'takeaway' ? undefined : pictureBlock(state, viewport, 'essential');
 }
 
-function passingBlocks(state: WatchState, nextActions: NextActions, { columns, compact }: Viewport): TextBlock[] {
+function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextBlock[] {
   // At step 09's milestone, the later levels may still be running.
   const outcome = state.tests.early === undefined ? state.tests.outcome! : { step: 0, tests: [], printed: '' };
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
-  const hasTakeaway = state.showsTakeaway === true;
+  const hasTakeaway = state.flow.page === 'takeaway';
   const takeaway = hasTakeaway ? [...takeawayLines(state, columns, compact), ...(compact ? [] : [[]])] : [];
   return [
     { priority: 'high', lines: warningLines(outcome, { width: columns }), minRows: 1, keepsFirstRow: true },
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     { priority: 'essential', lines: takeaway, minRows: 1 },
-    { priority: 'essential', lines: [nextActions.isWatching ? WATCH_THE_RUN : nextActionLine(state, nextActions)] },
+    { priority: 'essential', lines: [isWatching(state) ? WATCH_THE_RUN : actionLines(state)[0]!] },
     { priority: 'low', isExtra: true, lines: hasTakeaway && !compact && isPassing(state) ? bonus : [] },
     { priority: 'low', isExtra: hasTakeaway, lines: problemSummaryLines(state) },
     { priority: 'high', lines: faultLines(state), minRows: 1 },

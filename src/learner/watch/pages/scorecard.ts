@@ -2,8 +2,9 @@
 import { resolve } from 'node:path';
 import { measureScorecard, scorecardLines } from '../../../explore/scorecard/scorecard.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
+import type { Line } from '../../../terminal/line.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Shortcut } from '../session/page.ts';
+import type { Session, Shortcut } from '../session/page.ts';
 import { isRewarded, stepOf } from '../session/state.ts';
 
 const SEED = 1;
@@ -12,14 +13,16 @@ export const scorecardShortcut: Shortcut = {
   keys: ['g'],
   help: 'show your scorecard',
   isAvailable: (state) => stepOf(state).reward === 'scorecard',
-  label: (state) => (isRewarded(state) || state.isPastMilestone === true ? 'scorecard' : undefined),
+  label: (state) => (isRewarded(state) || state.flow.isPastMilestone === true ? 'scorecard' : undefined),
   isHighlighted: true,
-  run(session) {
-    session.request({
-      wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
-      run: (signal) => measureScorecard(resolve(ROOT, session.state.code), SEED, signal),
-      onDone: (scorecard) =>
-        session.show({ key: 'g', content: (_state, { columns }) => [textBlock(scorecardLines(scorecard, columns))] }),
-    });
-  },
+  run: (session) =>
+    requestScorecard(session, false, (lines) => session.show({ key: 'g', content: () => [textBlock(lines)] })),
 };
+
+export function requestScorecard(session: Session, hasOwnStore: boolean, onDone: (lines: Line[]) => void): void {
+  session.request({
+    wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
+    run: (signal) => measureScorecard(resolve(ROOT, session.state.code), { seed: SEED, hasOwnStore }, signal),
+    onDone: (scorecard) => onDone(scorecardLines(scorecard, Infinity)),
+  });
+}

@@ -2,38 +2,19 @@
 import { kindOf } from '../../../course/content/steps.ts';
 import { line, type Line } from '../../../terminal/line.ts';
 import { toggle } from '../../../view/playing/player.ts';
-import { hasSummary } from '../../model/finish.ts';
-import { announce, nextPartOf, type NextActions } from '../../model/phase.ts';
+import { withPage } from '../../model/flow.ts';
 import { takeawayFor } from '../../model/takeaway.ts';
 import { drawTakeaway } from '../screen/takeaway.ts';
-import { pageKey, type Session, type Shortcut } from '../session/page.ts';
-import { currentApplication, isRewarded, isWatching, phaseIn, stepOf, type WatchState } from '../session/state.ts';
-
-export const showTakeaway: Shortcut = {
-  ...pageKey(['return'], undefined, (session) => session.dispatch({ type: 'takeaway', isShown: true })),
-  isAvailable: (state) => isRewarded(state) && state.showsTakeaway !== true,
-  label: (state) => (isWatching(state) ? 'skip' : 'takeaway'),
-};
-
-/**
- * A key that leads on from the first run stops at the takeaway once. Returns whether it did. Plain mode has printed the
- * takeaway, and a learner who has written nothing in this visit is only passing through.
- */
-export function skipToTakeaway(session: Session): boolean {
-  const { state, host } = session;
-  if (!isWatching(state) || host.plain || state.hasEdited !== true) return false;
-  session.show(undefined);
-  session.dispatch({ type: 'takeaway', isShown: true });
-  return true;
-}
+import { pageKey, type Shortcut } from '../session/page.ts';
+import { actionsIn, currentApplication, isPassing, phaseIn, stepOf, type WatchState } from '../session/state.ts';
 
 /** A low window shows no picture beside the takeaway, so the usual playback key is missing there. */
 export const replayFromTakeaway: Shortcut = {
   ...pageKey(['space'], 'replay', (session) => {
-    session.dispatch({ type: 'takeaway', isShown: false });
+    session.dispatch({ type: 'flow', flow: withPage(session.state.flow, 'run') });
     session.dispatch({ type: 'played', run: 'standard', player: toggle(session.state.findings.players!.standard!) });
   }),
-  isAvailable: ({ showsTakeaway, findings }) => showsTakeaway === true && findings.players?.standard !== undefined,
+  isAvailable: ({ flow, findings }) => flow.page === 'takeaway' && findings.players?.standard !== undefined,
 };
 
 /** `replacesRun` says that the run's ending is not on the screen, so the takeaway repeats what it measured. */
@@ -42,6 +23,7 @@ export function takeawayLines(state: WatchState, columns: number, replacesRun = 
   const { hasApplications } = kindOf(step);
   const takeaway = takeawayFor({
     phase: phaseIn(state).kind,
+    flow: state.flow,
     ofLesson: state.lesson.takeaways?.[step.number - 1],
     application: hasApplications ? currentApplication(state) : undefined,
     recording: hasApplications || replacesRun ? state.findings.simulation?.recording : undefined,
@@ -49,18 +31,18 @@ export function takeawayLines(state: WatchState, columns: number, replacesRun = 
   return drawTakeaway(takeaway, columns);
 }
 
-export function nextActionLine(state: WatchState, actions: NextActions): Line {
-  return line(`  ${describeNextAction(state, actions)}`, 'good');
-}
-
-function describeNextAction(state: WatchState, actions: NextActions): string {
-  const { untried, nextStep, nextApplication } = actions;
-  if (untried !== undefined) return `${announce(untried)}: press b to ${untried.title}.`;
-  const part = nextPartOf(actions);
-  if (nextApplication !== undefined) return `Press y to try it by hand, or n for ${part}.`;
-  if (part !== undefined) return `Press n for ${part}, or l to choose another step.`;
+/** A sentence for each action, the recommended one first. */
+export function actionLines(state: WatchState): Line[] {
+  const { detour, onward } = actionsIn(state)!;
   const step = stepOf(state);
-  const onward = hasSummary(step) ? 'for a summary of the core course' : 'for the next one';
-  const cluster = step.reward === 'cluster' ? ', or g to run your cluster' : '';
-  return `This step is done. Press n ${nextStep === undefined ? 'to finish' : onward}${cluster}.`;
+  const press = (key: string, label: string): string => `Press ${key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+  const sentences = [
+    isPassing(state) ? 'This step is done.' : undefined,
+    onward && press('n', onward.label),
+    step.reward === 'cluster' ? press('g', 'run your cluster') : undefined,
+    kindOf(step).hasApplications && !isPassing(state) ? press('y', 'try it by hand') : undefined,
+  ];
+  const texts = [sentences.filter(Boolean).join(' ')];
+  if (detour !== undefined) texts.splice(detour.isRecommended === true ? 0 : 1, 0, press('b', detour.label));
+  return texts.map((text) => line(`  ${text}`, 'good'));
 }

@@ -1,4 +1,4 @@
-import { fileOf, REQUIRED_STEPS } from '../../../course/content/steps.ts';
+import { fileOf, kindOf, REQUIRED_STEPS } from '../../../course/content/steps.ts';
 import { describeWritten, isDone, required } from '../../../runner/tests/outcome.ts';
 import { join, line, widthOf, type Line } from '../../../terminal/line.ts';
 import { BUSY } from '../../../terminal/progress.ts';
@@ -37,8 +37,9 @@ export function headerLines(state: WatchState, columns: number, compact: boolean
 export function directionsBlock(state: WatchState, { compact }: Viewport): TextBlock {
   if (!compact) return { priority: 'essential', lines: [] };
   const place = line(placeOf(state), 'place');
-  // A walkthrough's pages name the lesson, and its example needs the row.
-  if (state.lesson.walkthrough !== undefined) return { priority: 'essential', lines: [join(line('  Edit '), place)] };
+  // A walkthrough's pages name the lesson, and its example needs the row. The levels explain themselves.
+  const needsNoLesson = state.lesson.walkthrough !== undefined || kindOf(stepOf(state)).hasLevels;
+  if (needsNoLesson) return { priority: 'essential', lines: [join(line('  Edit '), place)] };
   const read = join(line('  Read the lesson  '), line(lessonPath(state), 'place'));
   return { priority: 'essential', lines: [read, join(line('  Then edit        '), place)] };
 }

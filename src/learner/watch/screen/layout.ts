@@ -53,6 +53,8 @@ export interface Layout {
   readonly lines: readonly Line[];
   /** How many lines scrolling down would reveal. It is 0 for a summary that leaves out only extras. */
   readonly linesBelow: number;
+  /** The summary has no room for the page's picture. */
+  readonly isPictureBelow?: boolean;
   /** The scroll position shown. It runs from 0 to `lastPosition`. */
   readonly position: number;
   readonly lastPosition: number;
@@ -107,6 +109,7 @@ export function layOut(content: readonly Block[], area: Area, scroll: number): L
   return {
     lines: position === 0 ? first : whole.slice(top, top + area.rows),
     linesBelow: Math.max(0, position === 0 ? hidden : whole.length - top - area.rows),
+    isPictureBelow: position === 0 && picture !== undefined && heights[blocks.indexOf(picture)] === 0,
     animate: picture?.animate,
     // A picture is the last block of its page.
     run: position === 0 ? summaryRun : position === lastPosition ? picture?.run : undefined,

@@ -41,8 +41,10 @@ function leadsOn({ keys, isHighlighted }: Shortcut): boolean {
   return isHighlighted === true || keys[0] === 'n';
 }
 
-function scrollEntry({ linesBelow, position }: Layout, unicode: boolean): Line[] {
-  if (linesBelow > 0) return [line(`${unicode ? '↓' : 'down:'} ${plural(linesBelow, 'more line')}`, 'bold')];
+function scrollEntry({ linesBelow, isPictureBelow, position }: Layout, unicode: boolean): Line[] {
+  const down = unicode ? '↓' : 'down:';
+  if (linesBelow > 0) return [line(`${down} ${plural(linesBelow, 'more line')}`, 'bold')];
+  if (isPictureBelow === true) return [line(`${down} picture`, 'bold')];
   return position > 0 ? [line(`${unicode ? '↑' : 'up:'} scroll back`, 'bold')] : [];
 }
 

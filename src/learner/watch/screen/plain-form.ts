@@ -1,5 +1,6 @@
 /** Plain mode prints what changed instead of redrawing the screen, and repeats nothing. */
 import { kindOf } from '../../../course/content/steps.ts';
+import { ranOutOfTime } from '../../../runner/tests/outcome.ts';
 import { verdictLines } from '../../../runner/tests/render-outcome.ts';
 import { isApplication } from '../../../sim/clients/workloads.ts';
 import { line, textOf, type Line } from '../../../terminal/line.ts';
@@ -13,16 +14,16 @@ import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
 import type { Page } from '../session/page.ts';
 import { byHandShortcut } from '../pages/by-hand.ts';
-import { experimentShortcut } from '../pages/experiment.ts';
+import { detourShortcut } from '../actions/next.ts';
 import { ownTestBlocks } from '../pages/own-tests.ts';
 import { guessLines } from '../pages/question.ts';
 import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
-import { nextActionLine, takeawayLines } from '../pages/takeaway.ts';
+import { actionLines, takeawayLines } from '../pages/takeaway.ts';
 import { walkthroughLines } from '../pages/walkthrough.ts';
 import { NO_HARM } from '../../../recording/story/harm.ts';
 import type { View } from '../session/session.ts';
 import { shortcutsOn } from '../actions/shortcuts.ts';
-import { currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
 import { available, menuOf } from '../../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
@@ -39,7 +40,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (earlier?.progress.current !== state.progress.current) lines.push(...greeting(state));
   if (now.home !== resultPage && now.home !== before?.home) lines.push([], ...pageLines(now.home, state, columns));
   if (tests.isBusy === true && earlier?.tests.isBusy !== true) lines.push(line(BUSY_LINE));
-  const hasLeftMilestone = kindOf(stepOf(state)).hasLevels && state.isPastMilestone === true && earlier?.isPastMilestone !== true;
+  const hasLeftMilestone = kindOf(stepOf(state)).hasLevels && state.flow.isPastMilestone === true && earlier?.flow.isPastMilestone !== true;
   if (tests.outcome !== earlier?.tests.outcome || hasLeftMilestone) lines.push(...resultLines(state, columns));
   addIfChanged(exampleLines);
   addIfChanged(brokenEarlierLines);
@@ -99,6 +100,7 @@ function resultLines(state: WatchState, columns: number): Line[] {
   return [
     [],
     ...(levels === undefined ? verdictLines(outcome, { width: columns, keys: true }) : [line(`  Levels 1 to ${levels} pass.`, 'good')]),
+    ...(ranOutOfTime(outcome) ? [line('  If your code is only slow, press r to retry with more time.')] : []),
     ...guessLines(state),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];
@@ -106,14 +108,12 @@ function resultLines(state: WatchState, columns: number): Line[] {
 
 /** What follows the run of passing code. */
 function closingLines(state: WatchState, columns: number): Line[] {
-  const phase = phaseIn(state);
-  if (!('untried' in phase)) return [];
-  const actions = [phase, ...(phase.untried === undefined ? [] : [{ ...phase, untried: undefined }])];
-  const offers = available(shortcutsOn(undefined), state).filter((each) => each.isHighlighted === true && each !== experimentShortcut);
+  if (!isRewarded(state)) return [];
+  const offers = available(shortcutsOn(undefined), state).filter((each) => each.isHighlighted === true && each !== detourShortcut);
   return [
     [],
     ...takeawayLines(state, columns),
-    ...actions.map((each) => nextActionLine(state, each)),
+    ...actionLines(state),
     ...menuOf(offers, state).map((entry) => line(`Another key: ${entry}.`)),
   ];
 }

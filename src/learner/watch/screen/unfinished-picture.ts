@@ -121,7 +121,8 @@ function drawSpread(state: WatchState, viewport: Viewport, rows: number): Line[]
   // An unharmed run must not look like success at any point.
   const verdict = isJudged && (harm === undefined || isAtEnd(player)) ? (harm ?? NO_HARM) : undefined;
   const heading = wrap(`  ${headingOfRun(recording)}:`, columns).map((text) => line(text, 'dim'));
-  if (rows >= heading.length + MIN_NETWORK_ROWS)
+  // The network comes with counts and a chart, in which a bug can look better than correct code.
+  if (rows >= heading.length + MIN_NETWORK_ROWS && (harm !== undefined || !isFailing(state)))
     return [...heading, ...drawRun(state, 'standard', viewport, rows - heading.length, verdict)];
   const hasHeading = rows > heading.length;
   const note = recording.usesReference === true && !hasHeading ? 'partly reference' : 'v to enlarge';

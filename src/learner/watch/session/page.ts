@@ -37,6 +37,8 @@ export interface Page {
   readonly isModal?: boolean;
   /** The usual shortcuts do not work either, because leaving by accident would lose what the learner did here. */
   readonly isExclusive?: boolean;
+  /** It shows a page of the flow after a pass. Leaving it for any other page leads to the takeaway. */
+  readonly isInFlow?: boolean;
   content(state: WatchState, viewport: Viewport): Block[];
   /** Asked after each save and test result. Without it, a save closes the page. */
   staysOpen?(state: WatchState): boolean;
@@ -131,7 +133,8 @@ export interface Host {
   readonly plain: boolean;
   /** Schedules work, which the next test run aborts. Pages use `Session.request` instead. */
   request(task: Task): void;
-  runTests(): void;
+  /** Once `isPatient`, tests get as much time as in the grader, until watch mode quits. */
+  runTests(options?: { readonly isPatient: boolean }): void;
   /** Does nothing if the examples already run after each save. */
   runExamples(): void;
   goTo(step: Step, options?: { readonly opensEditor: boolean }): void;

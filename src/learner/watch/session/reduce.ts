@@ -1,5 +1,14 @@
 import { gapsIn } from '../../../course/content/gaps.ts';
 import { isDone, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import {
+  afterFailure,
+  afterRun,
+  leadsToDecision,
+  restAfterRun,
+  startFlow,
+  withPage,
+  type Flow,
+} from '../../model/flow.ts';
 import type { Progress } from '../../progress/store.ts';
 import {
   hintedTest,
@@ -41,16 +50,8 @@ export type WatchEvent =
   | { readonly type: 'located'; readonly gap: string | undefined }
   /** The standard run has stayed on its last frame for some more time. */
   | { readonly type: 'rested'; readonly milliseconds: number }
-  | { readonly type: 'takeaway'; readonly isShown: boolean }
-  /** The learner moves on from a milestone: to this application, or to step 09's later levels. */
-  | { readonly type: 'introduced'; readonly application: WatchState['introduced'] }
-  /** An experiment starts. */
-  | { readonly type: 'predicted' }
-  | { readonly type: 'experimented'; readonly title: string }
+  | { readonly type: 'flow'; readonly flow: Flow }
   | { readonly type: 'progress'; readonly changes: Partial<Progress> };
-
-/** Long enough to read a run's ending, which has up to three lines. */
-const REST_MS = 7000;
 
 export function initialState(progress: Progress, code: string, hasMotion = true): WatchState {
   const lesson = { hints: [], shuffled: {} };
@@ -61,6 +62,7 @@ export function initialState(progress: Progress, code: string, hasMotion = true)
     saved: { files: [], source: '' },
     tests: { isRunning: true },
     findings: {},
+    flow: startFlow([], [], false),
     playback: { speed: 1, hasMotion },
   };
 }
@@ -76,9 +78,12 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         playback: state.playback,
         lesson: event.lesson,
         saved: event.saved,
-        isFirstRun:
+        flow: startFlow(
+          event.lesson.experiments ?? [],
+          progress.experiments?.[event.step] ?? [],
           (progress.tested[event.step]?.passed !== true || progress.dueTakeaway === event.step) &&
-          event.saved.files[event.step - 1]?.file !== 'reference',
+            event.saved.files[event.step - 1]?.file !== 'reference',
+        ),
       };
     case 'testing':
       return {
@@ -99,7 +104,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
     case 'failing':
       return tests.isRunning ? withResult(state, { ...tests, early: event.test }) : state;
     case 'tested': {
-      const isDue = state.isFirstRun === true && isDone(event.outcome);
+      const isDue = state.flow.isFirstRun && isDone(event.outcome);
       const due = isDue ? { ...state, progress: { ...progress, dueTakeaway: progress.current } } : state;
       const next = withResult(due, { isRunning: false, outcome: event.outcome });
       return withTested(next, saved.files[progress.current - 1]?.fingerprint, event.outcome);
@@ -116,23 +121,11 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return { ...state, located: { test: hintedTest(state) ?? '', source: saved.source, gap: event.gap } };
     case 'rested': {
       const restedFor = (state.findings.restedFor ?? 0) + event.milliseconds;
-      return restedFor < REST_MS ? withFindings(state, { restedFor }) : withTakeaway(state);
+      if (restedFor < restAfterRun(state.flow)) return withFindings(state, { restedFor });
+      return withFlow(state, afterRun(state.flow));
     }
-    case 'takeaway':
-      return event.isShown ? withTakeaway(state) : { ...state, showsTakeaway: false };
-    case 'introduced': {
-      const next = { ...state, introduced: event.application, isPastMilestone: true };
-      return {
-        ...withPlayer(next, 'standard', undefined),
-        isFirstRun: true,
-        showsTakeaway: false,
-        hasSeenStory: false,
-      };
-    }
-    case 'predicted':
-      return withPlayer(state, 'experiment', undefined);
-    case 'experimented':
-      return withExperiment(state, event.title);
+    case 'flow':
+      return withFlow(state, event.flow);
     case 'progress':
       return { ...state, progress: { ...progress, ...event.changes } };
   }
@@ -142,22 +135,22 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
 function withResult(state: WatchState, tests: TestRun): WatchState {
   const isFirst = state.tests.isRunning && state.tests.early === undefined;
   const next = { ...state, tests, findings: isFirst ? {} : state.findings };
-  return isRewarded(next) ? next : { ...next, showsTakeaway: false };
+  return isRewarded(next) ? next : { ...next, flow: afterFailure(next.flow) };
 }
 
-/** Skips the rest of the run. */
-function withTakeaway(state: WatchState): WatchState {
+function withFlow(state: WatchState, flow: Flow): WatchState {
+  const { current, experiments, dueTakeaway } = state.progress;
+  const progress = {
+    ...state.progress,
+    ...(flow.finished !== state.flow.finished && { experiments: { ...experiments, [current]: flow.finished } }),
+    dueTakeaway: flow.isFirstRun ? dueTakeaway : undefined,
+  };
+  const next = { ...state, flow, progress };
+  // The learner has moved on from a milestone, and the next one has a run of its own.
+  if (flow.isFirstRun) return { ...withPlayer(next, 'standard', undefined), hasSeenStory: false };
+  if (flow.page === 'run') return next;
   const player = state.findings.players?.standard;
-  const progress = { ...state.progress, dueTakeaway: undefined };
-  const next = { ...state, progress, isFirstRun: false, showsTakeaway: true, hasSeenStory: true };
-  return withPlayer(next, 'standard', player && seek(player, Infinity));
-}
-
-function withExperiment(state: WatchState, title: string): WatchState {
-  const { current, experiments } = state.progress;
-  const titles = [...new Set([...(experiments?.[current] ?? []), title])];
-  const progress = { ...state.progress, experiments: { ...experiments, [current]: titles } };
-  return { ...state, progress, lastExperiment: title };
+  return withPlayer({ ...next, hasSeenStory: true }, 'standard', player && seek(player, Infinity));
 }
 
 function withTested(state: WatchState, fingerprint: string | undefined, outcome: StepOutcome): WatchState {
@@ -173,15 +166,17 @@ function withFindings(state: WatchState, findings: Findings): WatchState {
   const finished = { ...next, tests: { ...state.tests, isBusy: false } };
   const { recording } = findings.simulation;
   const recorded = withRecorded(finished, 'standard', recording);
-  return recording === undefined && isRewarded(recorded) ? withTakeaway(recorded) : recorded;
+  const isSkipped = recording === undefined && isRewarded(recorded) && state.flow.page === 'run';
+  return isSkipped ? withFlow(recorded, withPage(state.flow, 'takeaway')) : recorded;
 }
 
-/** The first pass gets the whole story. Other saves go quickly to their result. */
+/** The first pass gets the whole story, unless a decision follows. Other runs go quickly to their result. */
 function withRecorded(state: WatchState, run: RunName, recording: Recording | undefined): WatchState {
   if (recording === undefined) return withPlayer(state, run, undefined);
   const player = state.findings.players?.[run];
   if (player !== undefined) return withPlayer(state, run, withRecording(player, recording));
-  const tellsStory = run === 'experiment' || (isRewarded(state) && state.hasSeenStory !== true);
+  const isFirstStory = isRewarded(state) && state.hasSeenStory !== true && !leadsToDecision(state.flow);
+  const tellsStory = run === 'experiment' || isFirstStory;
   return withPlayer(state, run, openPlayer(recording, { ...state.playback, pace: tellsStory ? 'story' : 'quick' }));
 }
 

@@ -1,5 +1,7 @@
 import type { Layout } from '../screen/layout.ts';
 import type { Host, Page, Prompt, Request, Session, Shortcut, Wait } from './page.ts';
+import { withPage } from '../../model/flow.ts';
+import { FLOW_PAGES } from '../pages/flow-pages.ts';
 import { openingPage } from '../pages/walkthrough.ts';
 import { resultPage } from '../pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
@@ -69,6 +71,11 @@ export class WatchSession implements Session {
     const isFirstPass = event.type === 'tested' && isPassing(state) && !this.#hasPassed;
     if (isFirstPass || event.type === 'entered') this.#hasPassed = isFirstPass;
     this.#update({ state, ...this.#pagesAfter(event, state) }, reasonToCancel(event));
+    const { page, experiment } = this.state.flow;
+    const hasMoved = page !== before.flow.page || experiment !== before.flow.experiment;
+    const open = FLOW_PAGES[page];
+    if (hasMoved && open !== undefined) open(this);
+    else if (hasMoved && this.page?.isInFlow === true) this.show(undefined);
     const startCluster = this.whileCurrent(() => this.#startCluster());
     for (const listener of this.#listeners) listener(event);
     if (isFirstPass && stepOf(state).reward === 'cluster' && before.tests.outcome !== undefined) startCluster();
@@ -249,7 +256,12 @@ export class WatchSession implements Session {
   /** Every change of the view comes through here. `reason` says why the step or its test run is a new one. */
   #update(changes: Partial<View>, reason?: string): void {
     const shown = this.page ?? this.#view.home;
+    const hasLeftFlowPage = this.page?.isInFlow === true && 'page' in changes && changes.page?.isInFlow !== true;
     this.#view = { ...this.#view, ...changes };
+    if (hasLeftFlowPage && FLOW_PAGES[this.state.flow.page] !== undefined) {
+      const flow = withPage(this.state.flow, 'takeaway');
+      this.#view = { ...this.#view, state: reduce(this.state, { type: 'flow', flow }) };
+    }
     if (reason !== undefined || shown !== (this.page ?? this.#view.home)) {
       this.#context.abort();
       this.#context = new AbortController();

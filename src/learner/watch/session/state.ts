@@ -15,14 +15,15 @@ import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-cho
 import { type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
 import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { problemLines, type ProblemLines } from '../../language/problem-lines.ts';
-import type { Written } from '../../model/standing.ts';
+import { lastKnownStanding, standingsOf, type Standing, type Written } from '../../model/standing.ts';
 import type { Progress } from '../../progress/store.ts';
 import type { RoomNews } from '../room/news-file.ts';
 import type { RoomLink } from '../room/help-request.ts';
 import { isAtEnd, type Player } from '../../../view/playing/player.ts';
 import { exampleOf, type Walkthrough } from '../../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../../recording/events/failing-event.ts';
-import { applicationOf, phaseOf, type Phase, type Visit } from '../../model/phase.ts';
+import { actionsOf, type Actions, type Flow } from '../../model/flow.ts';
+import { applicationOf, isPass, phaseOf, type Phase, type Visit } from '../../model/phase.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -32,6 +33,7 @@ export interface WatchState {
   readonly saved: SavedCode;
   readonly tests: TestRun;
   readonly findings: Findings;
+  readonly flow: Flow;
   /** Set while the learner is in a classroom. */
   readonly room?: RoomLink;
   /** The room's poll or demonstration. */
@@ -46,13 +48,6 @@ export interface WatchState {
   readonly hasEdited?: boolean;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
-  /** The title of the experiment that was finished last, since the step was opened. */
-  readonly lastExperiment?: string;
-  readonly introduced?: Visit['introduced'];
-  readonly isFirstRun?: Visit['isFirstRun'];
-  readonly isPastMilestone?: Visit['isPastMilestone'];
-  /** In a window that is too low for both, the takeaway replaces the run. */
-  readonly showsTakeaway?: boolean;
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */
   readonly located?: { readonly test: string; readonly source: string; readonly gap?: string };
 }
@@ -124,33 +119,32 @@ export function lessonPath(state: WatchState): string {
   return `steps/${stepOf(state).folder}/README.md`;
 }
 
-/** The session's pages know whether the opening or an experiment is on the screen, and pass that as `shown`. */
-export function phaseIn(state: WatchState, shown: Pick<Visit, 'isOpening' | 'experiment'> = {}): Phase {
-  const { tests, lesson, progress, introduced, isFirstRun, isPastMilestone } = state;
-  return phaseOf({
-    ...tests,
-    experiments: lesson.experiments,
-    finishedExperiments: progress.experiments?.[progress.current],
-    introduced,
-    edited: APPLICATIONS[state.editedGap ?? -1],
-    isFirstRun,
-    isPastMilestone,
-    ...shown,
-  });
+/** The session's pages know whether the opening is on the screen, and pass that as `shown`. */
+export function phaseIn({ tests, flow, editedGap }: WatchState, shown: Pick<Visit, 'isOpening'> = {}): Phase {
+  return phaseOf({ ...tests, flow, edited: APPLICATIONS[editedGap ?? -1], ...shown });
+}
+
+export function standingsIn({ saved, progress }: WatchState): Standing[] {
+  return standingsOf(saved.files, progress.tested, ALL_STEPS, lastKnownStanding);
+}
+
+/** Undefined unless the step or one of its milestones passes. */
+export function actionsIn(state: WatchState): Actions | undefined {
+  const phase = phaseIn(state);
+  return isPass(phase) ? actionsOf(state.flow, stepOf(state), phase, standingsIn(state)) : undefined;
 }
 
 /** Whether the step or one of its milestones passes. */
 export function isRewarded(state: WatchState): boolean {
-  return 'untried' in phaseIn(state);
+  return isPass(phaseIn(state));
 }
 
 /** Whether the first run of passing code is playing, so that nothing else is offered yet. */
 export function isWatching(state: WatchState): boolean {
-  const phase = phaseIn(state);
-  return 'untried' in phase && phase.isWatching;
+  return state.flow.isFirstRun && isRewarded(state);
 }
 
-/** Whether the first run has ended, and its last frame stays for a moment before the takeaway. */
+/** Whether the first run has ended, and its last frame stays for a moment before the next page. */
 export function isResting(state: WatchState): boolean {
   const player = state.findings.players?.standard;
   return player !== undefined && isAtEnd(player) && isWatching(state);

@@ -39,6 +39,8 @@ export interface BackgroundOptions {
 }
 
 export class BackgroundWork {
+  /** The seconds of CPU time for each test, if the learner has asked for more than usual. */
+  patience: number | undefined;
   readonly #runner: TestRunner;
   readonly #session: Session;
   readonly #onOutcome: BackgroundOptions['onOutcome'];
@@ -157,7 +159,7 @@ export class BackgroundWork {
 
   /** Rejects if `signal` is aborted. */
   #runTests(step: Step, options: RunOptions, signal: AbortSignal): Promise<StepOutcome> {
-    return this.#afterLastRun(() => this.#runner.run(step, { ...options, signal }));
+    return this.#afterLastRun(() => this.#runner.run(step, { ...options, patience: this.patience, signal }));
   }
 
   async #runOwnTests(step: Step, signal: AbortSignal): Promise<void> {

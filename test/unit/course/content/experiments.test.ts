@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkExperiments } from '../../../../src/authoring/verify/lessons.ts';
-import { conclude, experimentsOf, runsToMeasure, type Prediction } from '../../../../src/course/content/experiments.ts';
+import { conclude, experimentsOf, type Prediction } from '../../../../src/course/content/experiments.ts';
 import { readDocument } from '../../../../src/course/content/markdown.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -51,7 +51,7 @@ test.each(['\n', '\r\n'])('an experiment is read from a lesson with line ends %j
       run: ['2', '--loss', '0.3'],
       round: 5,
       conditions: [{ text: 'missed = 0' }],
-      readings: [{ round: undefined }, { round: 5 }, { round: undefined }],
+      measurements: [{ readings: [{ round: undefined }, { round: 5 }, { round: undefined }] }],
     },
   ]);
 });
@@ -85,15 +85,17 @@ test.each([
   });
 });
 
-test("a caption can compare the run with the step's standard run", () => {
-  expect(runsToMeasure(read(LESSON).experiments[0]!)).toHaveLength(1);
-  const [experiment] = read(LESSON.replace('caption: ', 'caption: Not {standard missed@4}: ')).experiments;
+test('a caption can compare the run with other runs', () => {
+  expect(read(LESSON).experiments[0]!.measurements).toHaveLength(1);
+  const [experiment] = read(
+    LESSON.replace('caption: ', 'caption: Not {standard missed@4} or {sent --nodes 9}: '),
+  ).experiments;
   expect(experiment!.round).toBe(5);
-  expect(runsToMeasure(experiment!)[1]).toEqual({
-    run: ['2', '--seed', '18'],
-    readings: [{ measure: 'missed', round: 4 }],
-  });
-  expect(conclude(experiment!, 'a', [0, 31, 0, 25]).result).toMatch(/^Not 25: 31 had .* 0 at the end/);
+  expect(experiment!.measurements.slice(1)).toEqual([
+    { run: ['2', '--seed', '18'], readings: [{ measure: 'missed', round: 4 }] },
+    { run: [...experiment!.run, '--nodes', '9'], readings: [{ measure: 'sent' }] },
+  ]);
+  expect(conclude(experiment!, 'a', [0, 31, 0, 25, 7]).result).toMatch(/^Not 25 or 7: 31 had .* 0 at the end/);
 });
 
 test.each([

@@ -25,7 +25,7 @@ test("e steps through a failure's history", () => {
   const input = { printed: [], printedCount: 0, picture: { frames: openingFrames(COUNTER) } };
   const watch = openSession({ step: 10, files }).after(failing({ ...FAILURE, input }));
   expect(watch.words()).toContain('replica 0: wrong');
-  expect(watch.after('e', 'e').words()).toContain('Replica 0 takes a like.');
+  expect(watch.after('e').words()).toContain('Replica 0 takes a like.');
 });
 
 test.each([5, 8])('step %i, at which a course can end, offers the like counter', (step) => {

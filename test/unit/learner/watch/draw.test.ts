@@ -97,7 +97,7 @@ describe('in ten rows', () => {
     },
   );
 
-  test('a failure that is shown whole announces no more lines', () => {
+  test('a failure that is shown whole announces no more lines, but its picture', () => {
     const text = 'word '.repeat(20);
     const failure = explainedBy({
       given: ['a round'],
@@ -106,7 +106,9 @@ describe('in ten rows', () => {
       because: text,
       replay: 'node rumor play 2',
     });
-    expect(openSession().resize(81, 10).after(failed(failure)).screen()).not.toMatch(/more line/);
+    const screen = openSession().resize(81, 10).after(failed(failure)).screen();
+    expect(screen).not.toMatch(/more line/);
+    expect(screen).toContain('↓ picture');
   });
 
   test('a passing step plays its run', () => {
@@ -165,6 +167,13 @@ describe('the menu', () => {
     expect(openSession({ step: 3, files: [] }).screen()).toContain('c catch up');
     expect(openSession().after(tested(GREEN), 'return').screen()).toContain('n next step');
     expect(openSession({ files: ['starter'] }).screen()).toContain('  p guess  ');
+  });
+
+  test('offers more time to code that was stopped', () => {
+    const watch = openSession().after(tested({ ...RED, tests: [{ ...FAILURE, isStopped: true }] }));
+    expect(watch.screen()).toContain('r retry with more time');
+    watch.after('r', tested(RED), 'r');
+    expect(watch.host.runTests.mock.calls).toEqual([[{ isPatient: true }], [{ isPatient: false }]]);
   });
 
   test('gives way to a question, but not to a notice', () => {

@@ -2,9 +2,11 @@ import { join } from 'node:path';
 import { setImmediate as settled } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { measureRun } from '../../../../src/course/claims/claims.ts';
-import { experimentsOf, isDecision } from '../../../../src/course/content/experiments.ts';
+import { isDecision, SEEDS } from '../../../../src/course/claims/decision.ts';
+import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { takeawaysOf } from '../../../../src/course/content/takeaways.ts';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { describeChanges } from '../../../../src/learner/watch/screen/plain-form.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
@@ -14,12 +16,19 @@ import { found, GREEN, openSession, recording, RED, tested, type Setup } from '.
 const PICTURE = 'Peer selection';
 const simulation = { recording: recording() };
 
-/** A passing step in an editor's panel. Every run shows the same picture, but is measured on the reference. */
+/** A passing step whose decision is won. Every run shows the same picture, but is measured on the reference. */
 function passingStep(number: number, setup: Setup = {}) {
   const step = ALL_STEPS[number - 1]!;
   const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
-  const progress = { tested: { [number]: { of: '', passed: true } }, ...setup.progress };
-  const watch = openSession({ step: number, files: ALL_STEPS.map(() => 'own'), lesson, ...setup, progress });
+  const experiments = { [number]: lesson.experiments.filter(isDecision).map(({ title }) => title) };
+  const progress = { tested: { [number]: { of: '', passed: true } }, experiments, ...setup.progress };
+  const watch = openSession({
+    step: number,
+    files: ALL_STEPS.map(() => 'own'),
+    ...setup,
+    lesson: { ...lesson, ...setup.lesson },
+    progress,
+  });
   watch.resize(81, 10);
   watch.host.record.mockResolvedValue({ printed: '', film: simulation.recording });
   watch.host.measure.mockImplementation(async (requests, conditions, signal, onMeasured) => {
@@ -45,8 +54,8 @@ function passingStep(number: number, setup: Setup = {}) {
 
 test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
   const watch = passingStep(number);
-  expect(watch.experiments).toHaveLength(number === 7 ? 4 : 1);
-  expect(watch.screen()).toContain(`Now break it: press b to ${watch.experiments[0]!.title}.`);
+  expect(watch.experiments).toHaveLength({ 4: 2, 7: 4 }[number] ?? 1);
+  expect(watch.screen()).toContain(`Press b to break it: ${watch.experiments[0]!.title}.`);
   expect(watch.screen()).toMatch(/b break it {2}n (next step|summary)/);
   for (const { question } of watch.experiments) {
     watch.after('b');
@@ -59,24 +68,17 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
     expect(watch.words()).toContain(`Correct. ${question.because}`);
     expect(watch.screen()).not.toContain('more line');
   }
-  if (number === 4 || number === 6) {
-    expect(watch.after('q').screen()).toMatch(/Now make a design decision: press b to decide[^]*b decide/);
-    // A decision stays on offer until it is won.
-    expect(watch.after('b', 'q', 'b').screen()).toMatch(/meets both goals[^]*Each mark is one run/);
-    watch.after(...Array<string>(number === 4 ? 3 : 2).fill('right'));
-    await watch.finish();
-  }
   expect(watch.after('q').screen()).toContain('This step is done');
   expect(watch.session.state.progress.experiments?.[number]).toEqual(
-    watch.session.state.lesson.experiments!.map(({ title }) => title),
+    watch.session.state.flow.experiments.map(({ title }) => title),
   );
-  expect(watch.after('b').words()).toContain(watch.experiments[0]!.question.text);
+  expect(watch.after('b').session.state.flow.experiment).toBe(watch.session.state.flow.experiments[0]);
 });
 
 test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
   const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } });
   watch.session.play('standard', 60_000);
-  expect(watch.screen()).toMatch(/Now break it[^]*each node was picked[^]*g compare with paper/);
+  expect(watch.screen()).toMatch(/break it[^]*each node was picked[^]*g compare with paper/);
   expect(watch.screen()).not.toMatch(/You guessed|more line/);
 });
 
@@ -145,7 +147,7 @@ describe('an experiment', () => {
   test('prints the run, the result and the explanation in plain mode', async () => {
     const watch = passingStep(2, { plain: true });
     const printed = () => describeChanges(undefined, watch.session.view).map(textOf).join('\n');
-    expect(printed()).toMatch(/Now break it[^]*Press n for the next one/);
+    expect(printed()).toMatch(/Press b to break it[^]*Press n to continue to step 3/);
     watch.after('b', 'b');
     await watch.finish();
     expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
@@ -153,43 +155,38 @@ describe('an experiment', () => {
 });
 
 describe('a decision', () => {
-  function openDecision(setup?: Setup) {
-    const watch = passingStep(4, setup);
-    watch.after({ type: 'experimented', title: watch.experiments[0]!.title }, 'b');
+  function openDecision(step: number, setup?: Setup) {
+    const watch = passingStep(step, { ...setup, progress: { experiments: {} } });
+    watch.after('b');
     return watch;
   }
 
-  test('has no verdict at first, cancels the values that are passed, and can be won and lost', async () => {
-    const watch = openDecision();
-    await watch.finish();
-    expect(watch.words()).toMatch(/At most 2 nodes missed ✘{20} 0, needs 17 35.*Each mark is one run/);
-    watch.after('right', 'right', 'right');
-    await watch.finish();
-    expect(watch.host.measure.mock.calls.map(([, , signal]) => signal.aborted)).toEqual([false, true, true, false]);
-    expect(watch.words()).toContain('This meets the goals.');
-    watch.after('right');
-    await watch.finish();
-    expect(watch.words()).toContain('Too late');
-    expect(watch.resize(100, 30).screen()).toMatch(/1 in a row +✘.*\n +4 in a row .*\n +5 in a row /);
+  test.each([2, 4, 5, 6, 7])('of step %i fits 81x10 with every value, and so does its takeaway', (step) => {
+    const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
+    const { decision, trials } = watch.session.state.flow.decision!;
+    expect(watch.words()).toContain(decision.prompt);
+    for (const { value } of decision.options) for (const _ of SEEDS) trials.add(value, [0.55, 7758]);
+    for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
+    expect(watch.screen()).not.toContain('more line');
+    expect(watch.after('return').words()).toMatch(/Price .*7,758 to 7,758.* In use/);
+    expect(watch.screen()).not.toContain('more line');
   });
 
-  test('replays the runs that failed, in turn', async () => {
-    const watch = openDecision();
-    watch.after('right', 'right');
+  test('cancels the values that are passed, keeps the others on screen, and is finished by a win', async () => {
+    const watch = openDecision(4);
     await watch.finish();
-    const marks = /[◉✘]{20}/.exec(watch.screen())![0];
-    const failed = [...marks.matchAll(/✘/g)].map(({ index }) => index + 1);
-    for (let press = 0; press < failed.length; press++) {
-      watch.after('v');
-      await settled();
-      expect(watch.host.view.mock.lastCall![0].title).toMatch(/missed \d nodes, \d over the limit/);
-    }
-    expect(failed).toHaveLength(6);
-    expect(new Set(watch.host.view.mock.calls.map(([{ request }]) => request.scenario.seed))).toEqual(new Set(failed));
+    watch.after('down', 'right', '+');
+    await watch.finish();
+    expect(watch.host.measure.mock.calls.map(([, , signal]) => signal.aborted)).toEqual([false, true, true, false]);
+    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 0 35 .*k = 2 \.{20} .*> k = 4 [◉✘]{20}/);
+    expect(watch.session.state.progress.experiments).toEqual({ 4: ['decide when to stop'] });
+    watch.after('v');
+    await settled();
+    expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ nodes: 200, k: 4 });
   });
 
   test('says in which run and line the code failed', async () => {
-    const watch = openDecision();
+    const watch = openDecision(4);
     watch.host.record.mockResolvedValue({
       printed: '',
       fault: { sentence: 'node 3 threw', round: 4, place: 'a.ts:9' },
@@ -200,15 +197,15 @@ describe('a decision', () => {
     });
     watch.after('right');
     await watch.finish();
-    expect(watch.words()).toContain('run 2, node 3 threw at a.ts:9');
+    expect(watch.words()).toContain('Run 2 failed: node 3 threw (a.ts:9)');
   });
 
   test('prints each result once it is complete, in plain mode', async () => {
-    const watch = openDecision({ plain: true });
+    const watch = openDecision(4, { plain: true });
     const before = watch.after('+').session.view;
     await watch.finish();
     expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
-      /With 2 in a row.*17 must. Average.*Too soon/,
+      /With k = 2.*17 must. Average.*Too soon/,
     );
   });
 });

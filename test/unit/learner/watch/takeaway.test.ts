@@ -24,7 +24,7 @@ function justPassed(number: number, setup: Setup = {}) {
 
 describe('a takeaway', () => {
   test.each(ALL_STEPS)('of step $number is whole at 81x10, above the next action', ({ number }) => {
-    const watch = justPassed(number).after('return');
+    const watch = justPassed(number).after('return', 'return');
     const { headline, points } = takeaways[number - 1]!;
     for (const text of [headline, ...points.map((point) => point.text)]) expect(watch.words()).toContain(text);
     expect(watch.screen()).toMatch(/[Pp]ress [bn] /);
@@ -32,14 +32,14 @@ describe('a takeaway', () => {
   });
 
   test('follows the first run by itself, and nothing is offered before it', () => {
-    const watch = justPassed(2);
+    const watch = justPassed(3);
     watch.session.play('standard', 60_000);
     watch.session.play('standard', 1000);
     expect(watch.screen()).toContain('each node was picked');
-    expect(watch.screen()).not.toMatch(/press|break it|next step|O\(log n\)/i);
+    expect(watch.screen()).not.toMatch(/press|break it|next step|Eventual/i);
     watch.session.play('standard', 60_000);
-    expect(watch.screen()).toMatch(/O\(log n\)[^]*Now break it/);
-    expect(watch.resize(120, 30).screen()).toMatch(/O\(log n\)[^]*each node was picked/);
+    expect(watch.screen()).toMatch(/Eventual[^]*Press b to break it/);
+    expect(watch.resize(120, 30).screen()).toMatch(/Eventual[^]*each node was picked/);
   });
 
   test.each(['n', 'b'])('is not skipped by %s', (key) => {
@@ -50,7 +50,7 @@ describe('a takeaway', () => {
 
   test('is still due after a restart during the first run, and only then', () => {
     const isFirstRunAfter = ({ progress, lesson, saved }: WatchState) =>
-      reduce(initialState(progress, 'steps'), { type: 'entered', step: 3, lesson, saved }).isFirstRun;
+      reduce(initialState(progress, 'steps'), { type: 'entered', step: 3, lesson, saved }).flow.isFirstRun;
     const watch = justPassed(3);
     expect(isFirstRunAfter(watch.session.state)).toBe(true);
     expect(isFirstRunAfter(watch.after('return').session.state)).toBe(false);
@@ -66,7 +66,7 @@ describe('a takeaway', () => {
 
   test('is printed after the run in plain mode', () => {
     const printed = describeChanges(undefined, justPassed(3, { plain: true }).session.view).map(textOf);
-    expect(printed.join('\n')).toMatch(/\nend: [^]*Eventual consistency[^]*Now break it[^]*Press n/);
+    expect(printed.join('\n')).toMatch(/\nend: [^]*Eventual consistency[^]*Press b[^]*Press n/);
   });
 
   test("comes from any list in an instructor's recap", () => {
@@ -85,19 +85,40 @@ describe('a takeaway', () => {
   test('of step 02 repeats the measured growth where it replaces the run', () => {
     const growth = [10, 100, 1000].map((nodes, index) => ({ nodes, rounds: 7 + 5 * index }));
     const measured = { ...recording(), gain: { metric: 'reach', mechanism: 'push gossip', growth } as const };
-    const watch = justPassed(2).after(found({ simulation: { recording: measured } }), 'return');
-    expect(watch.words()).toMatch(/1,000 nodes in 7, 12 and 17 rounds.*Now break it/);
+    const watch = justPassed(2).after(found({ simulation: { recording: measured } }), 'return', 'return');
+    expect(watch.words()).toMatch(/1,000 nodes in 7, 12 and 17 rounds.*Press b/);
   });
 });
 
 test('an experiment that was finished before a restart is not offered again', () => {
-  const progress = { tested: { 2: { of: '', passed: true } }, experiments: { 2: ['drop packets'] } };
+  const progress = {
+    tested: { 2: { of: '', passed: true } },
+    experiments: { 2: ['drop packets', 'decide the fanout'] },
+  };
   expect(justPassed(2, { progress }).screen()).toContain('This step is done');
+});
+
+describe('a decision', () => {
+  test('follows the run by itself, and n skips it but keeps the name of the idea', () => {
+    const watch = justPassed(2);
+    watch.session.play('standard', 5000);
+    watch.session.play('standard', 4000);
+    expect(watch.screen()).toMatch(/> fanout 1[^]*try a value/);
+    expect(watch.after('n').host.goTo.mock.calls).toEqual([[ALL_STEPS[2]]]);
+    expect(watch.words()).toContain('Push gossip: a rumor reaches');
+  });
+
+  test('that was tried leads to the takeaway first, and so does a save', () => {
+    const watch = justPassed(2).after('n', 'down', 'n');
+    expect(watch.screen()).toContain('Push gossip');
+    expect(watch.host.goTo).not.toHaveBeenCalled();
+    expect(justPassed(2).after('n').save().session.state.flow.page).toBe('takeaway');
+  });
 });
 
 describe('the summary', () => {
   test('after step 05 has the five ideas, what is missing, and one step that fixes it', () => {
-    const watch = justPassed(5).after('return', 'n');
+    const watch = justPassed(5).after('n', 'n');
     for (const takeaway of takeaways.slice(0, 5)) expect(watch.words()).toContain(takeaway!.headline);
     expect(watch.words()).toMatch(/rumor missed.*enter to fix that in step 09.*n for step 06.*a for step 10/);
     expect(watch.screen()).not.toContain('more line');
@@ -110,17 +131,12 @@ describe('the summary', () => {
     expect(watch.after('return', 'n').words()).toMatch(/only slow.*enter to fix that in step 06.*9 for step 09/);
     expect(watch.after('return', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6, 6]);
   });
+});
 
-  test("after the last step has only the ideas of the learner's own steps", () => {
-    const files = ALL_STEPS.map(({ number }) => (number === 3 || number === 8 ? 'own' : 'reference'));
-    const progress = { tested: { 3: { of: 'step 3', passed: true } } };
-    const watch = justPassed(8, { files, progress }).after('return', 'n');
-    expect(watch.words()).toMatch(
-      /yourself: Eventual consistency: [^:]+ A protocol without I\/O.*consensus.*take-home/,
-    );
-    expect(watch.words()).not.toContain('SWIM');
-    expect(watch.after('n').screen()).not.toContain('yourself');
-  });
+test("the course ends on a run of the learner's cluster", () => {
+  const watch = justPassed(8).after('return', 'n');
+  expect(watch.words()).toMatch(/This is your cluster.*enter scorecard a counting likes 9 a whole node/);
+  expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 
 describe("step 09's milestone", () => {
@@ -131,7 +147,7 @@ describe("step 09's milestone", () => {
     const watch = open().after(failing(inLevel(4)), simulated);
     expect(watch.screen()).toContain('3 levels pass');
     watch.after(tested({ ...RED, step: 9, tests: [inLevel(4)] }), 'return');
-    expect(watch.words()).toMatch(/A whole node.*Press n for level 4/);
+    expect(watch.words()).toMatch(/A whole node.*Press n to go on to level 4/);
     expect(watch.after('n').screen()).toContain('x level 4: fails');
   });
 

@@ -1,0 +1,227 @@
+import { describe, expect, test } from 'vitest';
+import type { Decision } from '../../../src/course/claims/decision.ts';
+import { APPLICATIONS } from '../../../src/course/content/applications.ts';
+import { parseExperiments } from '../../../src/course/content/experiments.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { DecisionPage, type TrialRunner } from '../../../src/learner/model/decision.ts';
+import { finishOf } from '../../../src/learner/model/finish.ts';
+import {
+  actionsOf,
+  afterFailure,
+  afterRun,
+  repeatExperiment,
+  restAfterRun,
+  startFlow,
+  withFinished,
+  withPage,
+  type Flow,
+} from '../../../src/learner/model/flow.ts';
+import type { Pass } from '../../../src/learner/model/phase.ts';
+import type { Standing } from '../../../src/learner/model/standing.ts';
+import { takeawayFor } from '../../../src/learner/model/takeaway.ts';
+
+const EXPERIMENTS = parseExperiments(`
+**Experiment: drop packets.** How many miss it?
+
+a) none
+b) some
+c) all
+
+<details>
+
+node rumor play 2 --loss 0.5
+<!-- claim: missed = 0 -->
+<!-- caption: {missed} did. -->
+
+**a)** Pushes repeat.
+
+</details>
+
+**Experiment: decide on k.** Which k?
+
+- Few missed in 17 of 20 runs <!-- goal: missed = ..2; otherwise: Too soon. -->
+- Few sent in 17 of 20 runs <!-- goal: sent = ..250; otherwise: Too late. -->
+
+<details>
+
+node rumor play 4 --k 2
+<!-- values of --k: 1: k = 1 | 2: k = 2 | 3: k = 3 -->
+<!-- price: From {value}: {missed} missed, {sent} sent. -->
+
+**Two.** It is a trade-off.
+
+</details>
+`);
+const [PREDICTION, DECISION] = EXPERIMENTS as [(typeof EXPERIMENTS)[0], Decision];
+
+/** The first `done` steps are done, and the others are open. */
+const upTo = (done: number): Standing[] => ALL_STEPS.map(({ number }) => (number <= done ? 'done' : 'open'));
+const actionsIn = (flow: Flow, step: number, done = step, pass: Pass = { kind: 'passed' }) =>
+  actionsOf(flow, ALL_STEPS[step - 1]!, pass, upTo(done));
+const AT_REST = startFlow([], [], false);
+
+describe('after the first run', () => {
+  test('comes the decision, even if the lesson lists it last', () => {
+    const flow = startFlow(EXPERIMENTS, [], true);
+    expect(afterRun(flow)).toMatchObject({ page: 'decision', experiment: DECISION, isFirstRun: false });
+    expect(actionsIn(flow, 4).skip?.label).toBe('Skip to the decision');
+    expect(restAfterRun(flow)).toBe(4000);
+  });
+
+  test.each([
+    ['no decision', startFlow([PREDICTION], [], true)],
+    ['a decision that was won before', startFlow(EXPERIMENTS, ['decide on k'], true)],
+  ])('comes the takeaway in a step with %s', (_, flow) => {
+    expect(afterRun(flow).page).toBe('takeaway');
+    expect(restAfterRun(flow)).toBe(7000);
+  });
+
+  test('a failure returns to the run, which does not have to be watched again', () => {
+    const flow = afterFailure(afterRun(startFlow(EXPERIMENTS, [], true)));
+    expect(flow.page).toBe('run');
+    expect(actionsIn(flow, 4).skip).toBeUndefined();
+  });
+});
+
+describe('the detour', () => {
+  const deciding = () => afterRun(startFlow(EXPERIMENTS, [], true));
+
+  test('from a decision is the prediction', () => {
+    expect(actionsIn(deciding(), 4).detour).toMatchObject({ label: 'Break it: drop packets', isRecommended: true });
+  });
+
+  test('is a skipped decision, but one that was tried waits behind the predictions, with its runs', () => {
+    const flow = withPage(deciding(), 'takeaway');
+    expect(actionsIn(flow, 4).detour).toMatchObject({ label: 'Decide on k', isRecommended: true });
+    flow.decision!.select(2);
+    expect(actionsIn(flow, 4).detour?.name).toBe('break it');
+    expect(actionsIn(withFinished(flow, PREDICTION), 4).detour?.to.decision).toBe(flow.decision);
+  });
+
+  test('ends with the last experiment, and they then come around in turn', () => {
+    const flow = withFinished(withFinished(withFinished(deciding(), DECISION), PREDICTION), DECISION);
+    expect(flow.finished).toEqual(['decide on k', 'drop packets']);
+    expect(actionsIn(flow, 4).detour).toBeUndefined();
+    expect(repeatExperiment(flow)?.page).toBe('prediction');
+    expect(repeatExperiment(repeatExperiment(flow)!)?.page).toBe('decision');
+  });
+});
+
+describe('the way on', () => {
+  test.each([
+    [2, 2, 'Continue to step 3: Merge'],
+    [5, 5, 'Sum up the core course'],
+    [8, 3, 'Finish the course'],
+    [9, 5, 'Continue to step 6: Suspicion'],
+    [10, 8, 'Return to your cluster'],
+  ])('from step %i, with %i steps done, is "%s"', (step, done, label) => {
+    expect(actionsIn(AT_REST, step, done).onward?.label).toBe(label);
+  });
+
+  test.each(['summary', 'finish'] as const)('is not offered again on the %s', (page) => {
+    expect(actionsIn(withPage(AT_REST, page), 8).onward).toBeUndefined();
+  });
+
+  test('from level 3 is step 06, and level 4 only once step 07 is done', () => {
+    const level = { page: 'run', isFirstRun: true, isPastMilestone: true };
+    const after = (done: number) => actionsIn(AT_REST, 9, done, { kind: 'milestone', nextLevel: 4 });
+    expect(after(5)).toMatchObject({ onward: { to: { number: 6 } }, detour: { to: level } });
+    expect(after(6).onward?.name).toBe('step 7');
+    expect(after(7)).toMatchObject({ onward: { name: 'level 4', to: level }, detour: undefined });
+  });
+
+  test('from an application is the next one, and only the counter has experiments', () => {
+    const [counter, cart, profile] = APPLICATIONS;
+    const flow = startFlow([PREDICTION], [], false);
+    const afterCounter = actionsIn(flow, 10, 0, { kind: 'milestone', application: counter, nextApplication: cart });
+    expect(afterCounter).toMatchObject({ onward: { to: { introduced: cart } }, detour: { name: 'break it' } });
+    const afterCart = actionsIn(flow, 10, 0, { kind: 'milestone', application: cart, nextApplication: profile });
+    expect(afterCart.detour).toBeUndefined();
+  });
+});
+
+test('the end of the course credits only the steps that were not caught up', () => {
+  expect(finishOf(upTo(8)).title).toBe('This is your cluster. You wrote all 8 steps.');
+  expect(finishOf(upTo(9).with(2, 'caught up'))).toMatchObject({
+    title: 'This is your cluster. You wrote 7 of its 8 steps.',
+    offers: [{ topic: 'counting likes' }],
+  });
+});
+
+describe('a decision', () => {
+  /** With k = 1, the runs miss 1 to 20 nodes, and otherwise none. Each sends 100 k messages. */
+  const runner: TrialRunner = {
+    measure: async (value, seeds, onRun) => seeds.forEach((seed) => onRun([value === '1' ? seed : 0, 100 * +value])),
+    explain: async (args, error) => `${(error as Error).message} in ${args.join(' ')}`,
+  };
+
+  async function tryValues(indexes: readonly number[], page = new DecisionPage(DECISION), using = runner) {
+    await page.run(using, new AbortController().signal, () => {});
+    for (const index of indexes) {
+      page.select(index);
+      await page.run(using, new AbortController().signal, () => {});
+    }
+    return page;
+  }
+
+  function priceAfter(decision: DecisionPage): string | undefined {
+    const ofLesson = { headline: '', points: [{ label: 'Price', text: 'Residue.' }] };
+    return takeawayFor({ phase: 'passed', flow: { ...AT_REST, decision }, ofLesson })?.points[0]?.text;
+  }
+
+  test('judges no value until the learner has chosen one', async () => {
+    const page = await tryValues([]);
+    expect(page.message).toEqual({ text: 'Each mark is one run. The goals must hold in 17 of 20 runs.', tone: 'dim' });
+    expect(priceAfter(page)).toBe('Residue.');
+    expect([page.select(-1), page.select(3), page.isTouched]).toEqual([false, false, false]);
+  });
+
+  test.each([
+    [0, false, { text: 'Too soon.', tone: 'bad' }],
+    [1, true, { text: 'This meets the goals. It is a trade-off.', tone: 'good' }],
+    [2, false, { text: 'Too late.', tone: 'bad' }],
+  ])('judges value %i', async (index, isWon, message) => {
+    expect(await tryValues([index])).toMatchObject({ isWon, message });
+  });
+
+  test('gives the takeaway a price: from the first value to the winner, or else to the last one', async () => {
+    expect(priceAfter(await tryValues([2]))).toBe('Residue. From k = 1 to k = 3: 11 to 0 missed, 100 to 300 sent.');
+    expect(priceAfter(await tryValues([1, 2]))).toBe('Residue. From k = 1 to k = 2: 11 to 0 missed, 100 to 200 sent.');
+  });
+
+  test('keeps its runs until the code changes', async () => {
+    const page = new DecisionPage(DECISION);
+    page.useCode('one');
+    await tryValues([1], page);
+    page.useCode('one');
+    expect(page.trials.tried).toHaveLength(2);
+    page.useCode('two');
+    expect(page.trials.tried).toHaveLength(0);
+  });
+
+  test('replays the runs that lost, from the median on', async () => {
+    const page = await tryValues([0]);
+    expect(page.replayLabel).toBe('a failed run');
+    expect(page.nextReplay()).toEqual({
+      args: ['4', '--k', '1', '--seed', '12'],
+      caption: 'This run missed 12 nodes, 10 over the limit.',
+    });
+    expect(page.nextReplay().args.at(-1)).toBe('13');
+  });
+
+  test('names the run in which the code fails, and replays that one', async () => {
+    const measure: TrialRunner['measure'] = async (_value, _seeds, onRun) => {
+      onRun([0, 0]);
+      throw new Error('boom');
+    };
+    const page = await tryValues([], undefined, { ...runner, measure });
+    expect(page.message).toEqual({ text: 'Run 2 failed: boom in 4 --k 1 --seed 2', tone: 'bad' });
+    expect(page.nextReplay().caption).toBe('Run 2, with k = 1.');
+  });
+
+  test('drops the runs that arrive after it was canceled', async () => {
+    const page = new DecisionPage(DECISION);
+    await page.run(runner, AbortSignal.abort(), () => {});
+    expect(page.trials.tried).toEqual([]);
+  });
+});
