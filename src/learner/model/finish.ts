@@ -69,7 +69,9 @@ export function finishOf(standings: readonly Standing[]): Finish {
   return {
     title: `This is your cluster. You wrote ${share} steps.`,
     limit: 'Gossip suits data that may be briefly stale. Locks and balances need consensus.',
-    offers: openOptionalSteps(standings).map(offerOf),
+    offers: openOptionalSteps(standings).map((step) =>
+      step === CHALLENGE ? { step, goal: 'pass all five levels', topic: 'your own design' } : offerOf(step),
+    ),
   };
 }
 

@@ -165,7 +165,7 @@ describe('a decision', () => {
     const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
     const { decision, trials } = watch.session.state.flow.decision!;
     expect(watch.words()).toContain(decision.prompt);
-    for (const { value } of decision.options) for (const _ of SEEDS) trials.add(value, [0.55, 7758]);
+    for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [0.55, 7758]));
     for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
     expect(watch.screen()).not.toContain('more line');
     expect(watch.after('return').words()).toMatch(/Price .*7,758 to 7,758.* In use/);

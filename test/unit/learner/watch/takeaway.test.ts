@@ -135,7 +135,7 @@ describe('the summary', () => {
 
 test("the course ends on a run of the learner's cluster", () => {
   const watch = justPassed(8).after('return', 'n');
-  expect(watch.words()).toMatch(/This is your cluster.*enter scorecard a counting likes 9 a whole node/);
+  expect(watch.words()).toMatch(/This is your cluster.*enter scorecard a counting likes 9 your own design/);
   expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 
