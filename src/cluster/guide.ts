@@ -9,6 +9,8 @@ import { updatesText, updateText, valueText } from '../host/node/notation.ts';
 
 /** Correct code converges well within this many rounds. */
 const OVERDUE_ROUNDS = 40;
+/** By then, the sides of a partition have usually declared each other dead. */
+const SPLIT_ROUNDS = 15;
 /** The picture has a symbol for each of these, so they are reused. */
 const VALUES = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 
@@ -21,7 +23,8 @@ export interface Situation {
   readonly selected: NodeId;
 }
 
-/** Leads through a crash, a restart, a write and conflicting writes. The learner may press any key at any time. */
+/** Leads through a crash, a restart, a write, one that dies with its node, and conflicting writes.
+ * The learner may press any key at any time. */
 export class Guide {
   /** The question that the picture should answer. */
   view: 'beliefs' | 'values' = 'beliefs';
@@ -34,6 +37,7 @@ export class Guide {
   /** The latest write on each side of the latest partition, the older one first. */
   #rivals: Write[] = [];
   #latest: Deed | undefined;
+  #hasIsolated = false;
 
   constructor(isInWatchMode: boolean) {
     this.#isInWatchMode = isInWatchMode;
@@ -57,12 +61,13 @@ export class Guide {
     if (action.do === 'cut') {
       this.partitioned = Array.from({ length: action.last - action.first + 1 }, (_, i) => action.first + i);
       this.#rivals = [];
+      this.#hasIsolated ||= action.first === action.last;
     }
     if (action.do === 'write') {
       this.#writes.push(action);
       this.#rivals = [...this.#rivals.filter(({ id }) => this.#areApart(id, action.id)), action];
     }
-    const isAboutData = action.do === 'write' || (!('id' in action) && this.#writes.length > 0);
+    const isAboutData = action.do === 'write' || (action.do === 'heal' && this.#writes.length > 0);
     this.view = isAboutData ? 'values' : 'beliefs';
   }
 
@@ -77,6 +82,7 @@ export class Guide {
     if (liveNodes(recording, frame) === 0) return `Every node is down. Press b to restart node ${selected}.`;
     const [paused] = recording.cluster?.paused ?? [];
     if (paused !== undefined) return `Node ${paused} is paused. ${press('s', paused, situation)} to resume it.`;
+    if (this.partitioned?.length === 1 && recording.scenario.nodes > 2) return this.#duringIsolation(situation);
     if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
     if (this.partitioned !== undefined) return this.#duringPartition(situation);
     if (latest.do === 'start' || latest.do === 'go') {
@@ -96,13 +102,27 @@ export class Guide {
     return isCorrect ? 'converged' : 'membership converging';
   }
 
+  #duringIsolation(situation: Situation): string {
+    const node = this.partitioned![0]!;
+    const write = this.#rivals.find(({ id }) => id === node);
+    if (isDown(situation.frame, node))
+      return `Node ${node} is down, and its memory is gone. Press c to heal the network.`;
+    if (write === undefined) return `Node ${node} is cut off from its peers. ${this.#offerWrite(situation, [node])}.`;
+    return `Only node ${node} holds ${writeText(situation, write)}. ${press('k', node, situation)} to kill it.`;
+  }
+
   #duringPartition(situation: Situation): string {
     const [first, second] = this.#rivals;
     if (first === undefined) {
       // The side with the higher IDs writes first, so that the earlier write wins, as in step 07.
       const high = upNodes(situation).filter((node) => this.#areApart(node, 0));
       const offer = this.#offerWrite(situation, high.length > 0 ? high : undefined);
-      return `The network is partitioned into two halves. ${offer}.`;
+      const { frame } = situation;
+      const pairs = 2 * high.length * (upNodes(situation).length - high.length);
+      if (frame.falsePositives >= pairs && pairs > 0) return `Each side considers the other dead. ${offer}.`;
+      if (pairs === 0 || frame.round - this.#latest!.round > SPLIT_ROUNDS)
+        return `The network is partitioned into two halves. ${offer}.`;
+      return 'The network is partitioned. Watch what each side comes to believe.';
     }
     if (second !== undefined) {
       const both = `${writeText(situation, first)} and ${writeText(situation, second)}`;
@@ -136,7 +156,11 @@ export class Guide {
     }
     const agreement = `All hold ${updateText(common)}`;
     const lost = this.#rivals.findLast((rival) => rival.value !== common.value);
-    if (lost === undefined) return `${agreement}. Press c to partition the network.`;
+    if (lost === undefined) {
+      const canIsolate = !this.#hasIsolated && this.#rivals.length < 2 && liveNodes(recording, frame) > 2;
+      const offer = canIsolate ? `i to isolate node ${situation.selected}` : 'c to partition the network';
+      return `${agreement}. Press ${offer}.`;
+    }
     const quit = this.#isInWatchMode ? 'Press Enter.' : 'q quits.';
     const next = this.#rivals.length < 2 ? 'c partitions.' : quit;
     this.hasOfferedFix ||= this.#isInWatchMode && next === quit;

@@ -123,6 +123,7 @@ class Hand {
     { keys: ['b'], help: 'restart the node', label: () => 'restart', run: (hand) => hand.#restart() },
     { keys: ['w'], help: 'write a value on the node', label: () => 'write', run: (hand) => hand.#write() },
     { keys: ['c'], help: 'partition or heal the network', label: () => 'partition', run: (hand) => hand.#cutOrHeal() },
+    { keys: ['i'], help: 'cut the node off from all others', run: (hand) => hand.#isolate() },
     { keys: ['t'], help: 'show a table or the network', label: (hand) => (hand.#showsTable ? 'network' : 'table'), run: (hand) => (hand.#showsTable = !hand.#showsTable) },
     { keys: ['l'], help: 'change the packet loss', label: () => 'loss', run: (hand) => hand.#lose() },
     { keys: ['n'], help: 'add a node', label: () => 'add', run: (hand) => hand.#startOneMore() },
@@ -255,6 +256,11 @@ class Hand {
     const { members, round } = this.#options.cluster;
     const half = Math.ceil(members.length / 2);
     this.#perform(this.guide.partitioned === undefined ? { do: 'cut', first: 0, last: half - 1, round } : { do: 'heal', round });
+  }
+
+  #isolate(): void {
+    if (this.guide.partitioned !== undefined) return this.#say('press c to heal the partition first');
+    this.#perform({ do: 'cut', first: this.#mark, last: this.#mark, round: this.#options.cluster.round });
   }
 
   #lose(): void {

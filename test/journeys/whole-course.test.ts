@@ -16,12 +16,14 @@ async function tryRemedies(watch: Drive) {
     ['7\r', 'You blame node 7'],
     ['3', 'That is the cause'],
     ['r', 'Which remedy would you ship?'],
-    ['a', 'This fails'],
-    ['c', /fixed[^]*This works/],
+    ['a', 'remedy at 20 s'],
+    ['\r', 'This fails'],
+    ['c', 'Remedy c'],
+    ['\r', /fixed[^]*This works/],
     ['v', 'Anti-entropy, remedy'],
     ['q', 'This works'],
     ['q', /Write the correct table again.* junk/],
-    ['e', 'Amazon S3'],
+    ['w', 'Amazon S3'],
     ['q', 'Which remedy would you ship?'],
     ['q', 'Incident 1: Bad routes'],
     ['q', 'open an incident'],
@@ -61,7 +63,8 @@ test.runIf(HAS_TERMINAL)(
       await watch.shows(/all \d+ pass/);
       if (step.simulates === undefined) await watch.shows(/round +\d+\/\d+/);
 
-      watch.press('\r');
+      // The second one leaves the decision, if the step has one.
+      watch.press('\r\r');
       await watch.shows(takeawayOf(ROOT, step)!.headline);
 
       if (step.reward === 'incidents') await tryRemedies(watch);
@@ -78,11 +81,13 @@ test.runIf(HAS_TERMINAL)(
         watch.press('n');
       }
       if (following?.optional === true) {
-        await watch.shows(`for step ${String(following.number).padStart(2, '0')}: `);
-        watch.press(String(following.number));
+        await watch.shows('This is your cluster');
+        watch.press(following.number === 10 ? 'a' : '9');
       }
     }
-    await watch.shows('Export your code as a library');
+    await watch.shows('This is your cluster');
+    watch.press('\r');
+    await watch.shows(/your 07 +your 09[^]*Export your code as a library/);
     watch.press('\x03');
     expect(await watch.ended).toBe(0);
 

@@ -26,13 +26,13 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await page.click('text=Use the solutions');
   await replaceCode(page, source);
   await page.waitForSelector('#tests .success');
-  expect(await page.innerText('body')).not.toMatch(/Now break it|Continue to step|replicas converge\./);
+  expect(await page.innerText('body')).not.toMatch(/Break it|Continue to step|replicas converge\./);
   const network = page.locator('#guide .network');
   const { height } = (await network.boundingBox())!;
   await page.click('#tests button:text("Skip to the takeaway")');
   await expectText(page, '#tests .takeaway', 'Eventual consistency: once writes stop');
   expect((await network.boundingBox())!.height).toBeGreaterThan(0.75 * height);
-  await page.click('#tests button:has-text("Now break it")');
+  await page.click('#tests button:has-text("Break it")');
   expect(await page.innerText('#guide')).not.toContain(ANSWER);
 
   await page.click('#guide .experiment button:has-text("b) reads on the other side")');
@@ -79,13 +79,14 @@ test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter mo
 test('a skip counts even before the run has been recorded', async () => {
   await page.goto(`${inject('page')}#2`);
   await page.click('[data-panel=lesson]');
-  await expectText(page, '.experiment', 'drop packets');
-  await page.locator('.experiment').evaluate((experiment) => {
+  const prediction = '.experiment:has(.answers)';
+  await expectText(page, prediction, 'drop packets');
+  await page.locator(prediction).evaluate((experiment) => {
     experiment.querySelector('button')!.click();
     experiment.querySelector<HTMLElement>('button.link')!.click();
   });
   await page.locator('.experiment .stage:not(.empty)').waitFor();
-  await expectText(page, '.experiment', 'in 17 rounds. Without loss, it took 9 rounds.');
+  await expectText(page, prediction, 'in 17 rounds. Without loss, it took 9 rounds.');
   expect(await page.isVisible('.experiment .sentence')).toBe(false);
 });
 
@@ -97,7 +98,7 @@ test("each of the lesson's questions has its own options", async () => {
 const PUSH = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
 const SILENT = fillGaps(PUSH, (_, index) => (index === 1 ? ['return [];'] : undefined));
 
-test('the guide goes from the walkthrough to the example, the harmed run and the passing run', async () => {
+test('the guide goes from the walkthrough to the example, the harmed run, the passing run and the decision', async () => {
   await replaceCode(page, starterOf(PUSH, 2));
   await page.click('[data-panel=guide]');
   await page.click('#guide :text("How it works")');
@@ -119,7 +120,14 @@ test('the guide goes from the walkthrough to the example, the harmed run and the
   await replaceCode(page, PUSH);
   await expectText(page, '#guide .run:not(.spread) .author', 'Your code');
   expect(await hiddenPixels('#guide')).toBe(0);
+  await page.waitForSelector('#guide .decision tr:nth-child(2) b.missed');
   expect(await page.isVisible('.cm-content:focus')).toBe(true);
+  await page.click('#guide .decision tr:has-text("fanout 3")');
+  await expectText(page, '#guide .decision', 'This meets the goals');
+  await expectText(page, '#tests .takeaway', 'the messages per round from 200 to 600');
+  await axeIn(page);
+  expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+  await page.click('text=Back to the run');
 });
 
 test('the guide holds still for half-typed code, and while the learner uses it', async () => {
@@ -169,8 +177,8 @@ test('the lesson stays in front during a failure, keeps its place, and opens at 
   expect(await topOf('Your task')).toBe(top);
   await replaceCode(page, PUSH);
   await page.waitForSelector('#guide .run:not(.spread)');
-  await page.click('#tests :text("Skip to the takeaway")');
-  await page.click('text=Finish the lesson');
+  await page.click('#tests :text("Skip to the decision")');
+  await page.click('#tests a:text("Lesson")');
   await expect.poll(() => topOf('What you should see')).toBe(top);
 });
 
@@ -218,7 +226,7 @@ test('step 10 leads from the lost likes, through a failure and moves by hand, to
     count: () => store.keys('').reduce((sum, key) => sum + Number(store.get(key)), 0),
   };`;
   await own.goto(`${inject('lightPage')}#10`);
-  for (let frame = 0; frame < 6; frame++) await press('Next');
+  for (const name of ['Next', 'Next', 'Try 8 replicas']) await press(name);
   await press('a) 200');
   await press('Skip to the result');
   await expectText(own, '#guide', 'It counts 57 of 200 likes. The answer is c)');
@@ -236,11 +244,11 @@ test('step 10 leads from the lost likes, through a failure and moves by hand, to
   await expectText(own, '#guide .history', 'agree on the right answer');
   await press('Skip to the takeaway');
   await expectText(own, '#tests .takeaway', 'Your counter stores 8 keys (32 bytes). The standard design, a G-counter');
-  await press('Now break it: crash before gossip');
+  await press('Break it: crash before gossip');
   await press('a) all 200');
   await press('Skip to the result');
   await expectText(own, '#guide', 'The replicas count 190 of the 200 likes.');
-  await press('On to the cart');
+  await press('Go on to the cart');
   await expectText(own, '#guide .history', 'The obvious shopping cart');
   await expectText(own, '#tests', 'Now write createCart');
 });

@@ -76,8 +76,9 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     await replaceCode(page, solutionOf(ROOT, step));
     await expectText(page, '#tests', 'You guessed a)');
     await expectText(page, '#compare', 'Yours');
-    await page.click('#tests :text("Skip to the takeaway")');
-    await page.click(step.endsCore ? '#tests :text("Summary of the core course")' : '#tests :text("Continue to step")');
+    // The run may already have ended by itself.
+    await page.evaluate(() => document.querySelector<HTMLElement>('#tests .success button.link')?.click());
+    await page.click(step.endsCore ? '#tests :text("Sum up the core course")' : '#tests :text("Continue to step")');
   }
   await expectText(page, '#guide .summary', 'nothing repairs a node that a rumor missed');
   await expectText(page, '#guide .summary .primary', 'step 09');
@@ -340,8 +341,13 @@ test('lesson 07 leads to an incident, whose remedies follow the diagnosis', asyn
     await expectText(page, '#lesson', response);
   }
   await page.click('#lesson button:text("c) Restart all")');
+  await expectText(page, '#evidence figure:has-text("junk")', '12 → 0');
+  await page.click('#evidence svg', { position: { x: 1, y: 20 } });
+  await expectText(page, '#evidence .second', 'At 1 s');
   await page.click('text=Watch this run');
   await expect.poll(() => page.textContent('#simulation .legend')).toMatch(/fixed"\s*12/);
+  await page.reload();
+  await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');
 });
 
 test('no page scrolls sideways, and every figure has its own caption', async () => {

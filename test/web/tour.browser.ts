@@ -239,10 +239,13 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   expect(await page.isVisible('#steps')).toBe(false);
 });
 
-test("step 08 ends on the finale, run on the learner's code, and then the takeaway", async () => {
+test("step 08 ends on the finale, run on the learner's code, and then the takeaway and the scorecard", async () => {
   const page = await openPhone('#8', answersUpTo(8));
   await expectText(page, '#guide .conclusion', 'all 97 live nodes');
   await expectText(page, '#guide .takeaway', 'never locks or balances');
+  await page.tap('#guide :text("Finish the course")');
+  await expectText(page, '#guide .scorecard', 'your 07');
+  expect(await page.getByText('Finish the course').count()).toBe(0);
 });
 
 test('a step 09 that exceeds its byte budget offers a chart of its traffic', async () => {
@@ -251,7 +254,7 @@ test('a step 09 that exceeds its byte budget offers a chart of its traffic', asy
   await page.tap('button:text-is("Result")');
   await page.tap('#tests :text("Skip to the takeaway")');
   await expectText(page, '#guide .takeaway', 'A whole node');
-  await page.tap('#guide :text("On to level 4")');
+  await page.tap('#guide :text("on to level 4")');
   await page.tap('button:text-is("Result")');
   await page.tap('text=Show traffic');
   await expectText(page, '#dialog', 'sent in each round');

@@ -23,6 +23,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { IncidentFault, observerOf } from '../../learner/incidents/observe.ts';
 import { pageLines } from '../../learner/incidents/pages.ts';
 import { pictureOf } from '../../learner/incidents/picture.ts';
+import { incidentStoreIn } from '../../learner/incidents/progress-file.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
@@ -30,6 +31,9 @@ import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../terminal/line.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+
+/** With one of these, the command prints its answer instead of opening the viewer. */
+const PRINTING_FLAGS = ['show', 'sort', 'node', 'answer', 'why', 'hint', 'remedy', 'play', 'explain', 'question'];
 
 export const incident: Command = {
   name: 'incident',
@@ -46,7 +50,11 @@ export const incident: Command = {
     answer: { type: 'string', value: 'N', help: 'your diagnosis, with --node; or your estimate, with --question' },
     why: { type: 'string', value: 'N', help: 'incident 6: your answer to the question that follows the diagnosis' },
     hint: { type: 'string', value: 'N', help: 'show the first N hints' },
-    remedy: { type: 'string', value: 'LETTER', help: 'watch what this remedy does' },
+    remedy: {
+      type: 'string',
+      value: 'LETTER',
+      help: "draw this remedy's run over the incident's; add --play to watch it",
+    },
     play: { type: 'boolean', help: 'watch the incident happen, including what no operator could see' },
     explain: { type: 'boolean', help: 'read what happened in the real system' },
     question: { type: 'string', value: 'N', help: `incident 6: size a cluster, in questions 1 to ${SIZING_QUESTIONS}` },
@@ -64,7 +72,9 @@ export const incident: Command = {
     const hasAction = checkActions(args);
     const incidents = readIncidents(ROOT);
     const display = displayOf({ plain: args.on('plain') });
+    const isViewer = display.animated && display.keys && PRINTING_FLAGS.every((flag) => !isGiven(args, flag));
     if (args.positionals.length === 0 && !hasAction) {
+      if (isViewer) return openViewer(incidents, codeOf(args));
       const list = { title: HEADINGS.list, choices: incidents.map(({ title }) => title) };
       display.print([...layOut(list, args), [], line('  Start with: node rumor incident 1')]);
       return 0;
@@ -72,6 +82,16 @@ export const incident: Command = {
     const chosen = incidents.find(({ number }) => number === Number(args.positionals.join(' ')));
     if (chosen === undefined) throw new UsageError(`expected an incident number from 1 to ${incidents.length}`);
     try {
+      if (isViewer) {
+        const variant =
+          args.wholeNumber('variant', 1, MAX_VARIANT) ?? incidentStoreIn(ROOT).load(chosen.number)?.variant;
+        const code = codeOf(args);
+        return await openViewer(
+          incidents,
+          code,
+          await investigate(chosen, variant ?? 1, code !== 'solutions', observerOf(code)),
+        );
+      }
       display.print(await new Inquiry(chosen, args).respond());
       return 0;
     } catch (error) {
@@ -82,11 +102,24 @@ export const incident: Command = {
   },
 };
 
+function isGiven(args: Arguments, flag: string): boolean {
+  return incident.flags[flag]!.type === 'boolean' ? args.on(flag) : args.text(flag) !== undefined;
+}
+
+function codeOf(args: Arguments): string {
+  return args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
+}
+
+async function openViewer(all: readonly Incident[], code: string, first?: Investigation): Promise<never> {
+  const { runIncidentViewer } = await import('../../learner/watch/incident-viewer.ts');
+  return runIncidentViewer(all, code, first);
+}
+
 /** Returns whether the flags ask for anything about one incident. */
 function checkActions(args: Arguments): boolean {
   const has = (flag: string): boolean => args.text(flag) !== undefined;
-  const actions = [args.on('play'), has('remedy'), args.on('explain')].filter(Boolean).length;
-  if (actions > 1) throw new UsageError('use only one of --play, --remedy and --explain');
+  const actions = [args.on('play') || has('remedy'), args.on('explain')].filter(Boolean).length;
+  if (actions > 1) throw new UsageError('use --explain without --play and --remedy');
   if (has('hint') && actions > 0) throw new UsageError('use --hint without --play, --remedy and --explain');
   const all =
     actions +
@@ -106,7 +139,7 @@ class Inquiry {
     this.#written = written;
     this.#args = args;
     this.#variant = args.wholeNumber('variant', 1, MAX_VARIANT) ?? 1;
-    this.#code = args.text('code') ?? (isStepWritten() ? 'steps' : 'solutions');
+    this.#code = codeOf(args);
   }
 
   async respond(): Promise<Line[]> {
@@ -215,7 +248,9 @@ class Inquiry {
     const remedy = investigation.attempt.incident.remedies[index]!;
     const tried = await investigation.tryRemedy(remedy, this.#node(investigation));
     if (tried === undefined) throw new UsageError(NOT_PUBLISHED);
-    await this.#play(investigation, tried);
+    // Scripts read the run's `end:` line.
+    const isWatched = this.#args.on('play') || !displayOf({ plain: this.#args.on('plain') }).animated;
+    if (isWatched) await this.#play(investigation, tried);
     return this.#page(tried.page);
   }
 

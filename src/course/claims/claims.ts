@@ -38,6 +38,8 @@ interface RunToRead {
   readonly scenario: Scenario;
   readonly conditions: readonly Reading[];
   readonly hasEvidence?: boolean | undefined;
+  /** The evidence is only for charts, so it needs no log. */
+  readonly omitsLog?: boolean | undefined;
   readonly listener?: TraceListener;
 }
 
@@ -107,7 +109,8 @@ export function observeRun(
   for (figures of measureByRound({ ...run, listener: collector.listen }, remembering, guard, workload)) {
     guard(() => collector.endRound(++round, nodes));
   }
-  return { figures, evidence: collector.finish() };
+  const evidence = collector.finish();
+  return { figures, evidence: run.omitsLog === true ? { ...evidence, log: [] } : evidence };
 }
 
 /** Like `measureRun`, for a caller that must stay responsive. It yields the figures so far after each round. */

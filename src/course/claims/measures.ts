@@ -4,7 +4,7 @@ import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
-import { TRAFFIC_ROUNDS } from '../incidents/evidence.ts';
+import { WINDOW_SECONDS } from '../incidents/dashboard.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { Clients } from '../../sim/clients/clients.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
@@ -62,9 +62,9 @@ export const MEASURES = {
   flaps: (run) => run.flaps,
   /** The nodes whose own probes made them suspect a healthy node. */
   accusers: (run) => [...run.accusers].sort((a, b) => a - b).join(' and ') || NONE,
-  /** The kB per second that the average node tried to send in the last ten rounds. It needs a bandwidth limit. */
+  /** The kB/s that the average node tries to send, as on an incident's dashboard. It needs a bandwidth limit. */
   traffic(run) {
-    const recent = run.bytesByRound.slice(-TRAFFIC_ROUNDS);
+    const recent = run.bytesByRound.slice(-WINDOW_SECONDS);
     const perNode = recent.reduce((sum, bytes) => sum + bytes, 0) / recent.length / run.picks.length;
     return Math.round(perNode / 100) / 10;
   },

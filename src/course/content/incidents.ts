@@ -15,7 +15,7 @@ export interface IncidentRun {
 }
 
 export interface Remedy extends IncidentRun {
-  /** From `a` to `d`. */
+  /** From `a` to `h`. */
   readonly letter: string;
   readonly title: string;
   readonly outcome: readonly string[];
@@ -106,7 +106,7 @@ export function parseIncident(page: string, markdown: string, number: number): I
     ),
     hasSizing: sections.has('Size a cluster'),
     remedies: headings
-      .filter((heading) => /^[a-d]\) /.test(heading))
+      .filter((heading) => /^[a-h]\) /.test(heading))
       .map((heading) => ({
         letter: heading[0]!,
         title: heading.slice('a) '.length),

@@ -9,23 +9,55 @@ export interface Chart {
   readonly label: string;
   /** One per second, from second 1. Undefined where nothing was measured. */
   readonly values: readonly (number | undefined)[];
+  /** In a remedy's chart, the incident's own values. One of the two runs may be shorter. */
+  readonly without?: Chart['values'] | undefined;
   /** The top of the scale, which starts at zero. */
   readonly top: number;
   /** The capacity of a link. */
   readonly limit?: number | undefined;
 }
 
+/** Charts on one time axis. */
+export interface Dashboard {
+  readonly charts: readonly Chart[];
+  readonly seconds: number;
+  /** The second in which the trouble begins. Undefined if it is there from the start. */
+  readonly onset?: number | undefined;
+  /** The second from which a remedy's run differs from the incident's. */
+  readonly remedyAt?: number | undefined;
+}
+
 /** Rates are averaged over one sync interval, because all nodes sync in the same second. */
 export const WINDOW_SECONDS = 5;
-/** The dashboard quotes each chart at this second, as well as at the end. */
-export const EARLY_SECOND = 9;
 const MAX_VALUE_CHARTS = 3;
 
-/** The charts for the cluster, or for one node. What is zero in the whole cluster is left out of both. */
-export function chartsOf(metrics: Metrics, node?: NodeId): Chart[] {
+/** For the cluster, or for one node. What is zero in the whole cluster is left out of both. */
+export function dashboardOf(metrics: Metrics, node?: NodeId): Dashboard {
   const cluster = allCharts(metrics, undefined);
-  const charts = node === undefined ? cluster : allCharts(metrics, node);
-  return charts.filter((_, index) => peakOf(cluster[index]!.values) > 0);
+  const all = node === undefined ? cluster : allCharts(metrics, node);
+  const charts = all.filter((_, index) => peakOf(cluster[index]!.values) > 0);
+  return { charts, seconds: metrics.dead.length, onset: metrics.onset };
+}
+
+/** A remedy's run over the incident's. A chart is left out only if it is zero in both. */
+export function compareDashboards(incident: Metrics, remedy: Metrics, remedyAt: number): Dashboard {
+  const [before, after] = [allCharts(incident, undefined), allCharts(remedy, undefined)];
+  const labels = new Set([...before, ...after].toSorted(holdersFirst).map(({ label }) => label));
+  const charts = [...labels].map((label): Chart => {
+    const [old, now] = [before, after].map((each) => each.find((chart) => chart.label === label));
+    const values = now?.values ?? remedy.dead.map(() => 0);
+    const without = old?.values ?? incident.dead.map(() => 0);
+    return { ...(now ?? old)!, values, without, top: Math.max(now?.top ?? 0, old?.top ?? 0) };
+  });
+  return {
+    charts: charts.filter(({ values, without }) => peakOf([...values, ...without!]) > 0),
+    seconds: Math.max(incident.dead.length, remedy.dead.length),
+    remedyAt,
+  };
+}
+
+function holdersFirst(a: Chart, b: Chart): number {
+  return Number(b.name === 'holders') - Number(a.name === 'holders');
 }
 
 export function peakOf(values: Chart['values']): number {

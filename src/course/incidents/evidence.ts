@@ -5,6 +5,7 @@ import type { TraceEvent } from '../../host/node/trace.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
+import { WINDOW_SECONDS } from './dashboard.ts';
 import { MetricsCollector } from './metrics.ts';
 import {
   describeUpdate,
@@ -19,8 +20,8 @@ import {
 type EventOf<Type extends TraceEvent['type']> = Extract<TraceEvent, { type: Type }>;
 type Probe = Message & { readonly seq?: number; readonly origin?: NodeId; readonly target?: NodeId };
 
-/** Recent traffic and recent deaths are those of this many rounds. */
-export const TRAFFIC_ROUNDS = 10;
+/** Recent deaths are those of this many rounds. */
+const DEATH_ROUNDS = 10;
 
 class Agent {
   readonly counters = { suspicions: 0, refutations: 0, sent: 0, received: 0, dropped: 0, writes: 0, downtime: 0 };
@@ -95,7 +96,7 @@ export class EvidenceCollector {
     if (round > this.#scenario.rounds) return;
     const keys = [...new Set(this.#scenario.writes.map(({ key }) => key))];
     const states = this.#agents.map(({ isDown, deathRounds, tombstones }, node) => {
-      const recentlyDead = [...deathRounds].flatMap(([peer, at]) => (at > round - TRAFFIC_ROUNDS ? [peer] : []));
+      const recentlyDead = [...deathRounds].flatMap(([peer, at]) => (at > round - DEATH_ROUNDS ? [peer] : []));
       if (isDown) return { isDown, recentlyDead, holds: [] };
       const store = nodes[node]!;
       if (hasSteadyWrites(this.#scenario))
@@ -116,11 +117,11 @@ export class EvidenceCollector {
 
   finish(): Evidence {
     const counters = this.#agents.map((agent): Counters => {
-      const kilobytes = agent.recentBytes / Math.min(TRAFFIC_ROUNDS, this.#scenario.rounds) / ROUND;
+      const kilobytes = agent.recentBytes / Math.min(WINDOW_SECONDS, this.#scenario.rounds) / ROUND;
       return { ...agent.counters, ack: median(agent.ackTimes), traffic: Math.round(kilobytes * 10) / 10 };
     });
     const log = this.#log.toSorted((a, b) => a.at - b.at);
-    return { log, counters, holdings: this.#holdings, metrics: this.#metrics.finish(this.#scenario.bandwidth) };
+    return { log, counters, holdings: this.#holdings, metrics: this.#metrics.finish(this.#scenario) };
   }
 
   #readHoldings(stores: readonly GossipNode[]): Holding[] {
@@ -145,7 +146,7 @@ export class EvidenceCollector {
     const { type, seq, origin, target } = message as Probe;
     agent.counters.sent++;
     this.#metrics.addMessage(from, round, message);
-    if (round > this.#scenario.rounds - TRAFFIC_ROUNDS) agent.recentBytes += bytesOf(message);
+    if (round > this.#scenario.rounds - WINDOW_SECONDS) agent.recentBytes += bytesOf(message);
     if (type === 'ping' && origin === from) agent.pings.set(`${to} ${seq}`, this.#now);
     if (type === 'digest') this.#add(from, `starts a sync with node ${to}`, true);
     if (type !== 'ping-req' || agent.lastIndirectProbe === seq) return;

@@ -5,8 +5,11 @@ import { UsageError } from '../../terminal/usage.ts';
 import { isMet, type Reading } from '../claims/claims.ts';
 import type { Figure } from '../claims/measures.ts';
 import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';
-import { HEADINGS, type IncidentPage } from './pages.ts';
+import { compareDashboards } from './dashboard.ts';
+import { HEADINGS, hintPage, type IncidentPage } from './pages.ts';
+import type { IncidentProgress, Stage } from './progress.ts';
 import { fillIn, type Evidence, type Table } from './tables.ts';
+import { remedyStart } from './timing.ts';
 import { swapFor, withSwap, type Swap } from './variants.ts';
 
 /** A run to simulate, and what to read from it. */
@@ -15,6 +18,7 @@ export interface Query {
   readonly run: readonly string[];
   readonly conditions: readonly Reading[];
   readonly hasEvidence?: boolean | undefined;
+  readonly omitsLog?: boolean | undefined;
   readonly swap?: Swap | undefined;
   /** Applies a remedy to another node than the culprit. */
   readonly target?: { readonly node: NodeId; readonly symptom: readonly string[] } | undefined;
@@ -57,7 +61,7 @@ function actsOnNode({ title }: Remedy): boolean {
 /** The figures to compare come first, and then those of the run's claims. */
 export function queryFor(incident: Incident, { run, conditions }: IncidentRun): Query {
   const compared = incident.comparison.map(({ reading }) => reading);
-  return { run, conditions: [...compared, ...conditions], hasEvidence: run === incident.run };
+  return { run, conditions: [...compared, ...conditions], hasEvidence: true, omitsLog: run !== incident.run };
 }
 
 function meetsClaims({ comparison }: Incident, { conditions }: IncidentRun, { figures }: Observation): boolean {
@@ -100,15 +104,49 @@ export class Investigation {
   readonly attempt: Attempt;
   readonly evidence: Evidence;
   /** What the learner is asked next. An incident without a diagnosis begins with its remedies. */
-  stage: 'diagnosis' | 'follow-up' | 'remedies';
+  stage: Stage;
   readonly #observe: Observe;
-  readonly #tried = new Map<string, RemedyResult>();
+  /** The compared figures of each remedy that was tried, by its letter. */
+  #tried: IncidentProgress['tried'] = {};
+  #hints = 0;
+  #save: ((progress: IncidentProgress) => void) | undefined;
 
   constructor(attempt: Attempt, observe: Observe) {
     this.attempt = attempt;
     this.evidence = attempt.symptom.evidence!;
     this.stage = attempt.incident.diagnosis === undefined ? 'remedies' : 'diagnosis';
     this.#observe = observe;
+  }
+
+  /** Continues from `saved`, if that is about the same variant, and reports each further step to `save`. */
+  resume(saved: IncidentProgress | undefined, save: (progress: IncidentProgress) => void): this {
+    this.#save = save;
+    if (saved?.variant === this.attempt.variant) {
+      if (this.stage === 'diagnosis') this.stage = saved.stage;
+      if (this.stage === 'follow-up' && this.attempt.incident.followUp === undefined) this.stage = 'remedies';
+      this.#hints = saved.hints;
+      // Other code gives other figures, which must not be compared with these.
+      if (saved.baseline === this.#baseline) this.#tried = saved.tried;
+    }
+    this.#noteProgress();
+    return this;
+  }
+
+  get #baseline(): string {
+    return this.attempt.symptom.figures.join();
+  }
+
+  #noteProgress(): void {
+    const { stage, attempt } = this;
+    this.#save?.({ variant: attempt.variant, stage, hints: this.#hints, baseline: this.#baseline, tried: this.#tried });
+  }
+
+  /** Each call reveals one more. */
+  nextHint(): IncidentPage {
+    const { hints } = this.attempt.incident;
+    this.#hints = Math.min(hints.length, this.#hints + 1);
+    this.#noteProgress();
+    return hintPage(hints, this.#hints);
   }
 
   get title(): string {
@@ -151,6 +189,7 @@ export class Investigation {
       const { isRight, response } = causes[causeIndex]!;
       const next = this.attempt.incident.followUp === undefined ? 'remedies' : 'follow-up';
       if (isRight && this.stage === 'diagnosis') this.stage = next;
+      this.#noteProgress();
       return verdict(isRight, [fill(response)]);
     }
     if (node === undefined) return verdict(false, [fill(againstNone)]);
@@ -163,6 +202,7 @@ export class Investigation {
   answerFollowUp(index: number): Verdict {
     const { isRight, response } = this.attempt.incident.followUp!.choices[index]!;
     if (isRight) this.stage = 'remedies';
+    this.#noteProgress();
     return verdict(isRight, [fillIn(response, this.evidence, undefined)], HEADINGS.rightFollowUp);
   }
 
@@ -174,8 +214,12 @@ export class Investigation {
     const observation = await this.observe({ ...queryFor(incident, remedy), swap, target });
     if (observation === undefined) return undefined;
     const title = this.#titleOf(remedy, named);
+    const start = remedyStart(this.attempt.symptom.scenario, observation.scenario);
+    const { metrics } = observation.evidence ?? {};
+    const dashboard = metrics && compareDashboards(this.evidence.metrics, metrics, start);
     const resultWith = (paragraphs: readonly string[]): RemedyResult => {
-      return { ...observation, remedy, title, page: { title: `Remedy ${remedy.letter}: ${title}`, paragraphs } };
+      const page = { title: `Remedy ${remedy.letter}: ${title}`, dashboard, paragraphs };
+      return { ...observation, remedy, title, page };
     };
     const measured = incident.comparison.map(({ label }, index) => {
       return `${label}: ${observation.figures[index]}, against ${this.attempt.symptom.figures[index]} with no remedy.`;
@@ -185,21 +229,22 @@ export class Investigation {
       ? []
       : ['Your code responds differently to this remedy. The rest describes the reference solution.'];
     const result = resultWith([measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== ''));
-    this.#tried.set(remedy.letter, result);
+    this.#tried = { ...this.#tried, [remedy.letter]: observation.figures.map(String) };
+    this.#noteProgress();
     return result;
   }
 
   /** Has figures only for the remedies that were tried. */
   comparison(): Table {
     const { incident, symptom } = this.attempt;
-    const cells = (observation: Observation | undefined): string[] =>
-      incident.comparison.map((_, index) => String(observation?.figures[index] ?? '?'));
+    const cells = (figures: readonly Figure[] | undefined): string[] =>
+      incident.comparison.map((_, index) => String(figures?.[index] ?? '?'));
     const rows = incident.remedies.map((remedy) => [
       `${remedy.letter}) ${this.#titleOf(remedy)}`,
-      ...cells(this.#tried.get(remedy.letter)),
+      ...cells(this.#tried[remedy.letter]),
     ]);
     const headings = ['Remedy', ...incident.comparison.map(({ label }) => label)];
-    return { headings, rows: [['None', ...cells(symptom)], ...rows] };
+    return { headings, rows: [['None', ...cells(symptom.figures)], ...rows] };
   }
 
   #titleOf({ title }: Remedy, node = this.attempt.incident.diagnosis?.culprit): string {

@@ -1,7 +1,9 @@
 /** Samples what each node would export to a metrics system, once a second. */
 import type { Message, NodeId } from '../../gossip/types.ts';
 import { memberOfKey } from '../../host/node/membership.ts';
+import type { Scenario } from '../../sim/scenario.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
+import { onsetOf } from './timing.ts';
 
 /** `hot` counts the writes that a node is still spreading. `acks` and `ackTime` give the mean time of an ack. */
 const METRICS = [
@@ -38,6 +40,8 @@ export interface Metrics {
   readonly dead: Samples;
   /** In kB per second. Absent if there is no limit. */
   readonly bandwidth?: number | undefined;
+  /** See `Dashboard`. */
+  readonly onset?: number | undefined;
 }
 
 interface NodeState {
@@ -95,8 +99,9 @@ export class MetricsCollector {
     this.#dead.push(new Set(states.flatMap(({ recentlyDead }) => recentlyDead)).size);
   }
 
-  finish(bandwidth: number): Metrics {
-    return { nodes: this.#nodes, dead: this.#dead, bandwidth: bandwidth === Infinity ? undefined : bandwidth };
+  finish(scenario: Scenario): Metrics {
+    const bandwidth = scenario.bandwidth === Infinity ? undefined : scenario.bandwidth;
+    return { nodes: this.#nodes, dead: this.#dead, bandwidth, onset: onsetOf(scenario) };
   }
 
   #zeros(): number[] {

@@ -1,6 +1,6 @@
 /** An incident's pages as data. The command, watch mode and the browser only lay them out. */
 import type { NodeId } from '../../gossip/types.ts';
-import { chartsOf, WINDOW_SECONDS, type Chart } from './dashboard.ts';
+import { dashboardOf, WINDOW_SECONDS, type Dashboard } from './dashboard.ts';
 import {
   activeCounters,
   BY_NODE,
@@ -35,10 +35,10 @@ export type View = (typeof VIEWS)[number];
 export interface IncidentPage {
   readonly title: string;
   readonly tone?: 'good' | 'bad' | undefined;
+  readonly dashboard?: Dashboard | undefined;
   readonly paragraphs?: readonly string[] | undefined;
   /** Numbered from 1. */
   readonly choices?: readonly string[] | undefined;
-  readonly charts?: readonly Chart[] | undefined;
   readonly table?: Table | undefined;
   readonly lines?: readonly string[] | undefined;
   readonly notes?: readonly string[] | undefined;
@@ -57,7 +57,7 @@ export function evidencePage(evidence: Evidence, view: View, selection: Selectio
   switch (view) {
     case 'dashboard': {
       const notes = [`Most charts show the mean of the last ${WINDOW_SECONDS} s.`];
-      return { title: `Dashboard of ${subject}`, charts: chartsOf(evidence.metrics, node), notes };
+      return { title: `Dashboard of ${subject}`, dashboard: dashboardOf(evidence.metrics, node), notes };
     }
     case 'counters': {
       const title = order.by === 'node' ? 'Counters' : `By ${order.by}: ${COUNTERS[order.by]}`;

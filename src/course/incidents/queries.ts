@@ -7,15 +7,15 @@ import { demoFile } from '../source/recorded-nodes.ts';
 import type { Query } from './investigation.ts';
 import { swapped, type Swap } from './variants.ts';
 
-export interface PlannedRun extends Pick<Query, 'conditions' | 'hasEvidence'> {
+export interface PlannedRun extends Pick<Query, 'conditions' | 'hasEvidence' | 'omitsLog'> {
   readonly step: Step;
   readonly scenario: Scenario;
 }
 
-export function planRun({ run, swap, target, conditions, hasEvidence }: Query): PlannedRun {
+export function planRun({ run, swap, target, conditions, hasEvidence, omitsLog }: Query): PlannedRun {
   const { step, scenario: written } = runForArguments(run, 'solutions').request;
   const scenario = withSwappedNodes(written, swap);
-  const planned = { step: ALL_STEPS[step - 1]!, scenario, conditions, hasEvidence };
+  const planned = { step: ALL_STEPS[step - 1]!, scenario, conditions, hasEvidence, omitsLog };
   if (target === undefined) return planned;
   const symptom = withSwappedNodes(runForArguments(target.symptom, 'solutions').request.scenario, swap);
   return { ...planned, scenario: withTarget(scenario, symptom, target.node) };

@@ -80,8 +80,10 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       quantity: PER_SECOND,
       range: [0.4 * ceiling, 1.1 * ceiling],
       working:
-        `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. To ` +
-        'raise it, shrink the values, or shard the keys so that each write reaches only a few nodes.',
+        `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. ` +
+        "It assumes that no queue ever fills. Below it, a burst can already start the incident's feedback loop, so " +
+        'the table overloads sooner. To raise the bound, shrink the values, or ' +
+        'shard the keys so that each write reaches only a few nodes.',
       measure: () => ladder(MORE_NODES),
     },
     ...memberlistQuestions(),
@@ -96,7 +98,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       working:
         'Twice the nodes make twice the writes, and every node passes on every write. So the traffic of each node ' +
         `about doubles, to ${idle} + 2 x ${rounded(busy - idle)} = ${rounded(doubled)} kB/s, and that of the ` +
-        'cluster quadruples. Only the cost of one write stays the same as a cluster grows.',
+        'cluster quadruples. In memberlist, it grows a little faster, because a larger cluster repeats each update more often.',
       async measure() {
         const [after] = await figuresOf(MORE_NODES, 2);
         const rows = [
@@ -154,8 +156,10 @@ function memberlistQuestions(): SizingQuestion[] {
       working:
         `A member can send ${peers} x ${packet} / ${interval} = ${budget} bytes per second. Each update costs it ` +
         `${copies} x ${UPDATE_BYTES} = ${copies * UPDATE_BYTES} bytes, so the ceiling is ${rounded(ceiling)} updates ` +
-        'per second, even with a fast network or compression. Beyond it, the queue grows, and every 30 s Serf drops ' +
-        "all but 4,096 messages. Consul's key-value writes are not gossiped: they go through Raft.",
+        'per second, even with a fast network or compression. Beyond it, updates wait. ' +
+        "memberlist queues at most one per member, but Serf's own queues grow: every 30 s it cuts them to 4,096 " +
+        "messages, or in Consul to twice the members if that is more. Consul's key-value writes are not gossiped: " +
+        'they go through Raft.',
     },
   ];
 }

@@ -1,6 +1,6 @@
 /** The evidence of an incident, and its wording in both editions. */
 import type { NodeId, Update } from '../../gossip/types.ts';
-import { chartsOf, EARLY_SECOND, formatValue } from './dashboard.ts';
+import { dashboardOf, formatValue, WINDOW_SECONDS } from './dashboard.ts';
 import type { Metrics } from './metrics.ts';
 
 export interface Evidence {
@@ -34,7 +34,7 @@ export const COUNTERS = {
   ack: 'median ms from its ping to the ack',
   sent: 'messages that it sent',
   received: 'messages that it received',
-  traffic: 'kB/s that it tried to send in the last 10 s',
+  traffic: `kB/s that it tried to send in the last ${WINDOW_SECONDS} s`,
   dropped: 'messages that its full send queue dropped',
   writes: 'writes that began on it',
   downtime: 'seconds that it was stopped',
@@ -128,8 +128,9 @@ export function fillIn(text: string, { counters, metrics }: Evidence, node: Node
     (field, summary: string | undefined, name: string) => {
       if (name === 'node') return String(node);
       if (summary === 'early' || summary === 'final') {
-        const chart = chartsOf(metrics).find((each) => each.name === name);
-        return formatValue(chart?.values.at(summary === 'early' ? EARLY_SECOND - 1 : -1));
+        const { charts, seconds, onset = 1 } = dashboardOf(metrics);
+        const second = summary === 'early' ? onset - 1 : seconds;
+        return formatValue(charts.find((each) => each.name === name)?.values[second - 1]);
       }
       if (!Object.hasOwn(COUNTERS, name)) return field;
       const values = counters.map((each) => each[name as Counter]);

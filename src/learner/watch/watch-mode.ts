@@ -28,6 +28,7 @@ import { processIo, type Io } from '../../terminal/io.ts';
 import { neverTellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../../terminal/signals.ts';
 import { observerOf } from '../incidents/observe.ts';
+import { incidentStoreIn } from '../incidents/progress-file.ts';
 import { OPEN_APPLICATIONS } from '../model/finish.ts';
 import { readBasis, type Basis } from '../progress/replace-files.ts';
 import { lookAt } from '../progress/written-files.ts';
@@ -96,6 +97,7 @@ export async function runWatchMode(options: WatchOptions): Promise<never> {
 class WatchMode implements Host {
   readonly plain: boolean;
   readonly observe: Host['observe'];
+  readonly incidents = incidentStoreIn(ROOT);
   readonly #options: WatchOptions;
   readonly #io = processIo();
   readonly #status = new StatusWriter(ROOT);

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { isPartition } from '../../sim/changes.ts';
 import {
+  beliefsAbout,
   faultyNodeOf,
   hasManyFalseDeaths,
   holdsSince,
@@ -42,6 +43,11 @@ const SIDES: readonly Category[] = [
   { label: 'one side', role: 'firstCamp' },
   { label: 'the other side', role: 'secondCamp' },
 ];
+const VIEWS_ACROSS: readonly Category[] = [
+  { label: 'sees the other side alive', role: 'empty' },
+  { label: 'doubts the other side', role: 'suspect', meaning: 'suspects or has given up part of the other side' },
+  { label: 'sees the other side dead', role: 'aware' },
+];
 
 /**
  * Are failures detected, and are live nodes left alone? A picture answers one of the two. With a subject, each node
@@ -52,6 +58,7 @@ export const BELIEFS_VIEW: View = {
   detail: 'causes',
   legend({ recording, subject, split }) {
     if (split !== undefined) return SIDES;
+    if (subject === undefined && recording.cluster?.partitioned !== undefined) return VIEWS_ACROSS;
     const isRare = !recording.features.includes('suspicion');
     if (subject === undefined) {
       return [
@@ -74,6 +81,7 @@ export const BELIEFS_VIEW: View = {
   subject(recording, frame) {
     if (recording.cluster?.subject !== undefined) return recording.cluster.subject;
     // A partition between groups is about the whole cluster, even if a node also crashes.
+    if (recording.cluster?.partitioned !== undefined) return undefined;
     if (splitsIntoGroups(recording) || isAboutFalseDeaths(recording, frame)) return undefined;
     return (
       (isFinal(recording, frame) ? leastKnownCrash : latestCrash)(recording, frame) ?? faultyNodeOf(recording, frame)
@@ -84,10 +92,11 @@ export const BELIEFS_VIEW: View = {
     const isLasting = !recording.features.includes('sync') && partitionSide(recording, frame.round) === undefined;
     return isLasting || isFinal(recording, frame) ? splitIn(recording, frame) : undefined;
   },
-  classify({ recording, subject, split }) {
+  classify({ recording, frame, subject, split }) {
     if (split !== undefined) return (_, node) => SIDES[split.camps[0].includes(node) ? 0 : 1]!.role;
     if (subject !== undefined) return (_state, _node, belief) => BELIEF_ROLES[belief]!;
-    return classifyReputation(recording);
+    const side = recording.cluster?.partitioned;
+    return side === undefined ? classifyReputation(recording) : classifyAcross(recording, frame, side);
   },
   describeMessages: describeMembership,
   outcome: membershipOutcome,
@@ -107,6 +116,21 @@ export const BELIEFS_VIEW: View = {
     ];
   },
 };
+
+/** In a real cluster's partition, each node shows what it believes about the running nodes that it cannot reach. */
+function classifyAcross(
+  recording: Recording,
+  frame: Frame,
+  side: readonly NodeId[],
+): (_: NodeState, node: NodeId) => Role {
+  const running = [...Array(recording.scenario.nodes).keys()].filter((node) => !isDown(frame, node));
+  const about = new Map(running.map((peer) => [peer, beliefsAbout(recording, peer, frame.round)]));
+  return (_, node) => {
+    const across = running.filter((peer) => side.includes(peer) !== side.includes(node));
+    const roles = new Set(across.map((peer) => BELIEF_ROLES[about.get(peer)![node]!]!));
+    return roles.size > 1 ? 'suspect' : ([...roles][0] ?? 'empty');
+  };
+}
 
 /** In a partition, every node is soon dead to some peer, so the picture shows to how many. */
 function countsPairs(recording: Recording): boolean {

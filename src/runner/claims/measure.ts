@@ -15,6 +15,7 @@ export interface RunToMeasure extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly scenario: Scenario;
   readonly conditions: readonly Reading[];
   readonly hasEvidence?: boolean | undefined;
+  readonly omitsLog?: boolean | undefined;
 }
 
 export interface ClaimedRun extends RunToMeasure {

@@ -15,7 +15,11 @@ function cluster(paused: number[] = []) {
     view: 'beliefs',
     motion: 'live',
   });
-  const recording = () => ({ ...recorder.soFar(), view: guide.view, cluster: { paused } });
+  const recording = () => ({
+    ...recorder.soFar(),
+    view: guide.view,
+    cluster: { paused, partitioned: guide.partitioned },
+  });
   let round = 0;
   const situation = () => ({ recording: recording(), frame: recorder.closeRound(), selected: 0 });
   return {
@@ -52,16 +56,31 @@ test('the guide leads from a crash to the write that survives', () => {
   expect(after({ do: 'start', id: 0 }, { type: 'restarted', node: 0 })).toContain('joining');
   expect(after(undefined, ...believe('alive'))).toContain('Press w to write "a"');
   expect(after(write(0, 'a'), ...hold(A, 0))).toContain('writes "a" v1 by 0. Watch it spread');
-  expect(after(undefined, ...hold(A, 1, 2, 3))).toContain('Press c to partition');
-  expect(after(PARTITION)).toContain('Press 2, then w, to write "b"');
+  expect(after(undefined, ...hold(A, 1, 2, 3))).toContain('Press i to isolate node 0');
+  expect(after(PARTITION)).toContain('Watch what each side comes to believe');
+  const across = [0, 1, 2, 3].flatMap((node) =>
+    (node < 2 ? [2, 3] : [0, 1]).map((peer) => ({ type: 'believes', node, peer, belief: 'dead' }) as const),
+  );
+  expect(after(undefined, ...across)).toBe('Each side considers the other dead. Press 2, then w, to write "b".');
+  expect(screen(81, 10)).toContain('sees the other side dead: 4');
   expect(after(write(2, 'b'), ...hold(B, 2, 3))).toContain('Press w to write "c"');
   expect(after(write(0, 'c'), ...hold(C, 0))).toContain('"b" v2 by 2 and "c" v2 by 0. Which survives?');
-  expect(screen(81, 10)).toMatch(/◭"c" v2 +◉"a" v1 +❖"b" v2 +❖"b" v2 *\n/);
+  expect(screen(81, 10)).toMatch(/◭"c" v2 +◉"a" v1[ ╏]+❖"b" v2 +❖"b" v2 *\n/);
   expect(screen(100, 30).match(/[◭❖◉]"\w" v\d by \d|"\w" v\d by \d[◭❖◉]/g)).toHaveLength(4);
   expect(after({ do: 'heal' })).toContain('until they converge');
   expect(after(undefined, ...hold(B, 0, 1))).toBe(
     'All hold "b" v2 by 2: higher writer ID wins. "c" v2 by 0 is lost. Press Enter.',
   );
+});
+
+test('the guide loses a write with the only node that holds it', () => {
+  const { after } = cluster();
+  const lonely = update('b', 2, 0);
+  after(write(0, 'a'), ...hold(A, 0, 1, 2, 3));
+  expect(after({ do: 'cut', first: 0, last: 0 })).toBe('Node 0 is cut off from its peers. Press w to write "b".');
+  expect(after(write(0, 'b'), ...hold(lonely, 0))).toBe('Only node 0 holds "b" v2 by 0. Press k to kill it.');
+  expect(after({ do: 'kill', id: 0 }, { type: 'crashed', node: 0 })).toContain('Press c to heal');
+  expect(after({ do: 'heal' })).toBe('All hold "a" v1 by 0. "b" v2 by 0 is lost: no live node had it. c partitions.');
 });
 
 test.each([

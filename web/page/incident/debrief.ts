@@ -15,8 +15,9 @@ import {
 import { describeRefusal, readNumber } from '../../../src/platform/text/read-number.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
+import { revealPanel } from '../layout.ts';
 import { play } from '../simulation/simulation.ts';
-import { renderTable } from './evidence.ts';
+import { renderEvidence, renderRemedy, renderTable } from './evidence.ts';
 import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
 
 export function renderDebrief(investigation: Investigation, lesson: Lesson, signal: AbortSignal): HTMLElement {
@@ -35,12 +36,30 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
     byId('run-title').textContent = tried?.title ?? 'The incident';
   }
 
+  function showCharts({ page }: RemedyResult, reveals = false): void {
+    const show = (content: HTMLElement[]): void => byId('evidence').replaceChildren(...content);
+    if (signal.aborted || page.dashboard === undefined) return;
+    show(renderRemedy(page, () => show(renderEvidence(investigation.evidence))));
+    showEvidence(true);
+    if (reveals) revealPanel('simulation');
+  }
+
   function tryRemedy(remedy: Remedy): Promise<void> {
     return whileSimulating(outcome, signal, async () => {
       const tried = await investigation.tryRemedy(remedy);
       if (tried === undefined) throw new Error(NOT_PUBLISHED);
       showComparison();
-      return [...renderPage(tried.page), button('Watch this run', () => watch(tried))];
+      showCharts(tried);
+      const charts = button('Show the charts', () => showCharts(tried, true), 'to-evidence primary');
+      return [
+        ...renderPage(tried.page),
+        el(
+          'p',
+          { class: 'row' },
+          charts,
+          button('Watch this run', () => watch(tried)),
+        ),
+      ];
     });
   }
 

@@ -1,6 +1,6 @@
 /** An incident's dashboard, counters, logs and keys. They come from learner code, so they are inserted as text. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { evidencePage, VIEWS, type View } from '../../../src/course/incidents/pages.ts';
+import { evidencePage, VIEWS, type IncidentPage, type View } from '../../../src/course/incidents/pages.ts';
 import { BY_NODE, COUNTERS, type Evidence, type Order, type Table } from '../../../src/course/incidents/tables.ts';
 import { renderCharts } from './dashboard.ts';
 
@@ -16,6 +16,21 @@ export function renderTable({ headings, rows }: Table, heading = (text: string) 
 export function nodeList({ counters }: Evidence, label: string, ...first: string[]): HTMLSelectElement {
   const nodes = counters.map((_, node) => el('option', { value: String(node) }, `Node ${node}`));
   return el('select', { 'aria-label': label }, ...first.map((text) => el('option', { value: '' }, text)), ...nodes);
+}
+
+/** A remedy's run over the incident's, in place of the evidence. */
+export function renderRemedy({ title, dashboard }: IncidentPage, close: () => void): HTMLElement[] {
+  const { remedyAt } = dashboard!;
+  const start = remedyAt === 1 ? 'It applies from the start.' : `The dotted line marks its start, at ${remedyAt} s.`;
+  return [
+    el('div', { class: 'row wrap' }, el('b', {}, title), button('Back to the evidence', close, 'link')),
+    el(
+      'div',
+      { class: 'content' },
+      ...renderCharts(dashboard!),
+      el('p', { class: 'dim' }, `Gray is the incident, and the curve is the remedy. ${start}`),
+    ),
+  ];
 }
 
 export function renderEvidence(evidence: Evidence): HTMLElement[] {
@@ -46,11 +61,11 @@ export function renderEvidence(evidence: Evidence): HTMLElement[] {
     for (const [index, tab] of tabs.entries()) tab.ariaPressed = String(VIEWS[index] === view);
     const node = nodes.value === '' ? undefined : Number(nodes.value);
     const page = evidencePage(evidence, view, { node, order, isWholeLog: filter.value !== '' });
-    const { charts, table, lines, notes = [] } = page;
+    const { dashboard, table, lines, notes = [] } = page;
     const note = (text: string): HTMLElement => el('p', { class: 'dim' }, text);
     nodes.hidden = table !== undefined;
     filter.hidden = lines === undefined;
-    if (charts !== undefined) return content.replaceChildren(...renderCharts(charts), ...notes.map(note));
+    if (dashboard !== undefined) return content.replaceChildren(...renderCharts(dashboard), ...notes.map(note));
     if (table !== undefined) {
       const figures = renderTable(table, sortable);
       figures.append(...notes.map(note));

@@ -10,12 +10,13 @@ import {
   type Verdict,
 } from '../../../src/course/incidents/investigation.ts';
 import { HEADINGS, type IncidentPage } from '../../../src/course/incidents/pages.ts';
+import { parseProgress } from '../../../src/course/incidents/progress.ts';
 import { MAX_VARIANT } from '../../../src/course/incidents/variants.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { revealPanel } from '../layout.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { currentFiles } from '../store.ts';
+import { currentFiles, load, save } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
 import { nodeList, renderEvidence } from './evidence.ts';
@@ -26,18 +27,22 @@ const observe: Observe = (query, isReference) => recorder.call('observe', curren
 
 export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement {
   const root = el('div', { class: 'prose investigation' });
-  function open(variant: number): void {
+  const key = `incident:${incident.number}`;
+  /** Choosing a variant starts over. */
+  function open(variant?: number): void {
+    const saved = variant === undefined ? parseProgress(load<object>(key, {})) : undefined;
     recorder.cancel();
     showEvidence(true);
     byId('evidence').replaceChildren(el('p', { class: 'dim' }, 'Simulating…'));
     const hasOwnCode = [lesson, ...dependenciesOf(lesson)].every(hasPassed);
     void whileSimulating(root, recorder.signal, async () => {
-      const investigation = await investigate(incident, variant, hasOwnCode, observe);
+      const investigation = await investigate(incident, variant ?? saved?.variant ?? 1, hasOwnCode, observe);
+      investigation.resume(saved, (progress) => save(key, progress));
       byId('evidence').replaceChildren(...renderEvidence(investigation.evidence));
       return renderCase(investigation, lesson, open);
     });
   }
-  open(1);
+  open();
   return root;
 }
 
@@ -63,7 +68,13 @@ function renderCase(investigation: Investigation, lesson: Lesson, open: (variant
     button('Show the evidence', toEvidence, 'to-evidence'),
     renderDiagnosis(investigation, lesson),
     ...hints,
-    el('p', { class: 'row wrap dim' }, author, hasVariants ? el('label', { class: 'row' }, 'Variant', number) : ''),
+    el(
+      'p',
+      { class: 'row wrap dim' },
+      author,
+      hasVariants ? el('label', { class: 'row' }, 'Variant', number) : '',
+      button('Start over', () => open(variant), 'link'),
+    ),
   ];
 }
 
@@ -80,10 +91,17 @@ function renderDiagnosis(investigation: Investigation, lesson: Lesson): HTMLElem
       judge: async (index) => investigation.answerFollowUp(index),
       next: debrief,
     });
+  const next = (): HTMLElement => (investigation.stage === 'follow-up' ? followUp() : debrief());
+  if (investigation.stage !== 'diagnosis') {
+    const { culprit: node, causes } = investigation.attempt.incident.diagnosis!;
+    const { text } = causes.find(({ isRight }) => isRight)!;
+    const found = `Your diagnosis: ${text}${node === undefined ? '' : ` (node ${node})`}.`;
+    return el('div', {}, el('p', { class: 'good' }, found), next());
+  }
   return renderQuestion(culprit, causeQuestion, {
     action: 'Commit to this diagnosis',
     judge: (index) => investigation.diagnose(nodes.value === 'none' ? undefined : Number(nodes.value), index),
-    next: () => (investigation.stage === 'follow-up' ? followUp() : debrief()),
+    next,
   });
 }
 

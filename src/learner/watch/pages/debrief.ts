@@ -23,7 +23,13 @@ export function showDebrief(session: Session, investigation: Investigation, clos
     });
   const showResult = (tried: RemedyResult | undefined): void => {
     if (tried === undefined) return session.notify(NOT_PUBLISHED);
-    showIncidentPage(session, tried.page, [remedyKey, viewKey(tried), back]);
+    const { title, paragraphs } = tried.page;
+    // In a low window, the charts push the text far down.
+    const why = pageKey(['return'], 'why?', () =>
+      showIncidentPage(session, { title, paragraphs }, [charts, remedyKey, viewKey(tried), back]),
+    );
+    const charts = pageKey(['return'], 'charts', () => showResult(tried));
+    showIncidentPage(session, tried.page, [{ ...why, isHighlighted: true }, remedyKey, viewKey(tried), back]);
   };
   const letters = incident.remedies.map(({ letter }) => letter);
   const remedyKey = pageKey(letters, 'try', (_, key) => {
@@ -42,7 +48,7 @@ export function showDebrief(session: Session, investigation: Investigation, clos
   showIncidentPage(session, investigation.remedies, [
     remedyKey,
     viewKey(),
-    pageKey(['e'], 'what really happened', explain),
+    pageKey(['w'], 'what really happened', explain),
     ...(incident.hasSizing ? [{ ...pageKey(['s'], 'size a cluster', size), isHighlighted: true }] : []),
     backTo(close),
   ]);

@@ -21,11 +21,14 @@ export function showIncidentPage(
     isModal: true,
     isExclusive: true,
     staysOpen: () => true,
+    // A dashboard comes first on its page, and begins with its time axis.
+    pinned: (viewport) => (page.dashboard === undefined ? [] : pageLines(page, viewport).slice(0, 1)),
     content(state, { columns, plain, unicode }) {
       // Plain mode prints no titles, and a narrow menu has no room for all the keys.
       const heading = plain ? [line(title, 'bold')] : [];
       const keys = plain || columns >= 80 ? [] : [[], line(`  Keys: ${menuOf(unique, state).join(', ')}`, 'dim')];
-      return [textBlock([...heading, ...pageLines(page, { columns, unicode: unicode && !plain }), ...keys])];
+      const lines = pageLines(page, { columns, unicode: unicode && !plain });
+      return [textBlock([...heading, ...lines.slice(plain || page.dashboard === undefined ? 0 : 1), ...keys])];
     },
   });
 }

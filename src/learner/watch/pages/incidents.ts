@@ -1,7 +1,7 @@
 /** The incidents: a list, then each incident's evidence and diagnosis. `debrief.ts` has what follows. */
 import { readIncidents, type Incident } from '../../../course/content/incidents.ts';
 import { investigate, type Investigation } from '../../../course/incidents/investigation.ts';
-import { evidencePage, HEADINGS, hintPage, type IncidentPage, type View } from '../../../course/incidents/pages.ts';
+import { evidencePage, HEADINGS, type IncidentPage, type View } from '../../../course/incidents/pages.ts';
 import { activeCounters, BY_NODE, type Order } from '../../../course/incidents/tables.ts';
 import { MAX_VARIANT } from '../../../course/incidents/variants.ts';
 import type { NodeId } from '../../../gossip/types.ts';
@@ -13,6 +13,8 @@ import { isPassing, stepOf } from '../session/state.ts';
 import { showDebrief } from './debrief.ts';
 import { backTo, showIncidentPage, simulate } from './incident-page.ts';
 
+const RESUMED = 'You have diagnosed this incident. Press x to start over.';
+
 export const incidentsShortcut: Shortcut = {
   keys: ['g'],
   help: 'diagnose incidents',
@@ -21,35 +23,61 @@ export const incidentsShortcut: Shortcut = {
   isHighlighted: true,
   needsPass: true,
   // As a request, so that a typo in an incident's files becomes a notice.
-  run: (session) => session.request({ run: () => readIncidents(ROOT), onDone: (all) => showList(session, all) }),
+  run: (session) =>
+    session.request({
+      run: () => readIncidents(ROOT),
+      onDone: (all) => new IncidentList(session, all, () => session.show(undefined)).show(),
+    }),
 };
 
-function showList(session: Session, all: readonly Incident[]): void {
-  const keys = all.map(({ number }) => String(number));
-  showIncidentPage(session, { title: HEADINGS.list, choices: all.map(({ title }) => title) }, [
-    pageKey(keys, 'open an incident', (_, key) => open(session, all, all[keys.indexOf(key)]!)),
-    backTo(() => session.show(undefined)),
-  ]);
-}
+export class IncidentList {
+  readonly #session: Session;
+  readonly #all: readonly Incident[];
+  readonly #close: () => void;
 
-/** The variant that was last chosen, by incident. */
-const chosenVariants = new Map<number, number>();
+  constructor(session: Session, all: readonly Incident[], close: () => void) {
+    this.#session = session;
+    this.#all = all;
+    this.#close = close;
+  }
 
-function open(session: Session, all: readonly Incident[], incident: Incident): void {
-  const { code } = session.state;
-  const variant = chosenVariants.get(incident.number) ?? 1;
-  simulate(
-    session,
-    () => investigate(incident, variant, code !== 'solutions', session.host.observe),
-    (investigation) => {
-      const again = (wanted: number): void => {
-        chosenVariants.set(incident.number, wanted);
-        open(session, all, incident);
-      };
-      new Desk(session, investigation, () => showList(session, all), again).showBriefing();
-      session.notify(investigation.attempt.notes.join(' ') || undefined);
-    },
-  );
+  show(): void {
+    const { incidents } = this.#session.host;
+    const keys = this.#all.map(({ number }) => String(number));
+    const choices = this.#all.map(({ number, title, diagnosis }) =>
+      diagnosis !== undefined && incidents.load(number)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
+    );
+    showIncidentPage(this.#session, { title: HEADINGS.list, choices }, [
+      pageKey(keys, 'open an incident', (_, key) => this.#open(this.#all[keys.indexOf(key)]!)),
+      backTo(this.#close),
+    ]);
+  }
+
+  /** Without a variant, it continues the one that was open last. */
+  #open(incident: Incident, variant?: number): void {
+    const { state, host } = this.#session;
+    const wanted = variant ?? host.incidents.load(incident.number)?.variant ?? 1;
+    simulate(
+      this.#session,
+      () => investigate(incident, wanted, state.code !== 'solutions', host.observe),
+      (investigation) => this.resume(investigation, variant !== undefined),
+    );
+  }
+
+  resume(investigation: Investigation, startsOver = false): void {
+    const { incidents } = this.#session.host;
+    const { incident, notes } = investigation.attempt;
+    const { number } = incident;
+    investigation.resume(startsOver ? undefined : incidents.load(number), (now) => incidents.save(number, now));
+    const again = (variant: number): void =>
+      this.#open(
+        this.#all.find((each) => each.number === number)!,
+        variant,
+      );
+    new Desk(this.#session, investigation, () => this.show(), again).showBriefing();
+    const isResumed = incident.diagnosis !== undefined && investigation.stage !== 'diagnosis';
+    this.#session.notify([...notes, ...(isResumed ? [RESUMED] : [])].join(' ') || undefined);
+  }
 }
 
 /** The pages that an operator would have. They share their keys. */
@@ -59,7 +87,6 @@ class Desk {
   readonly #close: () => void;
   readonly #openVariant: (variant: number) => void;
   #order: Order = BY_NODE;
-  #hintsShown = 0;
 
   constructor(session: Session, investigation: Investigation, close: () => void, open: (variant: number) => void) {
     this.#session = session;
@@ -76,11 +103,16 @@ class Desk {
       ...pageKey(['return', 'b'], 'dashboard', () => this.#showEvidence('dashboard')),
       isHighlighted: true,
     };
-    this.#show(briefing, [dashboard, ...variant, backTo(this.#close)], hasVariants ? 'n: another variant' : undefined);
+    const startOver = pageKey(['x'], undefined, () => this.#openVariant(attempt.variant));
+    this.#show(
+      briefing,
+      [dashboard, ...variant, startOver, backTo(this.#close)],
+      hasVariants ? 'n: another variant' : undefined,
+    );
   }
 
   #show(page: IncidentPage, own: readonly Shortcut[] = [], keyHelp?: string): void {
-    const { stage, attempt } = this.#investigation;
+    const { stage } = this.#investigation;
     const onward = {
       diagnosis: pageKey(['d'], 'diagnose', () => this.#askCulprit()),
       'follow-up': pageKey(['d'], 'next question', () => this.#askFollowUp()),
@@ -94,7 +126,7 @@ class Desk {
       pageKey(['l'], 'logs', () => this.#showEvidence('logs')),
       pageKey(['k'], 'keys', () => this.#showEvidence('keys')),
       onward,
-      pageKey(['h'], 'hint', () => this.#show(hintPage(attempt.incident.hints, ++this.#hintsShown))),
+      pageKey(['h'], 'hint', () => this.#show(this.#investigation.nextHint())),
       backTo(() => this.showBriefing()),
     ];
     showIncidentPage(this.#session, page, bindings, keyHelp);

@@ -22,7 +22,9 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const sentence = (text: string): Line[] => wrapLine(line(` ${text}`, 'bold'), columns - 1);
   const rule = compact ? [] : [line('-'.repeat(columns), 'dim')];
   const title = view.page?.title;
-  const header = [...(title === undefined ? headerLines(view.state, columns, compact) : sentence(title)), ...rule];
+  const viewport = { columns, unicode, compact, plain: false };
+  const heading = title === undefined ? headerLines(view.state, columns, compact) : sentence(title);
+  const header = [...heading, ...rule, ...(view.page?.pinned?.(viewport) ?? [])];
   const prompt = view.prompt && sentence(view.prompt.text);
   const notice = [view.canceled, view.notice].flatMap((text) => (text === undefined ? [] : sentence(text)));
   // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.
@@ -31,7 +33,7 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const available = Math.max(0, height - banner.length - header.length - rule.length - (prompt?.length ?? 1));
   const pinned = available - notice.length >= MIN_PAGE_ROWS ? notice : [];
 
-  const content = (view.page ?? view.home).content(view.state, { columns, unicode, compact, plain: false });
+  const content = (view.page ?? view.home).content(view.state, viewport);
   if (pinned !== notice) content.unshift({ priority: 'essential', lines: notice, minRows: 1 });
   const pageRows = available - pinned.length;
   const layout = layOut(content, { columns, rows: pageRows, unicode }, view.scroll);

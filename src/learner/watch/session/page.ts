@@ -8,6 +8,8 @@ import type { Measurement } from '../../../runner/claims/measure.ts';
 import type { GrowthListener, RecordedRun } from '../../../runner/playback/record.ts';
 import type { StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Io } from '../../../terminal/io.ts';
+import type { Line } from '../../../terminal/line.ts';
+import type { IncidentStore } from '../../incidents/progress-file.ts';
 import type { Basis } from '../../progress/replace-files.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Block } from '../screen/layout.ts';
@@ -39,6 +41,8 @@ export interface Page {
   readonly isExclusive?: boolean;
   /** It shows a page of the flow after a pass. Leaving it for any other page leads to the takeaway. */
   readonly isInFlow?: boolean;
+  /** Rows that stay above the content while it scrolls. Plain mode does not ask for them. */
+  pinned?(viewport: Viewport): Line[];
   content(state: WatchState, viewport: Viewport): Block[];
   /** Asked after each save and test result. Without it, a save closes the page. */
   staysOpen?(state: WatchState): boolean;
@@ -156,6 +160,7 @@ export interface Host {
   ): Promise<readonly Measurement[]>;
   /** Simulates a run of an incident. */
   readonly observe: Observe;
+  readonly incidents: IncidentStore;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */

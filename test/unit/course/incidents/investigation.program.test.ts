@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/07-anti-entropy/anti-entropy.ts';
 import { observeRun } from '../../../../src/course/claims/claims.ts';
 import { readIncidents } from '../../../../src/course/content/incidents.ts';
-import { chartsOf } from '../../../../src/course/incidents/dashboard.ts';
+import { dashboardOf, formatValue } from '../../../../src/course/incidents/dashboard.ts';
 import { investigate, queryFor, type Observe } from '../../../../src/course/incidents/investigation.ts';
 import { planRun } from '../../../../src/course/incidents/queries.ts';
 import { checkSizing, sizingQuestions } from '../../../../src/course/incidents/sizing.ts';
@@ -109,24 +109,27 @@ describe('the overload', () => {
 
   test('ends by itself if rumors cool without feedback, but not after a pause in the writes', () => {
     expect(observeRun(runWith('--decay blind-counter'), createNode).figures[0]).toBeLessThan(4);
-    const paused = runWith('--write-rate 1,5@10,1@26,0@40,1@55 --rounds 90');
+    const paused = runWith('--write-rate 1,5@10,1@26,0@40,1@55');
     expect(observeRun(paused, createNode).figures[0]).toBeGreaterThan(10);
+  });
+
+  test('begins below the bound on 48 nodes, where the same writes would fit if no queue filled', () => {
+    const trafficWith = (flags: string) =>
+      observeRun(runWith(`--rounds 40 --nodes 48 --write-rate 3 ${flags}`), createNode).figures[0];
+    expect(trafficWith('')).toBeGreaterThan(10);
+    expect(trafficWith('--bandwidth 1000')).toBeLessThan(8);
   });
 
   test('shows on the dashboard that the same writes cost more, and that membership adds to them', async () => {
     const { evidence, attempt } = await open(6);
     const values = (name: string) =>
-      chartsOf(evidence.metrics).find((chart) => chart.name === name)!.values as number[];
+      dashboardOf(evidence.metrics).charts.find((chart) => chart.name === name)!.values as number[];
     const [writes, data, membership] = [values('writes'), values('data'), values('membership')];
     expect([writes[8], writes[9], writes[24], writes[25]]).toEqual([1, 5, 5, 1]);
     expect(data.at(-1)).toBeGreaterThan(2 * data[8]!);
     expect(values('hot').at(-1)).toBeGreaterThan(2 * values('hot')[8]!);
     expect([membership[8], membership.at(-1)! > 3]).toEqual([0, true]);
-    // Two five-second means cover the ten seconds that the remedies are compared on.
-    expect((values('traffic').at(-1)! + values('traffic').at(-6)!) / 2).toBeCloseTo(
-      Number(attempt.symptom.figures[0]),
-      0,
-    );
+    expect(formatValue(values('traffic').at(-1))).toBe(String(attempt.symptom.figures[0]));
   });
 
   test('is followed by estimates that are checked', async () => {

@@ -96,6 +96,7 @@ export function openSession({
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),
     measure: vi.fn<Host['measure']>(async () => [{ figures: [] }]),
     observe: vi.fn<Host['observe']>(() => new Promise(() => undefined)),
+    incidents: { load: vi.fn<Host['incidents']['load']>(), save: vi.fn() },
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),
