@@ -9,16 +9,8 @@ import { emit } from './events.ts';
 import { offerHints } from './hints.ts';
 import { isPageWhole } from './late-parts.ts';
 import { showNotice, showProblems, showReport, showStatus } from './panels.ts';
-import { currentFiles } from './store.ts';
-import {
-  allowMoreTime,
-  stopSurvey,
-  surveySteps,
-  TEST_TIMEOUT_MS,
-  testResults,
-  testStep,
-  writtenSteps,
-} from './testing.ts';
+import { currentFiles, save } from './store.ts';
+import { isPatient, stopSurvey, surveySteps, TEST_TIMEOUT_MS, testResults, testStep, writtenSteps } from './testing.ts';
 import { CancelledError, WorkerClient } from './worker-client.ts';
 import { unfinishedDependency } from '../../src/learner/model/standing.ts';
 import { followResult } from './guide/guide.ts';
@@ -52,7 +44,7 @@ export async function runTests(lesson: Lesson): Promise<void> {
     signal.throwIfAborted();
     noteInVisit({ outcome: report.outcome, awaited: awaitedStep(lesson, writtenSteps(), report.outcome) });
     showReport(lesson, report);
-    if (ranOutOfTime(report.outcome))
+    if (ranOutOfTime(report.outcome) && !isPatient())
       showNotice(
         'Is your code only slow? ',
         button('Retry with more time', () => retry(lesson)),
@@ -69,7 +61,7 @@ export async function runTests(lesson: Lesson): Promise<void> {
 }
 
 function retry(lesson: Lesson): void {
-  allowMoreTime();
+  save('patient', true);
   void runTests(lesson);
 }
 

@@ -25,11 +25,10 @@ export const TEST_TIMEOUT_MS = 10_000;
 const background = new WorkerClient<RunnerApi>(workers.runner, TEST_TIMEOUT_MS);
 let described: { readonly key: string; readonly steps: readonly Written[] } | undefined;
 let latestSurvey = 0;
-let isPatient = false;
 
-/** It lasts until the page is closed. */
-export function allowMoreTime(): void {
-  isPatient = true;
+/** Whether the learner has asked for more time for their code. */
+export function isPatient(): boolean {
+  return load('patient', false);
 }
 
 /** Tests a step and records whether it passed. */
@@ -49,7 +48,7 @@ export async function testStep(lesson: Lesson, runner = background): Promise<Tes
 /** Records nothing. A worker that had to be stopped also produces a report. */
 export async function tryStep({ number }: Step, files: Files, runner = background): Promise<TestReport> {
   try {
-    const report = await runner.call('test', files, number, false, isPatient);
+    const report = await runner.call('test', files, number, false, isPatient());
     return report.outcome.trouble?.isSyntax ? await locateSyntaxError(report, files) : report;
   } catch (error) {
     if (error instanceof CancelledError) throw error;

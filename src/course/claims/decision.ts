@@ -121,7 +121,10 @@ export class Trials {
     const missed = this.rows(value).filter((row) => !row.isMet);
     if (missed.length === 0) return { isRight: true, text: `This meets the goals. ${this.decision.lesson}` };
     // Code that passes its tests may miss both goals, and their advice points in opposite directions.
-    return { isRight: false, text: missed.length === 1 ? missed[0]!.goal.advice : 'This value misses several goals.' };
+    return {
+      isRight: false,
+      text: missed.length === 1 ? missed[0]!.goal.advice : 'This value misses more than one goal.',
+    };
   }
 
   /** The seeds of the runs that lost if the value loses, and else of those that won. The median run comes first. */

@@ -21,6 +21,7 @@ export class DecisionPage {
   index = 0;
   /** The learner has chosen a value. The first one runs by itself, and is not judged until then. */
   isTouched = false;
+  readonly #chosen = new Set<string>();
   #code: string | undefined;
   #fault: { readonly seed: number; readonly text: string } | undefined;
   #replays = 0;
@@ -28,6 +29,7 @@ export class DecisionPage {
   constructor(decision: Decision) {
     this.decision = decision;
     this.trials = new Trials(decision);
+    this.#chosen.add(this.option.value);
   }
 
   get option(): Option {
@@ -43,7 +45,15 @@ export class DecisionPage {
     if (this.#fault !== undefined) return { text: this.#fault.text, tone: 'bad' };
     const verdict = this.isTouched ? this.trials.verdict(this.option.value) : undefined;
     if (verdict === undefined) return { text: ruleOf(this.decision), tone: 'dim' };
-    return { text: verdict.text, tone: verdict.isRight ? 'good' : 'bad' };
+    if (verdict.isRight) return { text: verdict.text, tone: 'good' };
+    const [missed, ...others] = this.trials.rows(this.option.value).filter(({ isMet }) => !isMet);
+    return {
+      text:
+        others.length > 0
+          ? verdict.text
+          : `${verdict.text} Of its runs, ${missed!.count} met that goal; ${missed!.goal.needed} must.`,
+      tone: 'bad',
+    };
   }
 
   /** What `nextReplay` shows. */
@@ -57,6 +67,7 @@ export class DecisionPage {
     if (this.decision.options[index] === undefined) return false;
     this.index = index;
     this.isTouched = true;
+    this.#chosen.add(this.option.value);
     this.#replays = 0;
     this.#fault = undefined;
     return true;
@@ -70,25 +81,35 @@ export class DecisionPage {
     this.#fault = undefined;
   }
 
-  /** Runs the seeds that the chosen value still lacks. Abort `signal` before choosing another value or code. */
+  /** Whether a value that has been chosen still lacks runs. */
+  get isPending(): boolean {
+    return [...this.#chosen].some((value) => this.trials.pendingSeeds(value).length > 0);
+  }
+
+  /**
+   * Completes the current value's runs, and then those of the values that the learner left early. Abort `signal`
+   * before choosing another value or code.
+   */
   async run(runner: TrialRunner, signal: AbortSignal, onChange: () => void): Promise<void> {
-    const { value } = this.option;
-    const seeds = this.trials.pendingSeeds(value);
-    if (seeds.length === 0) return;
     this.#fault = undefined;
-    try {
-      await runner.measure(value, seeds, (figures) => {
+    for (const value of new Set([this.option.value, ...this.#chosen])) {
+      const seeds = this.trials.pendingSeeds(value);
+      if (seeds.length === 0 || signal.aborted) continue;
+      try {
+        await runner.measure(value, seeds, (figures) => {
+          if (signal.aborted) return;
+          this.trials.add(value, figures);
+          onChange();
+        });
+      } catch (error) {
+        // Another value's failure is explained when the learner returns to it.
+        if (signal.aborted || value !== this.option.value) continue;
+        const seed = this.trials.pendingSeeds(value)[0] ?? SEEDS.at(-1)!;
+        const reason = await runner.explain(trialArguments(this.decision, value, seed), error);
         if (signal.aborted) return;
-        this.trials.add(value, figures);
-        onChange();
-      });
-    } catch (error) {
-      if (signal.aborted) return;
-      const seed = this.trials.pendingSeeds(value)[0] ?? SEEDS.at(-1)!;
-      const reason = await runner.explain(trialArguments(this.decision, value, seed), error);
-      if (signal.aborted) return;
-      this.#fault = { seed, text: `Run ${seed} failed: ${reason}` };
-      onChange();
+        this.#fault = { seed, text: `Run ${seed} failed: ${reason}` };
+        return onChange();
+      }
     }
   }
 

@@ -116,12 +116,12 @@ function stepAction(to: Step): Action {
   return { label: `Continue to step ${to.number}: ${to.title}`, name: `step ${to.number}`, to };
 }
 
-/** A decision stays on offer until it is won. Once the learner has tried it, the predictions go first. */
+/** A decision stays on offer until it is won. A prediction leads to the next one first. */
 function experimentAction(flow: Flow): Actions['detour'] {
-  const { page, experiments, finished, decision } = flow;
+  const { page, experiments, finished } = flow;
   const open = page === 'decision' || page === 'prediction' ? flow.experiment : undefined;
   const untried = experiments.filter((each) => each !== open && !finished.includes(each.title));
-  const next = untried.find((each) => each !== decision?.decision || !decision.isTouched) ?? untried[0];
+  const next = untried.find((each) => page !== 'prediction' || !isDecision(each)) ?? untried[0];
   if (next === undefined) return undefined;
   const to = withExperiment(flow, next);
   if (isDecision(next))

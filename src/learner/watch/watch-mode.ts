@@ -15,7 +15,6 @@ import { helpersOf } from '../../course/source/imported-files.ts';
 import { ownTestSources } from '../../course/source/own-test-files.ts';
 import { shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
-import { PATIENCE as GRADER_PATIENCE } from '../../grade/sandbox/time-limits.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Measurement } from '../../runner/claims/measure.ts';
@@ -165,8 +164,7 @@ class WatchMode implements Host {
     this.#work.request(task);
   }
 
-  runTests({ isPatient } = { isPatient: false }): void {
-    if (isPatient) this.#work.patience = GRADER_PATIENCE / 1000;
+  runTests(): void {
     this.#test([]);
   }
 

@@ -10,7 +10,10 @@ import {
   TOUR_NODES,
   type Screen,
 } from '../../../src/canvas/model/tour.ts';
-import { describeRow, SEEDS, Trials } from '../../../src/course/claims/decision.ts';
+import { scenarioOf } from '../../../src/canvas/model/settings.ts';
+import { trialSettings } from '../../../src/canvas/model/trial.ts';
+import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
+import { describeRow, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -81,6 +84,11 @@ test('a reader who stops the rumor is told what that took', () => {
   for (const [node, role] of rolesAfter(contextOf(run.film!, run.frame!)).entries()) if (role === 'hot') run.kill(node);
   run.step(1);
   expect(resultOf(screen, run)).toMatch(/^You stopped it.*14 crashes/);
+});
+
+test.each(Object.values(decisionsOf(ROOT)))('a page and the terminal play the same runs to $title', (decision) => {
+  const { request } = runForArguments(trialArguments(decision, decision.answer, 3), 'solutions');
+  expect(scenarioOf(trialSettings(decision, decision.answer, 3))).toEqual(request.scenario);
 });
 
 test('a decision pictures the median run that lost, or else one that won', () => {

@@ -90,12 +90,15 @@ describe('the detour', () => {
     expect(actionsIn(deciding(), 4).detour).toMatchObject({ label: 'Break it: drop packets', isRecommended: true });
   });
 
-  test('is a skipped decision, but one that was tried waits behind the predictions, with its runs', () => {
+  test('is a decision until it is won, and it keeps its runs', () => {
     const flow = withPage(deciding(), 'takeaway');
     expect(actionsIn(flow, 4).detour).toMatchObject({ label: 'Decide on k', isRecommended: true });
-    flow.decision!.select(2);
-    expect(actionsIn(flow, 4).detour?.name).toBe('break it');
-    expect(actionsIn(withFinished(flow, PREDICTION), 4).detour?.to.decision).toBe(flow.decision);
+    expect(actionsIn(flow, 4).detour?.to.decision).toBe(flow.decision);
+  });
+
+  test('from a prediction is the next prediction, before a decision that was skipped', () => {
+    const flow = afterRun(startFlow([...EXPERIMENTS, { ...PREDICTION, title: 'crash' }], [], true));
+    expect(actionsIn(actionsIn(flow, 4).detour!.to, 4).detour?.label).toBe('Break it: crash');
   });
 
   test('ends with the last experiment, and they then come around in turn', () => {
@@ -177,9 +180,9 @@ describe('a decision', () => {
   });
 
   test.each([
-    [0, false, { text: 'Too soon.', tone: 'bad' }],
+    [0, false, { text: 'Too soon. Of its runs, 2 met that goal; 17 must.', tone: 'bad' }],
     [1, true, { text: 'This meets the goals. It is a trade-off.', tone: 'good' }],
-    [2, false, { text: 'Too late.', tone: 'bad' }],
+    [2, false, { text: 'Too late. Of its runs, 0 met that goal; 17 must.', tone: 'bad' }],
   ])('judges value %i', async (index, isWon, message) => {
     expect(await tryValues([index])).toMatchObject({ isWon, message });
   });
@@ -187,6 +190,20 @@ describe('a decision', () => {
   test('gives the takeaway a price: from the first value to the winner, or else to the last one', async () => {
     expect(priceAfter(await tryValues([2]))).toBe('Residue. From k = 1 to k = 3: 11 to 0 missed, 100 to 300 sent.');
     expect(priceAfter(await tryValues([1, 2]))).toBe('Residue. From k = 1 to k = 2: 11 to 0 missed, 100 to 200 sent.');
+  });
+
+  test('completes the values that were left early, after the current one', async () => {
+    const page = new DecisionPage(DECISION);
+    const measured: string[] = [];
+    page.select(1);
+    page.select(2);
+    expect(page.isPending).toBe(true);
+    const measure: TrialRunner['measure'] = (value, ...rest) => {
+      measured.push(value);
+      return runner.measure(value, ...rest);
+    };
+    await tryValues([], page, { ...runner, measure });
+    expect([measured, page.isPending]).toEqual([['3', '1', '2'], false]);
   });
 
   test('keeps its runs until the code changes', async () => {

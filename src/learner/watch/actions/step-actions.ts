@@ -1,9 +1,16 @@
 /** The shortcuts that act on the step instead of opening a page. */
-import { ranOutOfTime } from '../../../runner/tests/outcome.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../../course/content/steps.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Prompt, Session, Shortcut } from '../session/page.ts';
-import { harmBelowFailure, isPassing, replayOf, shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import {
+  canRetryWithMoreTime,
+  harmBelowFailure,
+  isPassing,
+  replayOf,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
 import { awaitedStep } from '../../model/phase.ts';
 import { runToView, viewRun } from './view-run.ts';
 
@@ -34,11 +41,12 @@ export const cluster: Shortcut = {
 export const rerun: Shortcut = {
   keys: ['r'],
   help: 'rerun the tests',
-  label: ({ tests }) => (ranOutOfTime(tests.outcome) && !tests.isRunning ? 'retry with more time' : undefined),
+  label: (state) => (canRetryWithMoreTime(state) ? 'retry with more time' : undefined),
   isHighlighted: true,
   run(session) {
     session.show(undefined);
-    session.host.runTests({ isPatient: ranOutOfTime(session.state.tests.outcome) });
+    if (canRetryWithMoreTime(session.state)) session.dispatch({ type: 'patient' });
+    session.host.runTests();
   },
 };
 

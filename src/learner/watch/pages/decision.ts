@@ -12,24 +12,22 @@ import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '
 import { takeawayLines } from './takeaway.ts';
 
 const MARKS = { unicode: { met: '◉', failed: '✘' }, ascii: { met: 'o', failed: 'x' } };
-const AVERAGE_COLUMNS = 6;
-/** The marks of one goal, their count, their average, and a gap. */
-const GOAL_COLUMNS = SEEDS.length + 3 + AVERAGE_COLUMNS + 2;
+const AVERAGE_COLUMNS = 9;
+/** The marks of one goal, their average, and a gap. */
+const GOAL_COLUMNS = SEEDS.length + AVERAGE_COLUMNS + 2;
 const QUESTION_ROWS = 2;
 const BACKWARD = ['up', 'left', '-'];
 
 /** Each value gets a new page, which cancels the runs of the one before. */
 export function showDecision(session: Session): void {
-  const { flow, saved, progress } = session.state;
-  const model = flow.decision!;
+  const model = session.state.flow.decision!;
   const page = pageOf(model, session);
   const redraw = (): void => {
     session.show(page);
     if (model.isWon) session.dispatch({ type: 'flow', flow: withFinished(session.state.flow, model.decision) });
   };
-  model.useCode(saved.files[progress.current - 1]?.fingerprint ?? '');
   redraw();
-  if (model.trials.pendingSeeds(model.option.value).length === 0) return;
+  if (!model.isPending) return;
   session.request({
     run: (signal) => model.run(runnerOf(model, session, signal), signal, redraw),
     // Plain mode prints only a page that is new.
@@ -113,12 +111,12 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
     const drawn = SEEDS.map((_, run) =>
       line(run < marks.length ? (marks[run] ? met : failed) : '.', styleOf(marks[run])),
     );
-    const tally = isMet === undefined ? '' : `${count}${hasMarks ? '' : ` of ${SEEDS.length}`}`;
+    const tally = isMet === undefined || hasMarks ? '' : `${count} of ${SEEDS.length}`;
     const figure = (marks.length === 0 ? '' : average).padStart(AVERAGE_COLUMNS);
     return join(
       line(index === 0 ? '' : '  '),
       ...(hasMarks ? drawn : []),
-      line(tally.padStart(3).padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), styleOf(isMet)),
+      line(tally.padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), styleOf(isMet)),
       line(figure, 'bold'),
     );
   };

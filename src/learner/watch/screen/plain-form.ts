@@ -1,6 +1,5 @@
 /** Plain mode prints what changed instead of redrawing the screen, and repeats nothing. */
 import { kindOf } from '../../../course/content/steps.ts';
-import { ranOutOfTime } from '../../../runner/tests/outcome.ts';
 import { verdictLines } from '../../../runner/tests/render-outcome.ts';
 import { isApplication } from '../../../sim/clients/workloads.ts';
 import { line, textOf, type Line } from '../../../terminal/line.ts';
@@ -23,7 +22,7 @@ import { walkthroughLines } from '../pages/walkthrough.ts';
 import { NO_HARM } from '../../../recording/story/harm.ts';
 import type { View } from '../session/session.ts';
 import { shortcutsOn } from '../actions/shortcuts.ts';
-import { currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { canRetryWithMoreTime, currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
 import { available, menuOf } from '../../../terminal/bindings.ts';
 
 /** What to print when the view changes from `before` to `now`. */
@@ -100,7 +99,7 @@ function resultLines(state: WatchState, columns: number): Line[] {
   return [
     [],
     ...(levels === undefined ? verdictLines(outcome, { width: columns, keys: true }) : [line(`  Levels 1 to ${levels} pass.`, 'good')]),
-    ...(ranOutOfTime(outcome) ? [line('  If your code is only slow, press r to retry with more time.')] : []),
+    ...(canRetryWithMoreTime(state) ? [line('  If your code is only slow, press r to retry with more time.')] : []),
     ...guessLines(state),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];

@@ -137,8 +137,7 @@ export interface Host {
   readonly plain: boolean;
   /** Schedules work, which the next test run aborts. Pages use `Session.request` instead. */
   request(task: Task): void;
-  /** Once `isPatient`, tests get as much time as in the grader, until watch mode quits. */
-  runTests(options?: { readonly isPatient: boolean }): void;
+  runTests(): void;
   /** Does nothing if the examples already run after each save. */
   runExamples(): void;
   goTo(step: Step, options?: { readonly opensEditor: boolean }): void;

@@ -33,7 +33,7 @@ export type WatchEvent =
     }
   /** A test run starts. `isSave` is false for a rerun. */
   | { readonly type: 'testing'; readonly isSave: boolean; readonly saved: SavedCode }
-  | { readonly type: 'busy' }
+  | { readonly type: 'busy' | 'patient' }
   | { readonly type: 'picture'; readonly showsTimeline: boolean }
   | { readonly type: 'room'; readonly room: WatchState['room'] }
   | { readonly type: 'news'; readonly news: WatchState['news'] }
@@ -73,6 +73,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
     case 'entered':
       return {
         ...initialState({ ...progress, current: event.step, tested: event.tested ?? progress.tested }, state.code),
+        isPatient: state.isPatient,
         room: state.room,
         news: state.news,
         playback: state.playback,
@@ -99,6 +100,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return { ...state, room: event.room };
     case 'news':
       return { ...state, news: event.news };
+    case 'patient':
+      return { ...state, isPatient: true };
     case 'busy':
       return { ...state, tests: { ...tests, isBusy: true } };
     case 'failing':

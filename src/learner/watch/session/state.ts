@@ -12,7 +12,7 @@ import type { Recording } from '../../../recording/recording.ts';
 import { harmIn } from '../../../recording/story/harm.ts';
 import type { RunFault } from '../../../runner/jobs/job.ts';
 import { failureToHint, gapsOf, gapToHint } from '../../../runner/tests/hint-choice.ts';
-import { type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
+import { ranOutOfTime, type StepOutcome, type TestOutcome } from '../../../runner/tests/outcome.ts';
 import { ownFailures, type OwnResults, type OwnTest } from '../../../runner/tests/own-tests.ts';
 import { problemLines, type ProblemLines } from '../../language/problem-lines.ts';
 import { lastKnownStanding, standingsOf, type Standing, type Written } from '../../model/standing.ts';
@@ -34,6 +34,8 @@ export interface WatchState {
   readonly tests: TestRun;
   readonly findings: Findings;
   readonly flow: Flow;
+  /** The learner has asked for more time, so the tests get as much as in the grader. */
+  readonly isPatient?: boolean | undefined;
   /** Set while the learner is in a classroom. */
   readonly room?: RoomLink;
   /** The room's poll or demonstration. */
@@ -158,6 +160,10 @@ export function currentApplication(state: WatchState): Application {
   if (phase.kind === 'writing') return applicationOf(phase) ?? COUNTER;
   const candidates = [APPLICATIONS.indexOf(applicationOf(phase)!), state.editedGap ?? -1, isWritten.lastIndexOf(true)];
   return APPLICATIONS[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? COUNTER;
+}
+
+export function canRetryWithMoreTime({ tests, isPatient }: WatchState): boolean {
+  return isPatient !== true && !tests.isRunning && ranOutOfTime(tests.outcome);
 }
 
 /** Whether the result on the screen describes the latest save. */

@@ -4,6 +4,7 @@ import { ALL_STEPS, hasFailureCard, kindOf, type Step } from '../../../course/co
 import type { RunRequest } from '../../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../../course/source/test-names.ts';
 import { isHuntable } from '../../../explore/hunt/scenarios.ts';
+import { PATIENCE as GRADER_PATIENCE } from '../../../grade/sandbox/time-limits.ts';
 import { ROOT } from '../../../platform/fs/root.ts';
 import { Refusal } from '../../../platform/refusal.ts';
 import { hasState } from '../../../recording/events/failing-event.ts';
@@ -39,8 +40,6 @@ export interface BackgroundOptions {
 }
 
 export class BackgroundWork {
-  /** The seconds of CPU time for each test, if the learner has asked for more than usual. */
-  patience: number | undefined;
   readonly #runner: TestRunner;
   readonly #session: Session;
   readonly #onOutcome: BackgroundOptions['onOutcome'];
@@ -159,7 +158,8 @@ export class BackgroundWork {
 
   /** Rejects if `signal` is aborted. */
   #runTests(step: Step, options: RunOptions, signal: AbortSignal): Promise<StepOutcome> {
-    return this.#afterLastRun(() => this.#runner.run(step, { ...options, patience: this.patience, signal }));
+    const patience = this.#session.state.isPatient === true ? GRADER_PATIENCE / 1000 : undefined;
+    return this.#afterLastRun(() => this.#runner.run(step, { ...options, patience, signal }));
   }
 
   async #runOwnTests(step: Step, signal: AbortSignal): Promise<void> {

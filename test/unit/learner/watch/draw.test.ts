@@ -172,8 +172,9 @@ describe('the menu', () => {
   test('offers more time to code that was stopped', () => {
     const watch = openSession().after(tested({ ...RED, tests: [{ ...FAILURE, isStopped: true }] }));
     expect(watch.screen()).toContain('r retry with more time');
-    watch.after('r', tested(RED), 'r');
-    expect(watch.host.runTests.mock.calls).toEqual([[{ isPatient: true }], [{ isPatient: false }]]);
+    expect(watch.after('r').session.state.isPatient).toBe(true);
+    expect(watch.host.runTests).toHaveBeenCalledOnce();
+    expect(watch.screen()).not.toContain('more time');
   });
 
   test('gives way to a question, but not to a notice', () => {

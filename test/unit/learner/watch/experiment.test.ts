@@ -165,20 +165,21 @@ describe('a decision', () => {
     const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
     const { decision, trials } = watch.session.state.flow.decision!;
     expect(watch.words()).toContain(decision.prompt);
-    for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [0.55, 7758]));
+    for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
     for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
     expect(watch.screen()).not.toContain('more line');
     expect(watch.after('return').words()).toMatch(/Price .*7,758 to 7,758.* In use/);
     expect(watch.screen()).not.toContain('more line');
   });
 
-  test('cancels the values that are passed, keeps the others on screen, and is finished by a win', async () => {
+  test('runs the chosen value first, keeps the others on screen, and is finished by a win', async () => {
     const watch = openDecision(4);
     await watch.finish();
     watch.after('down', 'right', '+');
     await watch.finish();
-    expect(watch.host.measure.mock.calls.map(([, , signal]) => signal.aborted)).toEqual([false, true, true, false]);
-    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 0 35 .*k = 2 \.{20} .*> k = 4 [◉✘]{20}/);
+    const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
+    expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3]);
+    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 \.{20}/);
     expect(watch.session.state.progress.experiments).toEqual({ 4: ['decide when to stop'] });
     watch.after('v');
     await settled();
