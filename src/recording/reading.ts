@@ -73,6 +73,14 @@ export function beliefsAbout(recording: Recording, subject: NodeId, round: numbe
   return beliefs;
 }
 
+/** The live nodes without a value that had one earlier, as before a restart. */
+export function forgottenBy({ frames, scenario }: Recording, frame: Frame): number {
+  const isEmpty = ({ cells }: Frame, node: NodeId): boolean => valueIn(cells[node]!) === -1;
+  const earlier = frames.slice(0, frame.round);
+  const empty = [...Array(scenario.nodes).keys()].filter((node) => !isDown(frame, node) && isEmpty(frame, node));
+  return empty.filter((node) => earlier.some((each) => !isEmpty(each, node))).length;
+}
+
 export function strongestBelief(opinion: Frame['opinions'][number] | undefined): NodeState['seenAs'] {
   if (opinion === undefined) return 'alive';
   if (opinion.dead > 0) return 'dead';

@@ -507,6 +507,15 @@ function whyPeersLost(one: Detector, hasChangedSeq: boolean): string {
     : 'a peer was declared dead although it acked. An ack counts until the next round begins, even after the timeout';
 }
 
+/** With room for every peer, only code that has dropped its own ID is still one short. */
+function explainMissingProxy(size: number): string {
+  const one = start({ members: numbered(size), proxies: size, random: seeded(0) });
+  probe(one);
+  return only('ping-req', one.wait(999)).length < size - 2
+    ? `every live peer except the target can be a proxy. ${KEEP_SELF}`
+    : 'if you drop the target after picking, its place is lost. Drop it before you pick';
+}
+
 check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   // With eight proxies among nine peers, code that includes the target, or filters it out too late, is caught in one of
   // ten clusters, except with probability (1/9)^10.
@@ -562,7 +571,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
               : new Set(asked).size < asked.length
                 ? 'asking the same proxy twice tries the same route twice'
                 : asked.length === right - 1
-                  ? `every live peer except the target can be a proxy. ${KEEP_SELF}`
+                  ? explainMissingProxy(size)
                   : '`this.setup.proxies` says how many to ask, and every live peer but the target can be one',
       });
       ensure(

@@ -98,7 +98,7 @@ test("each of the lesson's questions has its own options", async () => {
 const PUSH = styledSolution(ROOT, ALL_STEPS[1]!, 'plain')!;
 const SILENT = fillGaps(PUSH, (_, index) => (index === 1 ? ['return [];'] : undefined));
 
-test('the guide goes from the walkthrough to the example, the harmed run, the passing run and the decision', async () => {
+test('the guide goes from the walkthrough to the example, the harmed run, a pass and the decision', async () => {
   await replaceCode(page, starterOf(PUSH, 2));
   await page.click('[data-panel=guide]');
   await page.click('#guide :text("How it works")');

@@ -6,7 +6,7 @@ import { painter } from '../../terminal/paint.ts';
 import { framed } from '../../terminal/screen.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { drawFrame } from '../../view/layout/frame.ts';
-import { median } from './measure.ts';
+import { median } from '../../platform/median.ts';
 
 /** About as many as watch mode draws. */
 const FRAMES_PER_ROUND = 6;

@@ -2,6 +2,7 @@ import type { CreateNode } from '../../gossip/types.ts';
 import { defineScenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { pushLoop, rumorLoop } from './bare-loop.ts';
+import { median } from '../../platform/median.ts';
 
 /** The steps that are measured: push until everybody knows, and rumor mongering until it is silent. */
 export type MeasuredStep = 2 | 4;
@@ -123,9 +124,4 @@ function bytesUsed(): number {
   globalThis.gc?.();
   const { heapUsed, arrayBuffers } = process.memoryUsage();
   return heapUsed + arrayBuffers;
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  return sorted.length === 0 ? 0 : sorted[Math.floor(sorted.length / 2)]!;
 }

@@ -1,4 +1,5 @@
 import type { Turnable } from '../model/settings.ts';
+import { percent } from '../../platform/text/brief.ts';
 
 /** What the steps are called on a slide. */
 const STEP_NAMES: Readonly<Record<number, string>> = {
@@ -25,14 +26,13 @@ export type Knob =
   | { readonly name: keyof Turnable; readonly label: string; readonly numeric?: true; readonly options: readonly (readonly [value: string, label: string])[] };
 
 const plain = String;
-const percent = (value: number): string => `${Math.round(value * 100)}%`;
 
 /** How far each of them turns on a slide. `steps` are the steps that the step knob offers. */
 const KNOBS: Readonly<Record<string, (steps: readonly number[]) => Knob>> = {
   fanout: () => ({ name: 'fanout', label: 'Fanout', min: 1, max: 6, step: 1, format: plain }),
   k: () => ({ name: 'k', label: 'k', min: 1, max: 5, step: 1, format: plain }),
-  loss: () => ({ name: 'loss', label: 'Loss', min: 0, max: 0.6, step: 0.05, format: percent }),
-  duplicate: () => ({ name: 'duplicate', label: 'Duplicates', min: 0, max: 0.6, step: 0.05, format: percent }),
+  loss: () => ({ name: 'loss', label: 'Loss', min: 0, max: 0.6, step: 0.05, format: (value) => percent(value) }),
+  duplicate: () => ({ name: 'duplicate', label: 'Duplicates', min: 0, max: 0.6, step: 0.05, format: (value) => percent(value) }),
   proxies: () => ({ name: 'proxies', label: 'Proxies', min: 0, max: 3, step: 1, format: plain }),
   nodes: () => ({ name: 'nodes', label: 'Nodes', numeric: true, options: [20, 40, 100, 200, 1000, 2000].map((n) => [String(n), n.toLocaleString('en')]) }),
   step: (steps) => ({ name: 'step', label: 'Code', numeric: true, options: steps.map((step) => [String(step), STEP_NAMES[step] ?? `Step ${step}`]) }),

@@ -17,6 +17,7 @@ import { reachOf, type MovingFlight } from './messages.ts';
 import { paintNetwork } from './network.ts';
 import { spotlightMessages } from '../../recording/story/spotlight.ts';
 import type { Cue } from '../../view/playing/player.ts';
+import { percent } from '../../platform/text/brief.ts';
 
 /** What a run looks like at a moment. It keeps what has not changed since the last picture. */
 export class Picture {
@@ -115,7 +116,7 @@ export class Picture {
     const top = topOf(this.#run);
     const lines = linesOf(this.#run, round).map(({ name, shares, grows }) => {
       const share = shares[grows ? Math.min(round, shares.length - 1) : shares.length - 1] ?? 0;
-      return `${name} ${top === undefined ? `${Math.round(share * 100)}%` : Math.round(share * top)}${grows ? '' : ' at the end'}`;
+      return `${name} ${top === undefined ? percent(share) : Math.round(share * top)}${grows ? '' : ' at the end'}`;
     });
     return `Chart up to round ${round}: ${lines.join(', ')}`;
   }

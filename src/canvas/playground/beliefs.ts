@@ -3,6 +3,7 @@ import type { Belief, NodeId } from '../../gossip/types.ts';
 import { sides } from '../model/place.ts';
 import { PLACES } from './cluster.ts';
 import { workingNodes, type PlaygroundState } from './state.ts';
+import { median } from '../../platform/median.ts';
 
 export interface Side {
   /** Where it is in the picture. */
@@ -58,7 +59,7 @@ export function sidesOf(state: PlaygroundState): [Side, Side] | undefined {
   if (first.length === 0 || second.length === 0) return undefined;
   const describe = (name: Side['name'], own: readonly NodeId[], others: readonly NodeId[]): Side => {
     const counts = own.map((node) => others.filter((other) => state.nodes[node]!.beliefs[other] === 'dead').length);
-    return { name, size: own.length, givenUp: counts.sort((a, b) => a - b)[counts.length >> 1]! };
+    return { name, size: own.length, givenUp: median(counts) };
   };
   return [describe(isUpright ? 'left' : 'top', first, second), describe(isUpright ? 'right' : 'bottom', second, first)];
 }

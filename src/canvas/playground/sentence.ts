@@ -6,8 +6,8 @@ import { believedBy, believersOf, mistakenNodes, isEstranged, marksOf, sidesOf }
 import { defeatIn, diedWithHolders, survivorsOf, type Defeat } from './outcome.ts';
 import { holdersOf, missedBy } from './spread.ts';
 import { currentDare, shownValues, workingNodes, type PlaygroundState, type Tool, type Topic } from './state.ts';
+import { listText } from '../../platform/text/list.ts';
 
-const LIST = new Intl.ListFormat('en-GB');
 const INVITATIONS: Readonly<Record<Tool, string>> = {
   tell: 'Tap a node to tell it some news.',
   crash: 'Tap a node to crash it, or a crashed one to revive it.',
@@ -45,10 +45,10 @@ function aboutSpread(state: PlaygroundState): string | undefined {
   const isQuiet = workingNodes(state).every((node) => !nodes[node]!.isHot);
   const stalled = isQuiet ? 'The gossip has stopped' : 'Gossip goes on, but changes nothing';
   if (values.length > 1) {
-    if (!spread.isOver) return `${LIST.format(values.map((value) => `“${value}”`))} race each other.`;
+    if (!spread.isOver) return `${listText(values.map((value) => `“${value}”`))} race each other.`;
     const holders = (value: string): number =>
       survivors.flatMap((each) => (each.value === value ? holdersOf(each, nodes, down) : [])).length;
-    return `${stalled}: ${LIST.format(values.map((value) => `“${value}” has ${counted(holders(value), 'node')}`))}.`;
+    return `${stalled}: ${listText(values.map((value) => `“${value}” has ${counted(holders(value), 'node')}`))}.`;
   }
   const news = `“${values[0]}”`;
   const missed = missedBy(survivors, nodes, down).filter((node) => nodes[node]!.update?.value !== values[0]);

@@ -1,11 +1,10 @@
 /** Which code the editor's playground runs for a step, and how it says so. */
 import { CLUSTER_STEP, kindOf, labelOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import type { Code } from './state.ts';
+import { listText } from '../../platform/text/list.ts';
 
 /** `mixed` has the reference in its open gaps. `goal` and `stand-in` take the place of a step that is not started. */
 export type CodeAuthor = 'learner' | 'mixed' | 'goal' | 'stand-in';
-
-const LIST = new Intl.ListFormat('en-GB');
 
 /** Steps 08 and 10 build on the nodes of step 07, and add nothing to their protocol. */
 export function stepToRun(open: Step): Step {
@@ -36,5 +35,5 @@ function stepsText(numbers: readonly number[]): string {
   const labels = numbers.map(labelOf);
   const isRange = numbers.length > 2 && numbers.at(-1)! - numbers[0]! === numbers.length - 1;
   if (isRange) return `steps ${labels[0]} to ${labels.at(-1)}`;
-  return `${numbers.length === 1 ? 'step' : 'steps'} ${LIST.format(labels)}`;
+  return `${numbers.length === 1 ? 'step' : 'steps'} ${listText(labels)}`;
 }

@@ -91,7 +91,8 @@ function describeChanges(before: Checksums, after: Checksums): string[] {
   return [
     ...(changed.length > 0 ? [`The tests changed for ${listSteps(changed)}.`] : []),
     ...(affected.length > 0 ? [`Only shared test code changed for ${listSteps(affected)}.`] : []),
-    'A stricter test can lower the score of wrong work that was already submitted.',
+    // A release that makes a step stricter always changes that step's own files, as CONTRIBUTING.md requires.
+    ...(changed.length > 0 ? ['A stricter test can lower the score of wrong work that was already submitted.'] : []),
   ];
 }
 

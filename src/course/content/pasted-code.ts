@@ -4,6 +4,7 @@ import { gapNames } from './gap-functions.ts';
 import { isUnwritten, readGaps, type GapState } from './gap-state.ts';
 import { gapsIn, lineAt } from './gaps.ts';
 import { blankComments, blankText } from './without-comments.ts';
+import { listText } from '../../platform/text/list.ts';
 
 export interface PastedCode {
   readonly message: string;
@@ -192,5 +193,5 @@ function linesMatching(text: string, pattern: RegExp): number[] {
 
 function nameLines(lines: readonly number[]): string {
   const sorted = lines.toSorted((a, b) => a - b).slice(0, MAX_LINES_NAMED);
-  return sorted.length === 1 ? `line ${sorted[0]}` : `lines ${sorted.slice(0, -1).join(', ')} and ${sorted.at(-1)}`;
+  return `${sorted.length === 1 ? 'line' : 'lines'} ${listText(sorted)}`;
 }

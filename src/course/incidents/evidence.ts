@@ -7,15 +7,8 @@ import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
 import { WINDOW_SECONDS } from './dashboard.ts';
 import { MetricsCollector } from './metrics.ts';
-import {
-  describeUpdate,
-  describeValue,
-  median,
-  type Counters,
-  type Evidence,
-  type Holding,
-  type LogEntry,
-} from './tables.ts';
+import { describeUpdate, describeValue, type Counters, type Evidence, type Holding, type LogEntry } from './tables.ts';
+import { median } from '../../platform/median.ts';
 
 type EventOf<Type extends TraceEvent['type']> = Extract<TraceEvent, { type: Type }>;
 type Probe = Message & { readonly seq?: number; readonly origin?: NodeId; readonly target?: NodeId };

@@ -98,7 +98,8 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       working:
         'Twice the nodes make twice the writes, and every node passes on every write. So the traffic of each node ' +
         `about doubles, to ${idle} + 2 x ${rounded(busy - idle)} = ${rounded(doubled)} kB/s, and that of the ` +
-        'cluster quadruples. In memberlist, it grows a little faster, because a larger cluster repeats each update more often.',
+        'cluster quadruples. In memberlist, it grows a little faster, because a larger cluster repeats each ' +
+        'update more often.',
       async measure() {
         const [after] = await figuresOf(MORE_NODES, 2);
         const rows = [

@@ -2,6 +2,7 @@
 import type { NodeId, Update } from '../../gossip/types.ts';
 import { dashboardOf, formatValue, WINDOW_SECONDS } from './dashboard.ts';
 import type { Metrics } from './metrics.ts';
+import { median } from '../../platform/median.ts';
 
 export interface Evidence {
   readonly log: readonly LogEntry[];
@@ -59,10 +60,6 @@ export interface Table {
 
 const MAX_VALUE_LENGTH = 20;
 const MAX_LISTED_NODES = 6;
-
-export function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[values.length >> 1] ?? 0;
-}
 
 export function describeValue(value: string): string {
   if (value === '') return 'tombstone';

@@ -14,6 +14,7 @@ import {
   printType,
 } from './type-shapes.ts';
 import { categoryOf } from './types.ts';
+import { listText } from '../../platform/text/list.ts';
 
 export const MISSING_MEMBER_CODES = [2339, 2353, 2551, 2561];
 const UNKNOWN_NAME_CODES = [2304, 2552];
@@ -92,7 +93,7 @@ function impossibleValue(compiler: Compiler, literal: Syntax): RootCause | undef
   const inner = pathsTo(compiler, pathOf(subject.get('expression')), subject.get('name').text).find((path) =>
     literalsOf(compiler, path.types).includes(value),
   );
-  const options = listed(
+  const options = listText(
     allowed.map((each) => `'${each}'`),
     'or',
   );
@@ -161,7 +162,7 @@ function unknownMember(compiler: Compiler, name: Syntax): RootCause | undefined 
 function offered(name: string, members: readonly string[]): string {
   const shown = [...new Set([...nearestMembers(name, members), ...members])].slice(0, FEW_MEMBERS);
   const more = shown.length < members.length ? ['more'] : [];
-  return listed([...shown.map((each) => `\`${each}\``), ...more], 'and');
+  return listText([...shown.map((each) => `\`${each}\``), ...more]);
 }
 
 /** Every use of the variable is an error, but only its first assignment needs the fix. */
@@ -236,8 +237,4 @@ function fieldsOf(compiler: Compiler, types: readonly unknown[]): string[] {
     .filter((type) => ['object', 'other'].includes(categoryOf(printType(compiler, type))))
     .filter((type) => !/^(?:Math$|\w+Constructor$|\w*Generator<|\(|true$|false$)/.test(printType(compiler, type)));
   return [...new Set(objects.flatMap((type) => membersOf(compiler, type)))];
-}
-
-function listed(items: readonly string[], conjunction: string): string {
-  return items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 }

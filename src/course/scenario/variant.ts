@@ -29,6 +29,22 @@ export function simulatedNote({ number, simulates }: Step): string | undefined {
   return `Simulates step ${labelOf(simulates)}'s node. To run step ${labelOf(number)}'s code: node rumor cluster`;
 }
 
+export const NO_BUDGET = 'This code does not limit its deltas yet (a bonus task in step 07), so --budget has no effect.';
+
+/** Whether a node with a budget of one answers an empty digest with several updates in one message. */
+export function ignoresBudget(createNode: CreateNode<Message>): boolean {
+  try {
+    const node = createNode({ ...DEFAULTS, id: 0, members: [0, 1], random: new SeededRandom(1), budget: 1 });
+    for (const update of RUMORS.slice(0, 3)) node.write({ ...update });
+    const digest = { type: 'digest', versions: [] };
+    const effects = node.handle({ type: 'message', from: 1, message: digest });
+    return effects.some((each) => each.type === 'send' && Object(each.message).updates?.length > 1);
+  } catch {
+    // The run reports what is wrong.
+    return false;
+  }
+}
+
 /** That none of so many coins comes up has probability 2^−64. */
 const RUMORS = Array.from({ length: 64 }, (_, writer) => ({ key: `rumor ${writer}`, value: 'a', version: 1, writer }));
 

@@ -1,5 +1,5 @@
 /** Fits the reference solution of some gaps into a learner's file. */
-import { bodiesOf, parametersOf } from '../content/code-outline.ts';
+import { bodiesOf, endOfBlock, parametersOf } from '../content/code-outline.ts';
 import { replaceGaps, type GapState } from '../content/gap-state.ts';
 import { gapsIn } from '../content/gaps.ts';
 import { blankText, withoutComments } from '../content/without-comments.ts';
@@ -70,7 +70,8 @@ function withOriginalParameters(source: string, name: string, solution: string):
   const [own, original] = [source, solution].map(blankText).map((code) => {
     const [found] = bodiesOf(code, name);
     if (found === undefined) return undefined;
-    const body = code.slice(found.start, found.end).replace(/\s/g, '');
+    // A filled gap leaves a method's closing brace without its indentation, so `found.end` may lie beyond it.
+    const body = code.slice(found.start, endOfBlock(code, found.start)).replace(/\s/g, '');
     return { body, start: code.indexOf('(', found.header), end: code.lastIndexOf(')', found.start) };
   });
   if (own === undefined || own.body !== original?.body || own.start > own.end) return source;

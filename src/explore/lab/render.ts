@@ -20,7 +20,7 @@ function figureSentence(figure: Figure, k: number, { paper, measured, standardEr
     `measured ${short(measured)}`,
     ...(standardError === null ? [] : [`standard error ${short(standardError, 2)}`]),
     ...(paper === undefined ? ['nothing published'] : [`paper ${paper}`]),
-    ...(deviation === undefined ? [] : [`deviation ${percent(deviation)}`]),
+    ...(deviation === undefined ? [] : [`deviation ${signedPercent(deviation)}`]),
   ];
   return `${figure} at k ${k}: ${parts.join(', ')}.`;
 }
@@ -70,7 +70,7 @@ function figureLine(k: number, { paper, measured, standardError, deviation }: Co
     paper === undefined ? '-' : String(paper),
     short(measured),
     standardError === null ? '-' : short(standardError, 2),
-    deviation === undefined ? '-' : percent(deviation),
+    deviation === undefined ? '-' : signedPercent(deviation),
   ]);
 }
 
@@ -91,7 +91,7 @@ export function short(value: number, digits = 3): string {
   return value.toFixed(Math.min(decimals, 8));
 }
 
-export function percent(share: number): string {
+export function signedPercent(share: number): string {
   const text = (share * 100).toFixed(1);
   return `${share > 0 ? '+' : ''}${text} %`;
 }

@@ -9,6 +9,7 @@ import {
   type TestResult,
 } from '../result.ts';
 import type { Report } from './report.ts';
+import { listText } from '../../platform/text/list.ts';
 
 export const BASELINE_RULE =
   'Baseline tests also pass for code that does nothing, so passing them alone earns no points.';
@@ -28,12 +29,11 @@ const GAP_PHRASES = {
 /** For example, `isNewer is correct; merge is unwritten`. */
 export function explainTests(run: Marked): string {
   const gaps = run.gaps ?? (run.unwritten ?? []).map((name): GapResult => ({ name, state: 'unwritten' }));
-  const list = new Intl.ListFormat('en');
   const clauses = Object.entries(GAP_PHRASES).flatMap(([state, [one, several]]) => {
     const some = gaps.filter((gap) => gap.state === state);
     if (some.length === 0) return [];
-    const advice = state === 'blocked' ? ` to delete on ${list.format(some.map(({ line }) => `line ${line}`))}` : '';
-    return `${list.format(some.map(({ name }) => name))} ${some.length === 1 ? one : several}${advice}`;
+    const advice = state === 'blocked' ? ` to delete on ${listText(some.map(({ line }) => `line ${line}`))}` : '';
+    return `${listText(some.map(({ name }) => name))} ${some.length === 1 ? one : several}${advice}`;
   });
   if (hasTestCount(run)) clauses.push(`${run.required.passed} of ${run.required.of} tests pass`);
   return clauses.join('; ');

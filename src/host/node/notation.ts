@@ -5,6 +5,7 @@
 import type { Message, NodeId, Update } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { incarnationOf, memberIn, memberKey, stateOf } from './membership.ts';
+import { listText } from '../../platform/text/list.ts';
 
 /** The key of most runs and tests. An update with this key is written without it. */
 export const DEFAULT_KEY = 'rumor';
@@ -62,8 +63,7 @@ export function updateLabels(value: string, { version, writer }: Version): strin
 
 /** For a sentence: `"a" v1 by 0 and "b" v1 by 2`, or `nothing`. */
 export function updatesText(updates: readonly unknown[]): string {
-  const texts = listed(updates, updateText);
-  return texts.length < 2 ? (texts[0] ?? 'nothing') : `${texts.slice(0, -1).join(', ')} and ${texts.at(-1)}`;
+  return listText(listed(updates, updateText)) || 'nothing';
 }
 
 /** `rumor v1 by 0`. */
@@ -75,7 +75,7 @@ export function versionText({ key, version, writer }: Version): string {
 export function nodesText(nodes: readonly (NodeId | string)[]): string {
   if (nodes.length === 1) return `node ${nodes[0]}`;
   if (nodes.length > MAX_NAMED_NODES) return `${nodes.length} nodes`;
-  return `nodes ${nodes.slice(0, -1).join(', ')} and ${nodes.at(-1)}`;
+  return `nodes ${listText(nodes)}`;
 }
 
 export function beliefText(member: NodeId, state: string): string {

@@ -10,6 +10,7 @@ import { releaseOf } from '../../platform/release.js';
 import { recordAnimation } from './readme-results.ts';
 import { stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
+import { listText } from '../../platform/text/list.ts';
 
 /** `no identity` means that git has no user name or email address to commit with. */
 export type CommitResult = 'done' | 'no git' | 'no identity';
@@ -154,5 +155,5 @@ function attribution(own: ReadonlySet<number>, steps: readonly Step[]): string {
   const claim = 'I wrote the protocol in `steps/` during the *Rumor Has It* workshop. ';
   const others = steps.filter(({ number }) => !own.has(number)).map(({ folder }) => `\`${folder}\``);
   if (others.length === 0) return claim;
-  return `${claim}The code in ${new Intl.ListFormat('en').format(others)} comes from the workshop. `;
+  return `${claim}The code in ${listText(others)} comes from the workshop. `;
 }

@@ -3,6 +3,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import { splitIn, type Split } from '../camps.ts';
 import {
+  forgottenBy,
   holdsSince,
   isCutOff,
   isDown,
@@ -72,7 +73,6 @@ export function factsOf(recording: Recording): RunFacts {
 function collectFacts(recording: Recording, last: Frame): RunFacts {
   const { frames, values, falseDeaths, features } = recording;
   const live = [...last.cells.keys()].filter((node) => !isDown(last, node));
-  const empty = live.filter((node) => heldBy(last, node) === -1);
   const held = values.map((value, index) => ({ value, count: last.holders[index] ?? 0 }));
   const doubted = recording.subjects.map((node, index) => ({ node, peers: last.opinions[index]?.dead ?? 0 }));
   const partitioned = frames
@@ -86,7 +86,7 @@ function collectFacts(recording: Recording, last: Frame): RunFacts {
     live: liveNodes(recording, last),
     reached: last.knowing,
     missed: last.susceptible,
-    lost: empty.filter((node) => frames.some((frame) => heldBy(frame, node) !== -1)).length,
+    lost: forgottenBy(recording, last),
     hot: last.spreading,
     reachedAllIn: knownByAll(recording),
     held: held.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count),

@@ -6,6 +6,7 @@ import type { Frame, Metric, Recording } from '../recording.ts';
 import { describeCrossing, explainFalseDeaths } from './endings.ts';
 import { factsOf } from './facts.ts';
 import { counted, outOf } from './moment.ts';
+import { listText } from '../../platform/text/list.ts';
 
 /** A run that is this many rounds slower than the theory is unlucky. About one in seven is. */
 const UNLUCKY_ROUNDS = 3;
@@ -111,8 +112,7 @@ export function comparedFigures(recording: Recording): ComparedFigures | undefin
 /** Undefined unless the run's code was also measured in clusters of other sizes. */
 export function describeGrowth({ gain }: Recording): string | undefined {
   if (gain?.growth === undefined) return undefined;
-  const list = (numbers: number[]): string =>
-    new Intl.ListFormat('en-GB').format(numbers.map((each) => each.toLocaleString('en-US')));
+  const list = (numbers: number[]): string => listText(numbers.map((each) => each.toLocaleString('en-US')));
   const sizes = list(gain.growth.map(({ nodes }) => nodes));
   return `The same code reaches ${sizes} nodes in ${list(gain.growth.map(({ rounds }) => rounds))} rounds.`;
 }

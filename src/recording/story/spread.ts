@@ -118,8 +118,8 @@ function redundantStreak(recording: Recording, node: number, rounds: readonly nu
 function mostlyCooled({ frames }: Recording): Moment | undefined {
   const frame = frames.find(({ removed, spreading }) => removed > spreading);
   if (frame === undefined || frame.spreading === 0 || frame.susceptible === 0) return undefined;
-  const missed = counted(frame.susceptible, 'node has', 'nodes have');
-  const sentence = `The rumor is still hot on ${counted(frame.spreading, 'node')}, and ${missed} not heard it.`;
+  const missed = counted(frame.susceptible, 'node does', 'nodes do');
+  const sentence = `The rumor is still hot on ${counted(frame.spreading, 'node')}, and ${missed} not have it.`;
   return moment({ round: frame.round, at: END_OF_ROUND }, sentence);
 }
 

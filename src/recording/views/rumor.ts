@@ -1,6 +1,6 @@
 import type { Scenario } from '../../sim/scenario.ts';
 import { pushCurve, roundsToAll } from '../../sim/theory.ts';
-import { knownByAll, latestHolders, liveNodes, valueIn } from '../reading.ts';
+import { forgottenBy, knownByAll, latestHolders, liveNodes, valueIn } from '../reading.ts';
 import { REMOVED, STATE_BITS, type Frame, type Recording } from '../recording.ts';
 import { describeSpread } from './messages.ts';
 import { valueTree } from './outcomes.ts';
@@ -55,8 +55,12 @@ function coverage(recording: Recording, last: Frame): string {
   const { nodes, fanout } = recording.scenario;
   const round = knownByAll(recording);
   const live = liveNodes(recording, last);
-  if (round === undefined)
-    return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''} (never heard the rumor)`;
+  if (round === undefined) {
+    const lost = forgottenBy(recording, last);
+    const how =
+      lost === 0 ? 'never heard the rumor' : `${last.susceptible - lost} never heard the rumor, ${lost} lost it`;
+    return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''} (${how})`;
+  }
   const theory = fanout === 1 ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
   return `all ${live < nodes ? `${live} live ` : ''}nodes reached in round ${round}${theory}`;
 }

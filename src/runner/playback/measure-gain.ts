@@ -12,6 +12,7 @@ import type { Gain, Metric } from '../../recording/recording.ts';
 import { figureOf, needsBaseline } from '../../recording/story/gain.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { recordRun, type RecordOptions } from './record-run.ts';
+import { median } from '../../platform/median.ts';
 
 /** A plain `selectPeers` reads the whole member list, so a larger cluster would take seconds. */
 const GROWTH_SIZES = [10, 100, 1000];
@@ -68,7 +69,7 @@ async function measureGrowth(request: RunRequest, onRound: RecordOptions['onRoun
       if (round === undefined) return undefined;
       rounds.push(round);
     }
-    growth.push({ nodes, rounds: rounds.sort((a, b) => a - b)[Math.floor(rounds.length / 2)]! });
+    growth.push({ nodes, rounds: median(rounds) });
   }
   return growth;
 }

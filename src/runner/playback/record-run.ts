@@ -9,7 +9,14 @@ import {
   kindOf,
   type Step,
 } from '../../course/content/steps.ts';
-import { asksForVariant, runTitle, simulatedNote, unwrittenNote } from '../../course/scenario/variant.ts';
+import {
+  asksForVariant,
+  ignoresBudget,
+  NO_BUDGET,
+  runTitle,
+  simulatedNote,
+  unwrittenNote,
+} from '../../course/scenario/variant.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
@@ -97,14 +104,20 @@ export async function loadRun(
   loadDemo?: () => CreateNode,
 ): Promise<LoadedRun> {
   const { code, isObvious } = request;
-  const { nodes, decay } = request.scenario;
+  const { nodes, decay, budget } = request.scenario;
   if (!kindOf(step).hasApplications) {
     const createNode = loadDemo?.() ?? (await loadGuarded(code, step, nodes));
     const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
+    // Published nodes only replay their run, so they cannot be asked.
+    const hasBudget = step.settings.includes('budget') && budget !== Infinity && loadDemo === undefined;
+    const notes = [
+      isWritten ? simulatedNote(step) : unwrittenNote(decay),
+      hasBudget && guarded({ nodes: 2 }, () => ignoresBudget(createNode)) ? NO_BUDGET : undefined,
+    ];
     return {
       createNode,
       title: runTitle(step, decay, isWritten),
-      note: isWritten ? simulatedNote(step) : unwrittenNote(decay),
+      note: notes.filter(Boolean).join(' ') || undefined,
     };
   }
   const { folder, step: storeStep, note } = storeCode(code);

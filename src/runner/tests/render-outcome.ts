@@ -10,6 +10,7 @@ import { wrap } from '../../terminal/wrap.ts';
 import type { Failure } from '../../host/failure/failure.ts';
 import { columnsOf, firstColumns } from '../../terminal/width.ts';
 import { UNBREAKABLE } from '../../host/node/notation.ts';
+import { listText } from '../../platform/text/list.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
@@ -96,7 +97,7 @@ function nextGapLines(outcome: StepOutcome, { width = Infinity }: Telling): Line
   const passed = required(outcome).filter((test) => test.passed).length;
   const waiting = required(outcome).length - passed;
   // Without stand-ins, the tests that could find a bug in the written gaps may not have run yet.
-  const verdict = next.isWithheld ? `No test fails for ${listed(written)} so far` : `${listed(written)} ${written.length === 1 ? 'passes' : 'pass'}`;
+  const verdict = next.isWithheld ? `No test fails for ${listText(written)} so far` : `${listText(written)} ${written.length === 1 ? 'passes' : 'pass'}`;
   const rest = next.isWithheld ? `Tests: ${passed} passing, ${waiting} waiting for the gaps you have not written.` : STANDS_IN;
   const told =
     written.length === 0
@@ -107,10 +108,6 @@ function nextGapLines(outcome: StepOutcome, { width = Infinity }: Telling): Line
     ...(width === Infinity ? next.about : next.about.replace(/\n(?!\n|- ) */g, ' ').replaceAll('\n ', '\n')).split('\n').flatMap((text) => wrap(`    ${text}`, width, text.startsWith('- ') ? 2 : 0)).map((text) => line(text)),
     ...(written.length === 0 ? [BLANK] : wrap(`  ${rest}`, width).map((text) => line(text, 'dim'))),
   ];
-}
-
-function listed(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
 /** Why the tests could not be run. */
@@ -190,7 +187,7 @@ function describeReferenceError(gap: string): string {
 }
 
 export function describeCycle([first, ...others]: readonly string[]): string {
-  const through = others.length === 0 ? '' : `, through ${listed(others.map((name) => `\`${name}\``))}`;
+  const through = others.length === 0 ? '' : `, through ${listText(others.map((name) => `\`${name}\``))}`;
   return `\`${first}\` keeps calling itself${through}. Which case should end that?`;
 }
 
@@ -263,7 +260,7 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
 
 function standInLines({ gaps, open }: NonNullable<StepOutcome['gaps']>, width: number): Line[] {
   const rest = open.map(({ name }) => name);
-  const others = open[0]?.isWithheld ? `Tests that need ${listed(rest)} are waiting` : `Using the reference solution for ${listed(rest)}`;
+  const others = open[0]?.isWithheld ? `Tests that need ${listText(rest)} are waiting` : `Using the reference solution for ${listText(rest)}`;
   return wrap(`  ${gaps.length - open.length} of ${gaps.length} gaps written. ${others}.`, width).map((text) => line(text));
 }
 

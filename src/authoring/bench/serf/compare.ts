@@ -7,7 +7,14 @@ import { bundleLibrary } from './load-library.ts';
 import { SerfCluster } from './serf-cluster.ts';
 import type { Subject } from './subject.ts';
 import { idleBytesWithKeys, KEYS } from './virtual.ts';
-import { measureSustained, median, spreadTime, SUSTAINED, SUSTAINED_ROWS, type SustainedFigures } from './writes.ts';
+import {
+  measureSustained,
+  medianTime,
+  spreadTime,
+  SUSTAINED,
+  SUSTAINED_ROWS,
+  type SustainedFigures,
+} from './writes.ts';
 
 export const SERF_SIZES = { usual: [8, 32], min: 4, max: 64 } as const;
 
@@ -111,7 +118,7 @@ async function measureWrites(subject: Subject): Promise<number | null> {
     await Promise.all([subject.write(write.writer, `shade-${count}`), wait(PHASES.write)]);
     times.push(spreadTime(write, subject.arrivals, subject.size));
   }
-  return median(times);
+  return medianTime(times);
 }
 
 async function sustainWrites(subject: Subject): Promise<SustainedFigures> {
@@ -156,7 +163,7 @@ async function measureCrashes(subject: Subject): Promise<number | null> {
     subject.crash(victim);
     times.push((await secondsUntil(() => survivors.every((view) => !view.has(victim)), PHASES.crash)) ?? Infinity);
   }
-  return median(times);
+  return medianTime(times);
 }
 
 function isComplete({ views, size }: Subject): boolean {

@@ -2,7 +2,7 @@
 import type { Gossip } from '../../../../take-home/index.ts';
 import { bundleLibrary } from './load-library.ts';
 import { SEEDS, VirtualNetwork } from './virtual-network.ts';
-import { measureSustained, median, SUSTAINED_ROWS, type Arrival, type SustainedFigures } from './writes.ts';
+import { measureSustained, medianTime, SUSTAINED_ROWS, type Arrival, type SustainedFigures } from './writes.ts';
 
 export const VIRTUAL_SIZES = { usual: [32, 320], min: 4, max: 500 } as const;
 
@@ -51,7 +51,7 @@ async function measure(net: VirtualNetwork, size: number): Promise<VirtualFigure
     members: size,
     joinMilliseconds,
     idleBytesPerSecond: idleBytes / phaseRounds / size,
-    writeMilliseconds: median(times),
+    writeMilliseconds: medianTime(times),
     bytesPerWrite: (net.bytes - beforeWrites - idleBytes) / WRITES / size,
     ...(await sustainWrites(net, all)),
   };

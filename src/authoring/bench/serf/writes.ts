@@ -1,5 +1,6 @@
 /** The write load that the real and virtual benchmarks share, and how its latency is computed. */
 import { SeededRandom } from '../../../host/node/random.ts';
+import { median } from '../../../platform/median.ts';
 
 /** The warm-up uses up the library's burst allowance, and the drain lets the last writes finish. In seconds. */
 export const SUSTAINED = { writesPerSecond: 8, warmUp: 4, measured: 10, drain: 2 } as const;
@@ -60,7 +61,7 @@ export async function measureSustained(target: WriteTarget): Promise<SustainedFi
   const bytes = target.bytesSent() - before;
   await target.sleep(SUSTAINED.drain * 1_000);
   return {
-    sustainedWriteMilliseconds: median(writes.map((write) => spreadTime(write, target.arrivals, target.size))),
+    sustainedWriteMilliseconds: medianTime(writes.map((write) => spreadTime(write, target.arrivals, target.size))),
     sustainedBytesPerSecond: bytes / SUSTAINED.measured / target.size,
   };
 }
@@ -77,7 +78,7 @@ export function spreadTime(write: Write, arrivals: readonly Arrival[], size: num
   return times.size === size ? Math.max(...times.values()) - Math.min(...times.values()) : Infinity;
 }
 
-export function median(times: readonly number[]): number | null {
-  const middle = times.toSorted((a, b) => a - b)[Math.floor(times.length / 2)]!;
+export function medianTime(times: readonly number[]): number | null {
+  const middle = times.length === 0 ? NaN : median(times);
   return Number.isFinite(middle) ? middle : null;
 }

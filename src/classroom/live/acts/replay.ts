@@ -1,6 +1,7 @@
 /** What the replays have in common: the tree of who told whom, and the wording of names and counts. */
 import type { NodeId } from '../../../gossip/types.ts';
 import type { NameOf } from './act.ts';
+import { listText } from '../../../platform/text/list.ts';
 
 const MAX_LISTED_NAMES = 4;
 
@@ -23,11 +24,11 @@ export function generationsOf(
   return generations;
 }
 
-/** `Ann and Ben`, or `Ann, Ben, Cy, and 5 others`. */
+/** `Ann and Ben`, or `Ann, Ben, Cy and 5 others`. */
 export function listNames(ids: readonly NodeId[], nameOf: NameOf): string {
   const listed = ids.length > MAX_LISTED_NAMES ? ids.slice(0, MAX_LISTED_NAMES - 1) : ids;
   const rest = listed === ids ? [] : [`${ids.length - listed.length} others`];
-  return new Intl.ListFormat('en').format([...listed.map(nameOf), ...rest]);
+  return listText([...listed.map(nameOf), ...rest]);
 }
 
 export function missingReports(ids: readonly NodeId[], nameOf: NameOf): string {

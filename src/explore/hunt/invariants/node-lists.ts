@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../gossip/types.ts';
 import { beliefIn } from './last-writer-wins.ts';
 import type { NodeConfig, Snapshot } from '../node-snapshot.ts';
+import { listText } from '../../../platform/text/list.ts';
 
 /** `no node`, `node 1`, `nodes 1 and 2`. */
 export function formatNodes(ids: readonly NodeId[]): string {
@@ -9,8 +10,7 @@ export function formatNodes(ids: readonly NodeId[]): string {
 }
 
 export function formatList(words: readonly string[]): string {
-  if (words.length < 2) return words[0] ?? 'nothing';
-  return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`;
+  return listText(words) || 'nothing';
 }
 
 /** The peers that the node does not consider dead. */

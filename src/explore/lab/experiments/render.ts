@@ -1,5 +1,5 @@
 import type { Estimate } from '../estimate.ts';
-import { percent, short } from '../render.ts';
+import { signedPercent, short } from '../render.ts';
 import type { Column, Sheet } from '../result-sheets.ts';
 
 /** A block as sentences, one a row and column, for who does not see columns. */
@@ -12,7 +12,7 @@ export function plainSheet({ block, columns }: Sheet): string[] {
       const { label } = column;
       if ('why' in column) return `${where}, ${label}: not written.`;
       const estimate = column.estimates[i]!;
-      const theory = expected === undefined ? [] : [`${block.theory!.label} ${short(expected)}`, `deviation ${percent(estimate.measured / expected - 1)}`];
+      const theory = expected === undefined ? [] : [`${block.theory!.label} ${short(expected)}`, `deviation ${signedPercent(estimate.measured / expected - 1)}`];
       return `${where}, ${label}: ${[`measured ${withError(estimate)}`, ...theory, ...beside].join(', ')}.`;
     });
   });
@@ -49,7 +49,7 @@ function valueCells({ block, columns }: Sheet, row: number): Cell[] {
   const [column] = columns;
   if (column === undefined || 'why' in column) return [short(expected), '-', '-', 'not written'].map(wide);
   const { measured, standardError } = column.estimates[row]!;
-  return [short(expected), short(measured), standardError === null ? '-' : short(standardError, 2), percent(measured / expected - 1)].map(wide);
+  return [short(expected), short(measured), standardError === null ? '-' : short(standardError, 2), signedPercent(measured / expected - 1)].map(wide);
 }
 
 const wide = (text: string): Cell => ({ text, wide: WIDTH });

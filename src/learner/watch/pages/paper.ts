@@ -10,6 +10,7 @@ import { BUSY } from '../../../terminal/progress.ts';
 import { textBlock } from '../screen/layout.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 import { isPassing, stepOf } from '../session/state.ts';
+import { percent } from '../../../platform/text/brief.ts';
 
 const TRIALS = 50;
 const WIDTHS = [3, 12, 10, 14, 10];
@@ -49,7 +50,6 @@ function measure(session: Session): void {
 
 function figureLines({ rows }: LabTable, compact: boolean): Line[] {
   const cell = (text: string, column: number): string => text.padStart(WIDTHS[column]!);
-  const percent = (value = 0): string => `${short(value * 100, 2)} %`;
   const blank = compact ? [] : [[]];
   return [
     line('  Your results compared with Demers et al. (1987)', 'bold'),
@@ -58,8 +58,8 @@ function figureLines({ rows }: LabTable, compact: boolean): Line[] {
     line(['k', 'paper', 'yours', 'paper', 'yours'].map(cell).join(''), 'dim'),
     ...rows.map(({ k, figures: { s, m } }) =>
       join(
-        line(cell(String(k), 0) + cell(percent(s?.paper), 1)),
-        line(cell(percent(s?.measured), 2), 'good'),
+        line(cell(String(k), 0) + cell(percent(s?.paper ?? 0, 2), 1)),
+        line(cell(percent(s?.measured ?? 0, 2), 2), 'good'),
         line(cell(String(m?.paper ?? ''), 3)),
         line(cell(short(m?.measured ?? 0, 2), 4), 'good'),
       ),

@@ -68,6 +68,9 @@ test('an upgrade names the steps whose tests changed, and ignores comments', () 
     'Only shared test code changed for step 03.',
     expect.stringContaining('can lower the score'),
   ]);
+  expect(describeChangedTests(old, copy('a();', 'b();', 'c(1);'))).toEqual([
+    'Only shared test code changed for step 03.',
+  ]);
 });
 
 test('an upgrade says once that unfinished steps score higher', () => {

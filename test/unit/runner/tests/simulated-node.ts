@@ -16,5 +16,5 @@ export async function expectLineInSimulatedNode(runner: TestRunner): Promise<voi
   const failed = outcome.tests.find(({ passed }) => !passed)!;
   expect(failed.message).toMatch(/^node \d+, round \d+: handle\(.*\) threw TypeError: /);
   const line = source.split('\n').findIndex((text) => text.includes('undefined as any')) + 1;
-  expect(failed.place).toEqual({ file: `solutions/${PUSH}`, line });
+  expect(failed.place).toMatchObject({ file: `solutions/${PUSH}`, line });
 }
