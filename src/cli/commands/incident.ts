@@ -9,6 +9,7 @@ import {
   type RemedyResult,
 } from '../../course/incidents/investigation.ts';
 import { evidencePage, HEADINGS, hintPage, VIEWS, type IncidentPage } from '../../course/incidents/pages.ts';
+import { loadProgress } from '../../course/incidents/progress.ts';
 import {
   checkSizing,
   isEstimate,
@@ -82,17 +83,20 @@ export const incident: Command = {
     const chosen = incidents.find(({ number }) => number === Number(args.positionals.join(' ')));
     if (chosen === undefined) throw new UsageError(`expected an incident number from 1 to ${incidents.length}`);
     try {
+      const given = args.wholeNumber('variant', 1, MAX_VARIANT);
+      const variant = given ?? loadProgress(incidentStoreIn(ROOT), chosen.number)?.variant ?? 1;
       if (isViewer) {
-        const variant =
-          args.wholeNumber('variant', 1, MAX_VARIANT) ?? incidentStoreIn(ROOT).load(chosen.number)?.variant;
         const code = codeOf(args);
         return await openViewer(
           incidents,
           code,
-          await investigate(chosen, variant ?? 1, code !== 'solutions', observerOf(code)),
+          await investigate(chosen, variant, code !== 'solutions', observerOf(code)),
         );
       }
       display.print(await new Inquiry(chosen, args).respond());
+      if (given === undefined && swapFor(chosen, variant) !== undefined) {
+        process.stderr.write(`This is variant 1. For the one that you opened last, add --variant ${variant}.\n`);
+      }
       return 0;
     } catch (error) {
       if (!(error instanceof IncidentFault)) throw error;

@@ -7,7 +7,14 @@ import type { Figure } from '../claims/measures.ts';
 import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';
 import { compareDashboards } from './dashboard.ts';
 import { HEADINGS, hintPage, type IncidentPage } from './pages.ts';
-import type { IncidentProgress, Stage } from './progress.ts';
+import {
+  loadProgress,
+  mergeProgress,
+  saveProgress,
+  type IncidentProgress,
+  type IncidentStorage,
+  type Stage,
+} from './progress.ts';
 import { fillIn, type Evidence, type Table } from './tables.ts';
 import { remedyStart } from './timing.ts';
 import { swapFor, withSwap, type Swap } from './variants.ts';
@@ -109,7 +116,7 @@ export class Investigation {
   /** The compared figures of each remedy that was tried, by its letter. */
   #tried: IncidentProgress['tried'] = {};
   #hints = 0;
-  #save: ((progress: IncidentProgress) => void) | undefined;
+  #storage: IncidentStorage | undefined;
 
   constructor(attempt: Attempt, observe: Observe) {
     this.attempt = attempt;
@@ -118,27 +125,28 @@ export class Investigation {
     this.#observe = observe;
   }
 
-  /** Continues from `saved`, if that is about the same variant, and reports each further step to `save`. */
-  resume(saved: IncidentProgress | undefined, save: (progress: IncidentProgress) => void): this {
-    this.#save = save;
-    if (saved?.variant === this.attempt.variant) {
-      if (this.stage === 'diagnosis') this.stage = saved.stage;
-      if (this.stage === 'follow-up' && this.attempt.incident.followUp === undefined) this.stage = 'remedies';
-      this.#hints = saved.hints;
-      // Other code gives other figures, which must not be compared with these.
-      if (saved.baseline === this.#baseline) this.#tried = saved.tried;
-    }
-    this.#noteProgress();
+  /** Continues from what is stored about this variant, and stores each further step. */
+  resume(storage: IncidentStorage, startsOver = false): this {
+    this.#storage = storage;
+    if (startsOver) saveProgress(storage, this.attempt.incident.number, this.#progress);
+    const { stage, hints, tried } = this.#noteProgress();
+    this.stage = stage === 'follow-up' && this.attempt.incident.followUp === undefined ? 'remedies' : stage;
+    this.#hints = hints;
+    this.#tried = tried;
     return this;
   }
 
-  get #baseline(): string {
-    return this.attempt.symptom.figures.join();
+  get #progress(): IncidentProgress {
+    const { variant, symptom } = this.attempt;
+    return { variant, stage: this.stage, hints: this.#hints, baseline: symptom.figures.join(), tried: this.#tried };
   }
 
-  #noteProgress(): void {
-    const { stage, attempt } = this;
-    this.#save?.({ variant: attempt.variant, stage, hints: this.#hints, baseline: this.#baseline, tried: this.#tried });
+  #noteProgress(): IncidentProgress {
+    if (this.#storage === undefined) return this.#progress;
+    const { incident, variant } = this.attempt;
+    const progress = mergeProgress(this.#progress, loadProgress(this.#storage, incident.number, variant));
+    saveProgress(this.#storage, incident.number, progress);
+    return progress;
   }
 
   /** Each call reveals one more. */

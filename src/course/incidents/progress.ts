@@ -14,6 +14,32 @@ export interface IncidentProgress {
   readonly tried: Readonly<Record<string, readonly string[]>>;
 }
 
+/** Has an entry for each variant that was opened, such as `2/3`, and a copy of the latest one, such as `2`. */
+export interface IncidentStorage {
+  load(key: string): unknown;
+  save(key: string, progress: IncidentProgress): void;
+}
+
+/** Without a variant, this is the progress of the one that was open last. */
+export function loadProgress(storage: IncidentStorage, number: number, variant?: number): IncidentProgress | undefined {
+  return parseProgress(storage.load(variant === undefined ? String(number) : `${number}/${variant}`));
+}
+
+export function saveProgress(storage: IncidentStorage, number: number, progress: IncidentProgress): void {
+  storage.save(`${number}/${progress.variant}`, progress);
+  storage.save(String(number), progress);
+}
+
+/** Keeps what another window has achieved meanwhile. Figures from other code must not be compared with these. */
+export function mergeProgress(now: IncidentProgress, stored = now): IncidentProgress {
+  return {
+    ...now,
+    stage: STAGES.findLast((stage) => [now.stage, stored.stage].includes(stage))!,
+    hints: Math.max(now.hints, stored.hints),
+    tried: stored.baseline === now.baseline ? { ...stored.tried, ...now.tried } : now.tried,
+  };
+}
+
 /** Undefined if it makes no sense. */
 export function parseProgress(stored: unknown): IncidentProgress | undefined {
   const { variant, stage, hints, baseline, tried } = Object(stored) as Record<string, unknown>;

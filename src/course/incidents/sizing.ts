@@ -81,8 +81,8 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       range: [0.4 * ceiling, 1.1 * ceiling],
       working:
         `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. ` +
-        "It assumes that no queue ever fills. Below it, a burst can already start the incident's feedback loop, so " +
-        'the table overloads sooner. To raise the bound, shrink the values, or ' +
+        "It assumes that no queue ever fills. Below it, one full queue can start the incident's feedback " +
+        'loop, so the table overloads sooner. To raise the bound, shrink the values, or ' +
         'shard the keys so that each write reaches only a few nodes.',
       measure: () => ladder(MORE_NODES),
     },
@@ -98,8 +98,7 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
       working:
         'Twice the nodes make twice the writes, and every node passes on every write. So the traffic of each node ' +
         `about doubles, to ${idle} + 2 x ${rounded(busy - idle)} = ${rounded(doubled)} kB/s, and that of the ` +
-        'cluster quadruples. In memberlist, it grows a little faster, because a larger cluster repeats each ' +
-        'update more often.',
+        'cluster quadruples. memberlist also repeats each update more often at every power of ten.',
       async measure() {
         const [after] = await figuresOf(MORE_NODES, 2);
         const rows = [

@@ -64,7 +64,7 @@ test.each([
   ['6 --question 4 --answer 15kB', '--answer 15kB: expected a number of seconds, such as 2.5'],
   ['2 --question 1', '--question applies only to incident 6'],
   ['1 --play --hint 1', 'use --hint without --play, --remedy and --explain'],
-  ['1 --play --explain', 'use only one of --play, --remedy and --explain'],
+  ['1 --play --explain', 'use --explain without --play and --remedy'],
 ])('incident %s is refused', async (args, message) => {
   expect(await rumorHere(['incident', ...args.split(' ')])).toEqual({ code: 2, stdout: '', stderr: `${message}\n` });
 });

@@ -10,7 +10,7 @@ import {
   type Verdict,
 } from '../../../src/course/incidents/investigation.ts';
 import { HEADINGS, type IncidentPage } from '../../../src/course/incidents/pages.ts';
-import { parseProgress } from '../../../src/course/incidents/progress.ts';
+import { loadProgress, type IncidentStorage } from '../../../src/course/incidents/progress.ts';
 import { MAX_VARIANT } from '../../../src/course/incidents/variants.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
@@ -24,20 +24,22 @@ import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.
 
 const recorder = createRecorder();
 const observe: Observe = (query, isReference) => recorder.call('observe', currentFiles(), query, isReference);
+const storage: IncidentStorage = {
+  load: (key) => load<object>(`incident:${key}`, {}),
+  save: (key, progress) => save(`incident:${key}`, progress),
+};
 
 export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement {
   const root = el('div', { class: 'prose investigation' });
-  const key = `incident:${incident.number}`;
-  /** Choosing a variant starts over. */
-  function open(variant?: number): void {
-    const saved = variant === undefined ? parseProgress(load<object>(key, {})) : undefined;
+  /** Without a variant, it continues the one that was open last. */
+  function open(variant = loadProgress(storage, incident.number)?.variant ?? 1, startsOver = false): void {
     recorder.cancel();
     showEvidence(true);
     byId('evidence').replaceChildren(el('p', { class: 'dim' }, 'Simulating…'));
     const hasOwnCode = [lesson, ...dependenciesOf(lesson)].every(hasPassed);
     void whileSimulating(root, recorder.signal, async () => {
-      const investigation = await investigate(incident, variant ?? saved?.variant ?? 1, hasOwnCode, observe);
-      investigation.resume(saved, (progress) => save(key, progress));
+      const investigation = await investigate(incident, variant, hasOwnCode, observe);
+      investigation.resume(storage, startsOver);
       byId('evidence').replaceChildren(...renderEvidence(investigation.evidence));
       return renderCase(investigation, lesson, open);
     });
@@ -46,7 +48,11 @@ export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement 
   return root;
 }
 
-function renderCase(investigation: Investigation, lesson: Lesson, open: (variant: number) => void): HTMLElement[] {
+function renderCase(
+  investigation: Investigation,
+  lesson: Lesson,
+  open: (variant: number, startsOver?: boolean) => void,
+): HTMLElement[] {
   const { incident, variant, notes, isReference } = investigation.attempt;
   const hints = incident.hints.map((hint, index) =>
     el('details', {}, el('summary', {}, `Hint ${index + 1}`), renderProse([hint])),
@@ -73,7 +79,7 @@ function renderCase(investigation: Investigation, lesson: Lesson, open: (variant
       { class: 'row wrap dim' },
       author,
       hasVariants ? el('label', { class: 'row' }, 'Variant', number) : '',
-      button('Start over', () => open(variant), 'link'),
+      button('Start over', () => open(variant, true), 'link'),
     ),
   ];
 }

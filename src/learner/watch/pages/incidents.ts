@@ -2,6 +2,7 @@
 import { readIncidents, type Incident } from '../../../course/content/incidents.ts';
 import { investigate, type Investigation } from '../../../course/incidents/investigation.ts';
 import { evidencePage, HEADINGS, type IncidentPage, type View } from '../../../course/incidents/pages.ts';
+import { loadProgress } from '../../../course/incidents/progress.ts';
 import { activeCounters, BY_NODE, type Order } from '../../../course/incidents/tables.ts';
 import { MAX_VARIANT } from '../../../course/incidents/variants.ts';
 import type { NodeId } from '../../../gossip/types.ts';
@@ -13,7 +14,7 @@ import { isPassing, stepOf } from '../session/state.ts';
 import { showDebrief } from './debrief.ts';
 import { backTo, showIncidentPage, simulate } from './incident-page.ts';
 
-const RESUMED = 'You have diagnosed this incident. Press x to start over.';
+const RESUMED = 'You continue where you stopped. Press x to start over.';
 
 export const incidentsShortcut: Shortcut = {
   keys: ['g'],
@@ -30,6 +31,8 @@ export const incidentsShortcut: Shortcut = {
     }),
 };
 
+type OpenVariant = (variant: number, startsOver?: boolean) => void;
+
 export class IncidentList {
   readonly #session: Session;
   readonly #all: readonly Incident[];
@@ -45,7 +48,7 @@ export class IncidentList {
     const { incidents } = this.#session.host;
     const keys = this.#all.map(({ number }) => String(number));
     const choices = this.#all.map(({ number, title, diagnosis }) =>
-      diagnosis !== undefined && incidents.load(number)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
+      diagnosis !== undefined && loadProgress(incidents, number)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
     );
     showIncidentPage(this.#session, { title: HEADINGS.list, choices }, [
       pageKey(keys, 'open an incident', (_, key) => this.#open(this.#all[keys.indexOf(key)]!)),
@@ -54,13 +57,13 @@ export class IncidentList {
   }
 
   /** Without a variant, it continues the one that was open last. */
-  #open(incident: Incident, variant?: number): void {
+  #open(incident: Incident, variant?: number, startsOver = false): void {
     const { state, host } = this.#session;
-    const wanted = variant ?? host.incidents.load(incident.number)?.variant ?? 1;
+    const wanted = variant ?? loadProgress(host.incidents, incident.number)?.variant ?? 1;
     simulate(
       this.#session,
       () => investigate(incident, wanted, state.code !== 'solutions', host.observe),
-      (investigation) => this.resume(investigation, variant !== undefined),
+      (investigation) => this.resume(investigation, startsOver),
     );
   }
 
@@ -68,11 +71,12 @@ export class IncidentList {
     const { incidents } = this.#session.host;
     const { incident, notes } = investigation.attempt;
     const { number } = incident;
-    investigation.resume(startsOver ? undefined : incidents.load(number), (now) => incidents.save(number, now));
-    const again = (variant: number): void =>
+    investigation.resume(incidents, startsOver);
+    const again: OpenVariant = (variant, isAfresh) =>
       this.#open(
         this.#all.find((each) => each.number === number)!,
         variant,
+        isAfresh,
       );
     new Desk(this.#session, investigation, () => this.show(), again).showBriefing();
     const isResumed = incident.diagnosis !== undefined && investigation.stage !== 'diagnosis';
@@ -85,10 +89,10 @@ class Desk {
   readonly #session: Session;
   readonly #investigation: Investigation;
   readonly #close: () => void;
-  readonly #openVariant: (variant: number) => void;
+  readonly #openVariant: OpenVariant;
   #order: Order = BY_NODE;
 
-  constructor(session: Session, investigation: Investigation, close: () => void, open: (variant: number) => void) {
+  constructor(session: Session, investigation: Investigation, close: () => void, open: OpenVariant) {
     this.#session = session;
     this.#investigation = investigation;
     this.#close = close;
@@ -103,7 +107,7 @@ class Desk {
       ...pageKey(['return', 'b'], 'dashboard', () => this.#showEvidence('dashboard')),
       isHighlighted: true,
     };
-    const startOver = pageKey(['x'], undefined, () => this.#openVariant(attempt.variant));
+    const startOver = pageKey(['x'], undefined, () => this.#openVariant(attempt.variant, true));
     this.#show(
       briefing,
       [dashboard, ...variant, startOver, backTo(this.#close)],

@@ -9,7 +9,7 @@ import type { GrowthListener, RecordedRun } from '../../../runner/playback/recor
 import type { StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Io } from '../../../terminal/io.ts';
 import type { Line } from '../../../terminal/line.ts';
-import type { IncidentStore } from '../../incidents/progress-file.ts';
+import type { IncidentStorage } from '../../../course/incidents/progress.ts';
 import type { Basis } from '../../progress/replace-files.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Block } from '../screen/layout.ts';
@@ -159,7 +159,7 @@ export interface Host {
   ): Promise<readonly Measurement[]>;
   /** Simulates a run of an incident. */
   readonly observe: Observe;
-  readonly incidents: IncidentStore;
+  readonly incidents: IncidentStorage;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */

@@ -79,7 +79,7 @@ test('a push has the color of a card that holds its value', () => {
 test.each(ALL_STEPS.slice(7, 9))('step $number opens with its problem, which fits at 81x10', (step) => {
   const problem = readProblem(ROOT, step)!;
   const watch = openSession({ step: step.number, files: [], lesson: { problem } }).resize(81, 10);
-  expect(watch.words()).toContain(`The problem ${problem} Read the lesson`);
+  expect(watch.words()).toContain(`The problem ${problem} ${step.number === 8 ? 'Read the lesson' : 'Edit'}`);
   expect(watch.after('space').screen()).not.toContain('The problem');
 });
 

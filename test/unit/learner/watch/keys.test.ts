@@ -48,16 +48,12 @@ test('the Compare page lists what b does there', () => {
   expect(watch.screen()).not.toContain('break it');
 });
 
-test('the first pass tells the story, later saves fast-forward, and Space asks for it again', () => {
+test('a run before a decision fast-forwards, and Space asks for its story', () => {
   const watch = open(5).resize(81, 10);
   const afterPlaying = (milliseconds: number) => {
     watch.session.play('standard', milliseconds);
     return watch.screen();
   };
-  expect(afterPlaying(100)).toContain('and gets an ack');
-  watch.save().after(tested(GREEN), recorded);
-  expect(afterPlaying(5500)).toContain('Node 17 crashes');
-  watch.save().after(tested(GREEN), recorded);
   expect(afterPlaying(100)).toContain('Fast-forwarding');
   expect(afterPlaying(5000)).toMatch(/know that node 17 is dead/);
   expect(watch.resize(100, 10).screen()).toContain('space replay');

@@ -74,8 +74,9 @@ function unreadableWords(watch: Watch, columns: number, rows: number, notice?: s
   const content = blocks.flatMap((block) => ('lines' in block ? block.lines.map(textOf) : []));
   let screen = watch.screen();
   let seen = screen;
-  // Below a failure that is shown whole, the other lines are not announced.
-  for (let mustPage = isFailing; mustPage || /\d+ more lines? .*q (back|quit)/.test(screen); mustPage = false) {
+  // Extra lines, such as those below a failure that is shown whole, are not announced.
+  const hasExtras = isFailing || blocks.some((block) => block.isExtra === true);
+  for (let mustPage = hasExtras; mustPage || /\d+ more lines? .*q (back|quit)/.test(screen); mustPage = false) {
     screen = watch.after('pagedown').screen();
     seen += `\n${screen}`;
   }
@@ -149,7 +150,11 @@ describe.each(ALL_STEPS)('step $number', (step) => {
     const watch = openSession({ ...setup, files: [] }).resize(columns, rows);
     // Step 10 opens with its replicas.
     if (step.number === 10) watch.after('return');
-    if (columns > 80) expect(watch.screen()).toMatch(/README\.md[^]*\.ts:11|\.ts:11[^]*README\.md/);
+    if (columns > 80) {
+      expect(watch.screen()).toContain('.ts:11');
+      // The whole node starts from its screen.
+      expect(watch.screen().includes('README.md')).toBe(step.number !== 9);
+    }
     for (const question of [lesson.questions.guess, lesson.questions.last ?? []].flat()) {
       watch.after(question === lesson.questions.guess ? 'p' : 'f');
       // In the smallest windows, long options are on the second screen. They are never split.
