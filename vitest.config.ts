@@ -37,8 +37,14 @@ const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 
-/** Attacks on the grader, each in processes of its own: some minutes, and so a project of their own. */
-const INSTRUCTOR = ['test/unit/{grade,classroom/deck,classroom/kit}/**/[^.]*.test.ts', 'test/unit/classroom/[^.]*.test.ts'];
+/** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
+const INSTRUCTOR = [
+  'test/unit/{grade,classroom}/[^.]*.test.ts',
+  'test/unit/grade/{archives,hand-in,report,sandbox,submissions}/[^.]*.test.ts',
+  'test/unit/grade/gradebook/lms.test.ts',
+  'test/unit/grade/scoring/{authorship,course-helpers,gap-credit,inconclusive,rubrics}.test.ts',
+  'test/unit/classroom/{deck,kit}/**/[^.]*.test.ts',
+];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
 const PROGRAMS = [
@@ -55,15 +61,16 @@ const PROGRAMS = [
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
   'canvas/{run,tour}',
-  'classroom/live/{board,participant,projector,reconnecting-relay,timetable}',
+  'classroom/live/reconnecting-relay',
   'course/traffic-chart',
   'explore/hunt/{hunt,record-events}',
+  'learner/language/rules',
   'learner/take-home/{application-recipes,protocol,store-contract}',
   'learner/watch/{close-up,draw,experiment,keys,layout,ordering}',
-  'recording/{cards/cards,clients,ending,events/event-recorder,events/faithful,scene,story/{harm,story},summaries}',
+  'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/harm,summaries}',
   'sim/theory',
   'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
-  'view/{counts,events/page,film,frame,layout,network,playback,printed-picture}',
+  'view/{counts,events/page,film,frame,layout,network,printed-picture}',
   'wire/serf/bridge',
 ].map((files) => `test/unit/${files}.test.ts`);
 

@@ -117,6 +117,9 @@ test('the guide goes from the walkthrough to the example, the harmed run, a pass
   expect(await hiddenPixels('#guide .spread')).toBe(0);
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+  // This visit began with the step caught up, so a pass would not be its first.
+  await page.reload();
+  await expectText(page, '#guide .spread', 'The rumor is missing');
   await replaceCode(page, PUSH);
   await expectText(page, '#guide .run:not(.spread) .author', 'Your code');
   expect(await hiddenPixels('#guide')).toBe(0);

@@ -170,7 +170,10 @@ test.each(ALL_STEPS)('the longest known failure of step $number is readable whol
     ),
   );
   await page.goto(`${url}#${step.number}`);
-  if (/^level [45]/.test(longest!.reads!.lines[0]!)) await page.click('#tests button:text("level 4")');
+  if (/^level [45]/.test(longest!.reads!.lines[0]!)) {
+    await page.click('#tests button:text("Skip to the takeaway")');
+    await page.click('#tests button:has-text("level 4")');
+  }
   await expectText(page, '.failure', longest!.reads!.lines[0]!);
   for (const panel of ['guide', 'lesson', 'simulation']) {
     await page.click(`[data-panel=${panel}]`);

@@ -115,7 +115,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.setInputFiles('#file', zip);
   await expectText(page, '#tests', 'Step 6 was caught up');
   await page.click('text="Close"');
-  await page.click('#guide :text-is("Explore")');
+  await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .round', 'of 40');
 });
 

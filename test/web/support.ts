@@ -13,7 +13,7 @@ import { withTimeLimits } from '../slides/time-limits.ts';
 /** The page's text, with its compressed parts unpacked. */
 export function contentsOf(page: string): string {
   const html = readFileSync(new URL(page), 'utf8');
-  return html.replace(/H4sI[\w+/]{100,}=*/g, (packed) => gunzipSync(Buffer.from(packed, 'base64')).toString());
+  return html.replace(/H4sI[\w+/]{100}[\w+/]*=*/g, (packed) => gunzipSync(Buffer.from(packed, 'base64')).toString());
 }
 
 export function launch(): Promise<Browser> {

@@ -381,10 +381,12 @@ function renderStandardRun(args: string, opensAtResult: boolean): HTMLElement {
   const { flow } = currentVisit();
   const isQuick = leadsToDecision(flow);
   function leave(): void {
-    if (!figure.element.isConnected || !currentVisit().flow.isFirstRun) return;
+    if (!figure.element.isConnected) return;
     // A learner who has begun to play with the run keeps it.
     const isInUse = isQuick && (figure.isChanged || !figure.stage.isAtEnd);
-    advanceFlow((now) => (isInUse ? withPage(now, 'takeaway') : afterRun(now)));
+    // A takeaway that was skipped to before the run was recorded still needs its figures.
+    if (!currentVisit().flow.isFirstRun) advanceFlow((now) => now);
+    else advanceFlow((now) => (isInUse ? withPage(now, 'takeaway') : afterRun(now)));
   }
   // A takeaway appears beside the run, but a decision replaces it.
   const onEnd = (): void => void (isQuick ? setTimeout(leave, restAfterRun(flow)) : leave());

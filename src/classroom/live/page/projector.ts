@@ -1,18 +1,10 @@
 /** The projector view, for teaching without the slides. */
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
-import type { ActName } from '../acts/acts.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
+import { ACT_KEYS, effectOf, type Focus } from '../projector-keys.ts';
 import type { PollView, View } from '../projector-view.ts';
 import { ClassPicture } from './class-picture.ts';
 import { followEvents } from './events.ts';
-
-const PRESSES: Readonly<Record<string, number>> = { PageDown: 1, ' ': 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
-const ACTS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
-  rumor: ['r', 'Rumor'],
-  lid: ['l', 'Close a laptop'],
-  cut: ['c', 'Partition'],
-  loss: ['x', 'Packet loss'],
-};
 
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const picture = new ClassPicture(byId('ring'), (id) => sendCommand({ do: 'choose', id }));
@@ -21,7 +13,7 @@ let view: View | undefined;
 
 const sendCommand = (command: object): void =>
   void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(command) }).catch(() => {});
-const acts = Object.entries(ACTS).map(([act, [key, label]]) => {
+const acts = Object.entries(ACT_KEYS).map(([act, [key, label]]) => {
   const control = button(`${label} (${key})`, () => sendCommand({ do: 'act', act }));
   return [act, control] as const;
 });
@@ -88,28 +80,13 @@ function describeReplay(replay: View['replay']): string {
 }
 
 addEventListener('keydown', (event) => {
-  const { key, target, ctrlKey, metaKey, altKey, repeat } = event;
-  if (ctrlKey || metaKey || altKey || view === undefined) return;
-  if (target === words && !key.startsWith('Page')) {
-    const isAtEnd = key === 'ArrowRight' && words.selectionStart === words.value.length && !repeat;
-    if (key === 'Enter' || key === 'Escape' || isAtEnd) words.blur();
-    if (isAtEnd) sendCommand({ do: 'press', step: 1 });
-    return;
-  }
-  if (key === ' ' && target instanceof HTMLButtonElement) return;
-  const act = Object.entries(ACTS).find(([, [letter]]) => letter === key.toLowerCase())?.[0];
-  const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
-  const isBackToReplay = key === 'ArrowLeft' && view.lastAct !== undefined;
-  const isPress = key in PRESSES && (view.act !== undefined || step === undefined || isBackToReplay);
-  if (isPress && repeat) return;
-  if (act !== undefined) sendCommand({ do: 'act', act });
-  else if (key === 'Escape') sendCommand({ do: 'act' });
-  else if (key.toLowerCase() === 'h') sendCommand({ do: 'hide' });
-  else if (key.toLowerCase() === 'w') words.focus();
-  else if (isPress) sendCommand({ do: 'press', step: PRESSES[key] });
-  else if (step !== undefined) sendCommand({ do: 'step', step });
-  else return;
-  event.preventDefault();
+  if (view === undefined) return;
+  let focus: Focus = event.target instanceof HTMLButtonElement ? 'button' : 'page';
+  if (event.target === words) focus = words.selectionStart === words.value.length ? 'end of field' : 'field';
+  const { command, field } = effectOf(event, focus, view);
+  if (field !== undefined) words[field]();
+  if (command !== undefined) sendCommand(command);
+  if (field !== 'blur' && (command ?? field) !== undefined) event.preventDefault();
 });
 // The deck of 0.2.0 loads this page in a hidden frame, and expects messages that it no longer sends.
 if (parent !== window) sendCommand({ do: 'framed' });

@@ -1,0 +1,130 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { projectorRoutes } from '../../../../src/classroom/live/projector-controls.ts';
+import { effectOf } from '../../../../src/classroom/live/projector-keys.ts';
+import { SavedPolls } from '../../../../src/classroom/live/saved-polls.ts';
+import { canAsk, parseSlideState } from '../../../../src/classroom/live/slide-state.ts';
+
+const QUESTION = { text: 'How many?', answers: ['1', '2', '3'] };
+const press = (step: number) => ({ command: { do: 'press', step } });
+const select = (step: number) => ({ command: { do: 'step', step } });
+
+test.each([
+  ['R starts the rumor', { key: 'R' }, 'page', {}, { command: { do: 'act', act: 'rumor' } }],
+  ['Escape stops', { key: 'Escape' }, 'page', {}, { command: { do: 'act' } }],
+  ['h hides a name', { key: 'h' }, 'button', {}, { command: { do: 'hide' } }],
+  ['w goes to the field', { key: 'w' }, 'page', {}, { field: 'focus' }],
+  ['an unknown key does nothing', { key: 'z' }, 'page', { act: 'cut' }, {}],
+  ['Ctrl+R is left to the browser', { key: 'r', ctrlKey: true }, 'page', {}, {}],
+  ['Alt+R is left to the browser', { key: 'r', altKey: true }, 'page', {}, {}],
+  ['Space advances', { key: ' ' }, 'page', {}, press(1)],
+  ['Space is left to a button', { key: ' ' }, 'button', {}, {}],
+  ['a held clicker advances once', { key: 'PageDown', repeat: true }, 'page', {}, {}],
+  ['Right selects between demonstrations', { key: 'ArrowRight' }, 'page', { lastAct: 'cut' }, select(1)],
+  ['Right advances a demonstration', { key: 'ArrowRight' }, 'page', { act: 'cut' }, press(1)],
+  ['Left selects before the first one', { key: 'ArrowLeft' }, 'page', {}, select(-1)],
+  ['Left reopens the last replay', { key: 'ArrowLeft' }, 'page', { lastAct: 'cut' }, press(-1)],
+  ['a letter in the field is text', { key: 'r' }, 'end of field', {}, {}],
+  ['Enter leaves the field', { key: 'Enter' }, 'field', {}, { field: 'blur' }],
+  ['Right moves the cursor', { key: 'ArrowRight' }, 'field', {}, {}],
+  ['Right after the text advances', { key: 'ArrowRight' }, 'end of field', {}, { field: 'blur', ...press(1) }],
+  ['a clicker works from the field', { key: 'PageUp' }, 'field', {}, press(-1)],
+] as const)("on the projector's page, %s", (_, key, focus, view, effect) => {
+  expect(effectOf(key, focus, view)).toEqual(effect);
+});
+
+describe("a slide's state", () => {
+  test('keeps its valid fields', () => {
+    const timetable = [{ name: 'push', title: 'Step 02', minutes: 30 }];
+    const poll = { id: 'a', question: QUESTION, isClosed: true, hands: [0, 4, 1], right: 2 };
+    const state = { ...poll, classId: 7, changedAt: 5, isHidden: true, act: 'cut', position: 0, request: 'reset' };
+    expect(parseSlideState({ ...state, part: 'push', timetable, other: 1 })).toEqual({
+      ...state,
+      part: 'push',
+      timetable,
+    });
+  });
+
+  test.each([
+    { classId: -1 },
+    { id: 7 },
+    { hands: [1, 0.5] },
+    { right: 3 },
+    { act: 'toString' },
+    { request: 'quit' },
+    { timetable: [{ name: 1, minutes: 5 }] },
+    { timetable: [{ name: 'push', minutes: '5' }] },
+    { question: { text: 'Which?', answers: ['1', '2'] } },
+  ])('drops %j', (fields) => {
+    expect(parseSlideState({ changedAt: 5, ...fields })).toEqual({ changedAt: 5, isHidden: false, isClosed: false });
+  });
+
+  test('asks no question of more than 1,000 bytes', () => {
+    expect(['e', '€'].map((letter) => canAsk({ ...QUESTION, text: letter.repeat(400) }))).toEqual([true, false]);
+  });
+});
+
+describe("the projector's routes", () => {
+  function open() {
+    const calls: unknown[][] = [];
+    const spy =
+      (name: string) =>
+      (...args: unknown[]) =>
+        calls.push([name, ...args.filter((each) => typeof each !== 'object')]) > 0;
+    const names = ['setRumor', 'act', 'press', 'select', 'moveSelection', 'toggleName', 'showSlide'];
+    const view = { say: 'Hello' };
+    const projector = { ...Object.fromEntries(names.map((name) => [name, spy(name)])), view: () => view };
+    const routes = projectorRoutes(projector as never, 'key', {
+      onSlide: spy('onSlide'),
+      onOutdatedDeck: spy('onOutdatedDeck'),
+    });
+    const post = (fields: object, key = 'key') =>
+      routes['/wall/do']!.post!(new URLSearchParams(key), JSON.stringify(fields));
+    return { calls, view, routes, post };
+  }
+
+  test.each([
+    [{ do: 'words', words: 'Cake' }, [['setRumor', 'Cake']], 204],
+    [{ do: 'act', act: 'lid' }, [['act', 'lid']], 204],
+    [{ do: 'press', step: -1, act: 'cut' }, [['press', -1, 'cut']], 204],
+    [{ do: 'step', step: 9 }, [['moveSelection', 1]], 204],
+    [{ do: 'choose', id: 4 }, [['select', 4]], 204],
+    [{ do: 'hide', id: 4 }, [['select', 4], ['toggleName']], 204],
+    [{ do: 'framed' }, [['onOutdatedDeck']], 204],
+    [{ do: 'view' }, [], 200],
+    [{ do: 'poll' }, [['showSlide'], ['onSlide']], 204],
+    [{ do: 'slide', classId: 1, timetable: [] }, [['showSlide'], ['onSlide']], 200],
+    [{ do: 'slide', timetable: [] }, [['onOutdatedDeck'], ['showSlide'], ['onSlide']], 200],
+  ])('carry out %j, but only with the key', (fields, expected, status) => {
+    const { calls, post } = open();
+    expect(post(fields, 'guess')).toBe(false);
+    expect(post(fields)).toMatchObject({ status });
+    expect(calls).toEqual(expected);
+  });
+
+  test('send the QR code once, and the view when it changes', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { routes, view } = open();
+    const sent: string[] = [];
+    routes['/wall/events']!.open!(new URLSearchParams('key'), (text) => sent.push(JSON.parse(text).say ?? 'QR'));
+    vi.advanceTimersByTime(500);
+    view.say = 'Goodbye';
+    vi.advanceTimersByTime(500);
+    expect(sent).toEqual(['QR', 'Hello', 'Goodbye']);
+  });
+});
+
+test('saved votes return only to their own class, and damaged ones are left out', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'polls-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'polls.json');
+  const poll = { id: 'a', question: { ...QUESTION, number: 1 }, votes: [[101, 2]], hands: [0, 3, 0] } as const;
+  const damaged = [{ id: 5 }, { question: {} }, { hands: ['3'] }, { votes: 'none' }, { votes: [[101, null]] }];
+  new SavedPolls(file).save(7, [poll as never, ...damaged.map((fields) => ({ ...poll, ...fields }) as never)]);
+  expect([7, 8].map((classId) => new SavedPolls(file).load(classId))).toEqual([[poll], []]);
+  writeFileSync(file, '{"version":1,"classId":7,"polls":"');
+  expect(new SavedPolls(file).load(7)).toEqual([]);
+});
