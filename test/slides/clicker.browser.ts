@@ -55,7 +55,7 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await expect.poll(shown).toEqual([true, false]);
     await page.keyboard.press('PageDown');
     await expect.poll(shown).toEqual([true, true]);
-    expect(await winner.locator('th').textContent()).toBe('4 in a row');
+    expect(await winner.locator('th').textContent()).toBe('k = 4');
   });
 
   test('a demonstration slide plays its simulation if there is no room', async () => {

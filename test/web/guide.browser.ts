@@ -180,7 +180,7 @@ test('the lesson stays in front during a failure, keeps its place, and opens at 
   expect(await topOf('Your task')).toBe(top);
   await replaceCode(page, PUSH);
   await page.waitForSelector('#guide .run:not(.spread)');
-  await page.click('#tests :text("Skip to the decision")');
+  await page.click('#tests :text("Skip to the takeaway")');
   await page.click('#tests a:text("Lesson")');
   await expect.poll(() => topOf('What you should see')).toBe(top);
 });

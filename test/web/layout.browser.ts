@@ -171,8 +171,9 @@ test.each(ALL_STEPS)('the longest known failure of step $number is readable whol
   );
   await page.goto(`${url}#${step.number}`);
   if (/^level [45]/.test(longest!.reads!.lines[0]!)) {
-    await page.click('#tests button:text("Skip to the takeaway")');
-    await page.click('#tests button:has-text("level 4")');
+    // The run may already have ended by itself.
+    await page.locator('#tests .success').evaluate((pass) => pass.querySelector<HTMLElement>('button.link')?.click());
+    await page.click('#tests button:has-text("Go on to level")');
   }
   await expectText(page, '.failure', longest!.reads!.lines[0]!);
   for (const panel of ['guide', 'lesson', 'simulation']) {

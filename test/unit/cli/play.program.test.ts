@@ -91,6 +91,17 @@ test('a variant that is not written is said, beside the picture and in its title
   expect((await rumor(['play', '4', '--decay', 'blind-coin', '--json', '--code', required])).stderr).toBe(note);
 });
 
+test('--budget says that it has no effect without its bonus task', async () => {
+  const play = ['play', '7', '--nodes', '4', '--budget', '1', '--plain', '--code'];
+  expect((await rumorHere([...play, 'plain'])).stderr).toContain('--budget has no effect');
+  expect((await rumorHere([...play, 'solutions'])).stderr).toBe('');
+});
+
+test('a node that lost the rumor in a restart is not said to have never heard it', async () => {
+  const play = 'play 4 --nodes 4 --fanout 3 --restart 1@9 --code solutions --plain';
+  expect((await rumorHere(play.split(' '))).stdout).toContain('residue 1 of 4 (0 never heard the rumor, 1 lost it)');
+});
+
 test('a run that is over before all know the same says why', async () => {
   const plain = async (...args: string[]): Promise<string> => (await rumorHere(['play', ...args, '--code', 'solutions', '--plain'])).stdout;
   expect(await plain('2', '--rounds', '3')).toMatch(/^finished after round 3: round limit reached; raise it with --rounds\.$/m);

@@ -123,6 +123,12 @@ test('a wrong gap earns nothing when another gap does its work', async () => {
   expect(gaps!.map(({ state }) => state)).toEqual(['correct', 'unwritten', 'correct', 'failing']);
 });
 
+test('renaming the parameter of an unwritten method costs nothing', async () => {
+  const source = without(5, 'askOthers').replace('askOthers(timer:', 'askOthers(id:');
+  expect(source).toContain('askOthers(id:');
+  expect((await grade(5, source)).total).toBe(8);
+});
+
 test('gaps that rely on each other are correct beside one that fails', async () => {
   const source = withTry(5, 'declareDead', 'Math.Floor(1);').replace(
     /timerId\((seq|this\.probe\.seq)\)/g,
