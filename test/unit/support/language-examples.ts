@@ -67,6 +67,7 @@ const WORDING_CASES = [
   'const copy = ids.slice()\n(peers as number[]).pop()',
   'n = ids.length\n[...seen].forEach((id) => ids.push(id))',
   'ids.append(n);',
+  'return ids.clone();',
   'return len(ids);',
   'return sizes.length;',
   'return sizes.values().map((size) => size);',
