@@ -14,7 +14,7 @@ import { oneNode, only, told, type OneNode, type Sent } from '../support/one-nod
 import { LARGE_ID, WHY_LARGE_ID, ENOUGH_PICKS, ensureEveryQuarter } from '../support/large-values.ts';
 import { run } from '../support/run.ts';
 import { seeded } from '../support/seed.ts';
-import { KEEP_SELF, numbered, snapshot } from '../support/show.ts';
+import { numbered, snapshot } from '../support/show.ts';
 import { deferInputChanges, reportInputChanges } from '../support/guard-inputs.ts';
 import { checkGaps } from '../support/gap-checks.ts';
 import { DETECTOR_CHECKS } from '../support/step-gap-checks.ts';
@@ -507,15 +507,6 @@ function whyPeersLost(one: Detector, hasChangedSeq: boolean): string {
     : 'a peer was declared dead although it acked. An ack counts until the next round begins, even after the timeout';
 }
 
-/** With room for every peer, only code that has dropped its own ID is still one short. */
-function explainMissingProxy(size: number): string {
-  const one = start({ members: numbered(size), proxies: size, random: seeded(0) });
-  probe(one);
-  return only('ping-req', one.wait(999)).length < size - 2
-    ? `every live peer except the target can be a proxy. ${KEEP_SELF}`
-    : 'if you drop the target after picking, its place is lost. Drop it before you pick';
-}
-
 check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
   // With eight proxies among nine peers, code that includes the target, or filters it out too late, is caught in one of
   // ten clusters, except with probability (1/9)^10.
@@ -571,7 +562,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
               : new Set(asked).size < asked.length
                 ? 'asking the same proxy twice tries the same route twice'
                 : asked.length === right - 1
-                  ? explainMissingProxy(size)
+                  ? 'any live peer but the target can be a proxy. Remove only the target, and before you pick'
                   : '`this.setup.proxies` says how many to ask, and every live peer but the target can be one',
       });
       ensure(

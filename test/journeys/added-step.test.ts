@@ -58,7 +58,7 @@ test.runIf(HAS_TERMINAL)('a step added with its own files and one registration w
   watch.press('\r');
   await watch.shows('Press n to finish');
   watch.press('n');
-  await watch.shows('Export your code as a library');
+  await watch.shows('This is your cluster');
   watch.press('\x03');
   await watch.ended;
 

@@ -31,6 +31,8 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
   };
   await watch.shows('space pause');
   watch.press('++++');
+  await watch.shows('fanout 3');
+  watch.press('\r');
   // The takeaway replaces only the first run's ending.
   await watch.shows('O(log n)');
   watch.press(' ');

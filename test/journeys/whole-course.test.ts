@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { escapeRegExp } from '../../src/course/content/declared-tests.ts';
 import { ALL_STEPS, nextStep } from '../../src/course/content/steps.ts';
 import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
@@ -63,9 +64,11 @@ test.runIf(HAS_TERMINAL)(
       await watch.shows(/all \d+ pass/);
       if (step.simulates === undefined) await watch.shows(/round +\d+\/\d+/);
 
-      // The second one leaves the decision, if the step has one.
-      watch.press('\r\r');
-      await watch.shows(takeawayOf(ROOT, step)!.headline);
+      const { headline } = takeawayOf(ROOT, step)!;
+      if (step.number !== 8) watch.press('\r');
+      const page = await watch.shows(new RegExp(`try a value|${escapeRegExp(headline)}`));
+      if (page.includes('try a value')) watch.press('\r');
+      await watch.shows(headline);
 
       if (step.reward === 'incidents') await tryRemedies(watch);
 

@@ -22,7 +22,7 @@ const GLOBALS: Translations = {
   sorted: '`list.toSorted((a, b) => a - b)`',
   any: '`list.some((x) => ...)`',
   all: '`list.every((x) => ...)`',
-  'list make vec Vec List ArrayList Arrays': '`[]`, or `[...items]` for a copy',
+  'list make vec Vec List ArrayList Arrays': '`[]`, or `structuredClone(items)` for a copy',
   'dict HashMap': '`new Map()`',
   'set HashSet': '`new Set()`',
   'copy deepcopy': '`structuredClone(value)`',
@@ -52,9 +52,8 @@ const MEMBERS: Partial<Record<Category, Translations>> = {
     last: '`.at(-1)`',
     'remove delete swap_remove': '`.splice(index, 1)`',
     'retain removeIf': '`list = list.filter((x) => ...)`',
-    // Rust clones the elements too, and a message needs its own copies of them.
-    'clone to_vec': '`structuredClone(list)`, which also copies the elements',
-    copy: '`.slice()`, or `structuredClone(list)` to copy the elements too',
+    // A shallow copy would fail step 02, where each message needs its own updates.
+    'copy clone to_vec': '`structuredClone(list)`, which also copies the elements',
     'take truncate subList limit': '`.slice(0, count)`',
     clear: '`.length = 0`',
     'any anyMatch': '`.some((x) => ...)`',

@@ -105,26 +105,27 @@ export async function loadRun(
 ): Promise<LoadedRun> {
   const { code, isObvious } = request;
   const { nodes, decay, budget } = request.scenario;
+  function withBudgetNote(note: string | undefined, createNode: CreateNode | undefined): string | undefined {
+    if (createNode === undefined || budget === Infinity || !step.settings.includes('budget')) return note;
+    if (!guarded({ nodes: 2 }, () => ignoresBudget(createNode))) return note;
+    return note === undefined ? NO_BUDGET : `${NO_BUDGET} ${note}`;
+  }
   if (!kindOf(step).hasApplications) {
     const createNode = loadDemo?.() ?? (await loadGuarded(code, step, nodes));
     const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
     // Published nodes only replay their run, so they cannot be asked.
-    const hasBudget = step.settings.includes('budget') && budget !== Infinity && loadDemo === undefined;
-    const notes = [
+    const note = withBudgetNote(
       isWritten ? simulatedNote(step) : unwrittenNote(decay),
-      hasBudget && guarded({ nodes: 2 }, () => ignoresBudget(createNode)) ? NO_BUDGET : undefined,
-    ];
-    return {
-      createNode,
-      title: runTitle(step, decay, isWritten),
-      note: notes.filter(Boolean).join(' ') || undefined,
-    };
+      loadDemo ? undefined : createNode,
+    );
+    return { createNode, title: runTitle(step, decay, isWritten), note };
   }
   const { folder, step: storeStep, note } = storeCode(code);
   const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;
   const title = folder === code ? name : `${name}, on the reference store`;
-  if (isObvious) return { createNode: await loadGuarded(folder, storeStep, nodes), title, note };
-  const createNode = await loadGuarded(code, step, nodes);
+  const createNode = await (isObvious ? loadGuarded(folder, storeStep, nodes) : loadGuarded(code, step, nodes));
+  const loaded = { createNode, title, note: withBudgetNote(note, createNode) };
+  if (isObvious) return loaded;
   const factories = exportsOf(step).map((each) => [each, loadIsolated(join(code, fileOf(step)), undefined, each)]);
-  return { createNode, applications: Object.fromEntries(factories), title, note };
+  return { ...loaded, applications: Object.fromEntries(factories) };
 }

@@ -91,8 +91,8 @@ test('a variant that is not written is said, beside the picture and in its title
   expect((await rumor(['play', '4', '--decay', 'blind-coin', '--json', '--code', required])).stderr).toBe(note);
 });
 
-test('--budget says that it has no effect without its bonus task', async () => {
-  const play = ['play', '7', '--nodes', '4', '--budget', '1', '--plain', '--code'];
+test.each(['7', '10'])('in step %s, --budget says that it has no effect without its bonus task', async (step) => {
+  const play = ['play', step, '--nodes', '8', '--budget', '1', '--plain', '--code'];
   expect((await rumorHere([...play, 'plain'])).stderr).toContain('--budget has no effect');
   expect((await rumorHere([...play, 'solutions'])).stderr).toBe('');
 });

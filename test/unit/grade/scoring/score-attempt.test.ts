@@ -130,7 +130,7 @@ describe('a criterion that code meets by doing nothing', () => {
   });
 });
 
-test("a step's only gap fails if the tests call it, and is not judged if it was renamed", async () => {
+test("a step's only gap fails if the tests call it, and is not judged if they cannot", async () => {
   const step = { solution: fileWith(DOUBLE), scored: SCORED.slice(0, 2) };
   expect(await summaryOf(fileWith('return 4;'), step)).toBe('5, failing');
   expect(await summaryOf(`${fileWith(DOUBLE)}double = undefined;`, step)).toBe('at least 0, written');
