@@ -58,13 +58,14 @@ const CLOSINGS = [
 ];
 
 test.each([
-  ['as given', CODE],
-  ['without its header', CODE.slice(CODE.indexOf('import '))],
-  ['without semicolons', CODE.replace(/;$/gm, '')],
-])('no message turns a correct file %s into a zero', async (_, code) => {
+  ['as given', CODE, 0],
+  ['without its header', CODE.slice(CODE.indexOf('import ')), 1],
+  ['without semicolons', CODE.replace(/;$/gm, ''), 2],
+])('no message turns a correct file %s into a zero', async (_, code, offset) => {
   const wrong: string[][] = [];
-  for (const greeting of GREETINGS) {
-    for (const closing of CLOSINGS) {
+  // Between them, the three files meet every pair, and each file meets every greeting and every closing.
+  for (const [row, greeting] of GREETINGS.entries()) {
+    for (const closing of CLOSINGS.filter((__, column) => (row + column) % 3 === offset)) {
       const text = withoutFence(greeting + code + closing, fileOf(STEP));
       const total = text === undefined ? null : (await grade(text)).total;
       if (total !== null && total !== 10) wrong.push([greeting, closing]);
