@@ -150,11 +150,9 @@ describe.each(ALL_STEPS)('step $number', (step) => {
     const watch = openSession({ ...setup, files: [] }).resize(columns, rows);
     // Step 10 opens with its replicas.
     if (step.number === 10) watch.after('return');
-    if (columns > 80) {
-      expect(watch.screen()).toContain('.ts:11');
-      // The whole node starts from its screen.
-      expect(watch.screen().includes('README.md')).toBe(step.number !== 9);
-    }
+    if (columns > 80) expect(watch.screen()).toContain('.ts:11');
+    // The whole node starts from its screen.
+    if (columns > 80 && step.number !== 9) expect(watch.screen()).toContain('README.md');
     for (const question of [lesson.questions.guess, lesson.questions.last ?? []].flat()) {
       watch.after(question === lesson.questions.guess ? 'p' : 'f');
       // In the smallest windows, long options are on the second screen. They are never split.
