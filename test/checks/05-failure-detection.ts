@@ -562,7 +562,7 @@ check('sends ping-reqs to up to `proxies` peers, never to the target', () => {
               : new Set(asked).size < asked.length
                 ? 'asking the same proxy twice tries the same route twice'
                 : asked.length === right - 1
-                  ? 'any live peer but the target can be a proxy. Remove only the target, and before you pick'
+                  ? 'one proxy is missing. Drop the target before you pick, but keep your own ID in the array'
                   : '`this.setup.proxies` says how many to ask, and every live peer but the target can be one',
       });
       ensure(

@@ -20,5 +20,5 @@ test.each([2, 5, 7, 8])('step %i is told to keep its own id in the list if step 
   const file = join(code, fileOf(STEPS[number - 1]!));
   const call = /selectPeers\(([a-z.]*id), (setup.members|others|this.everybody\(\)|this.living\(\)),/;
   writeFileSync(file, readFileSync(file, 'utf8').replace(call, 'selectPeers($1, $2.filter((id) => id !== $1),'));
-  expect((await rumor(['step', `${number}`, '--code', code])).stdout).toContain('expects your own ID');
+  expect((await rumor(['step', `${number}`, '--code', code])).stdout).toMatch(/(expects|keep) your own ID/);
 });
