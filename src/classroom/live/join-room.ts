@@ -47,15 +47,10 @@ const LEAVE_TIMEOUT_MS = 1_500;
  * Joins the room with as much of the learner's code as is written. If a step throws, hangs or floods the network, it is
  * replaced with the reference solution and the learner is notified, so the rest of the class is unaffected.
  */
-export function joinWithOwnCode({
-  name,
-  code,
-  onNews,
-  isOwnWork,
-  onPeerCounts,
-  onChanged,
-  ...place
-}: JoinOptions): Required<RoomConnection> {
+export function joinWithOwnCode(
+  { name, code, onNews, isOwnWork, onPeerCounts, onChanged, ...place }: JoinOptions,
+  spawn: typeof spawnMember<MemberCommand, MemberReport> = spawnMember,
+): Required<RoomConnection> {
   const id = drawFirst();
   const folder = join(WORKSPACES, String(process.pid));
   const failed = new Set<number>();
@@ -78,7 +73,7 @@ export function joinWithOwnCode({
   };
   const start = (config: MemberConfig): MemberProcess<MemberCommand> => {
     let fault: CodeFault | undefined;
-    const started = spawnMember<MemberCommand, MemberReport>(join(import.meta.dirname, 'member-child.ts'), {
+    const started = spawn(join(import.meta.dirname, 'member-child.ts'), {
       execArgv: ['--import', import.meta.resolve('tsx')],
       onReport(report) {
         if (report.type === 'news') onNews(report.news);

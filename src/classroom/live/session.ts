@@ -12,7 +12,6 @@ import { PORT } from './invitation.ts';
 import { looseSpelling } from './join-client.ts';
 
 const SESSION_NAME = '.workshop/room.json';
-const SESSION_FILE = join(ROOT, SESSION_NAME);
 const VERSION = 1;
 /** A room opened later than this is a new class, and gets a new secret. */
 const RESUME_WITHIN_MS = 12 * 3_600_000;
@@ -37,9 +36,9 @@ export interface Session {
 /** Continues the last session if it has the given secret, or if no secret is given and it is recent enough. */
 export function resumeSession(
   given: Partial<Pick<Session, 'secret' | 'port'>>,
-  { isAnyAge = false } = {},
+  { isAnyAge = false, root = ROOT } = {},
 ): { session: Session; isResumed: boolean } {
-  const saved = parseFields(readIfThere(SESSION_FILE) ?? '');
+  const saved = readSession(root);
   const fresh: Session = {
     secret: given.secret ?? makeSecret(),
     port: PORT,
@@ -66,17 +65,21 @@ export function forNewClass(session: Session, secret = makeSecret()): Session {
   return { ...session, secret, nodeId: drawFirst(), hidden: undefined };
 }
 
-export function saveSession(session: Session): void {
+function readSession(root: string): Record<string, unknown> {
+  return parseFields(readIfThere(join(root, SESSION_NAME)) ?? '');
+}
+
+export function saveSession(session: Session, root = ROOT): void {
   try {
-    replaceFile(SESSION_FILE, JSON.stringify({ ...session, version: VERSION, savedAt: Date.now() }));
+    replaceFile(join(root, SESSION_NAME), JSON.stringify({ ...session, version: VERSION, savedAt: Date.now() }));
   } catch {
     // The room also works from a read-only folder; only its addresses then change on a restart.
   }
 }
 
 /** The address of the projector view or of the board, if a room is open in this copy. */
-export function addressOfOpenRoom(which: 'page' | 'boardPage'): string | undefined {
-  const { pid, [which]: page } = parseFields(readIfThere(SESSION_FILE) ?? '');
+export function addressOfOpenRoom(which: 'page' | 'boardPage', root = ROOT): string | undefined {
+  const { pid, [which]: page } = readSession(root);
   return typeof pid === 'number' && typeof page === 'string' && isRunning(pid) ? page : undefined;
 }
 

@@ -1,6 +1,6 @@
 /** The instructor's progress board. Names and titles come from learners, so they are only ever added as text nodes. */
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
-import type { StepStatus } from '../../../course/content/step-status.ts';
+import { detailsOf, needText, summaryOf } from '../board/board-text.ts';
 import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
 import { followEvents } from './events.ts';
 
@@ -17,9 +17,7 @@ let shownRequests = '';
 
 function render({ rows, groups, requests, release }: BoardView): void {
   setText(document.getElementById('release')!, `Version ${release}`);
-  const needs = [...new Set(rows.map(({ need }) => need))];
-  const counts = needs.map((need) => `${rows.filter((row) => row.need === need).length} ${need}`);
-  setText(summary, counts.join(' · ') || 'No learners have joined yet.');
+  setText(summary, summaryOf(rows));
   document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
   document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
   renderRequests(requests);
@@ -41,26 +39,17 @@ function showClosed(): void {
   setText(summary, 'The room is not responding, so this board is out of date. It resumes when the room is back.');
 }
 
-function renderRow({ name, need, status }: BoardRow): HTMLElement {
-  const label = need === 'finished' && status?.state === 'caught-up' ? 'caught up' : need;
+function renderRow(row: BoardRow): HTMLElement {
+  const { name, need, status } = row;
   const details =
     status === undefined ? [el('td', { colspan: '5' })] : detailsOf(status).map((text) => el('td', {}, text));
   return el(
     'tr',
     { class: ROW_CLASS[need] ?? '' },
     el('th', { scope: 'row' }, el('bdi', {}, name)),
-    el('td', {}, label),
+    el('td', {}, needText(row)),
     ...details,
   );
-}
-
-function detailsOf({ idleSeconds, step, state, gap = '', passed, total, failure = '' }: StepStatus): string[] {
-  const lastProgress = idleSeconds < 60 ? 'just now' : `${Math.floor(idleSeconds / 60)} min ago`;
-  const where = [lastProgress, String(step).padStart(2, '0'), gap];
-  if (state === 'broken') return [...where, '', 'the code does not run'];
-  // The reference fills open gaps during a test run, so a full count would look like a finished step.
-  if (state === 'writing') return [...where, '', 'this gap is not written yet'];
-  return [...where, `${passed} of ${total}`, failure];
 }
 
 function renderGroup({ step, title, names }: FailureGroup): HTMLElement {

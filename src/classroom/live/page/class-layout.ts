@@ -1,13 +1,13 @@
-/** Places the members and their names so that no two overlap. Lengths are in pixels. */
+/** Places the members, their names and their arrows, so that no two names overlap. Lengths are in pixels. */
 import type { Point } from '../../../canvas/model/place.ts';
 import type { Size } from '../../../canvas/walkthrough/layout.ts';
 import type { NodeId } from '../../../gossip/types.ts';
-import type { Mark, Picture } from '../view-types.ts';
+import type { Arrow, Mark, Picture } from '../view-types.ts';
 
 /** A larger half of the class is drawn in columns instead of an arc. */
 const MAX_ROWS = 21;
 /** In font sizes: from a dot's center to its name, the height of a row, and the least for an arrow or a name. */
-export const NAME_OFFSET = 0.85;
+const NAME_OFFSET = 0.85;
 const ROW_HEIGHT = 1.3;
 const MIN_ARROW = 2;
 const MIN_NAME = 5.5;
@@ -33,6 +33,21 @@ type WidthOf = (mark: Mark) => number;
 
 export function layOutClass(picture: Picture, size: Size, widthOf: WidthOf): ClassLayout {
   return picture.arrows === undefined ? layOutHalves(picture, size, widthOf) : layOutTree(picture, size, widthOf);
+}
+
+/** The end of a name that is next to its dot. */
+export function nameEdge({ x, isNameLeft }: Place, fontSize: number): number {
+  return x + (isNameLeft ? -NAME_OFFSET : NAME_OFFSET) * fontSize;
+}
+
+/** An arrow runs level from the end of the sender's name to its column's exit, and from there to the target's dot. */
+export function arrowPath({ from, to }: Arrow, { places, fontSize }: ClassLayout): [Point, Point, Point] {
+  const [sender, target] = [places.get(from)!, places.get(to)!];
+  return [
+    { x: nameEdge(sender, fontSize) + sender.nameWidth, y: sender.y },
+    { x: sender.exit ?? sender.x, y: sender.y },
+    { x: target.x - NAME_OFFSET * fontSize, y: target.y },
+  ];
 }
 
 function layOutHalves({ columns: halves }: Picture, { width, height }: Size, widthOf: WidthOf): ClassLayout {

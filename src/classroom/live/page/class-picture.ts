@@ -9,7 +9,7 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Role } from '../../../recording/views/roles.ts';
 import type { View } from '../projector-view.ts';
 import { MEMBER_STATES, type Arrow, type Mark } from '../view-types.ts';
-import { layOutClass, NAME_OFFSET, type ClassLayout } from './class-layout.ts';
+import { arrowPath, layOutClass, nameEdge, type ClassLayout } from './class-layout.ts';
 
 const FLIGHT_SECONDS = 0.5;
 /** The share of the height that the counts below the columns take. */
@@ -92,36 +92,32 @@ export class ClassPicture {
     });
     for (const mark of columns.flat()) {
       const { id, state } = mark;
-      const { x, y, nameWidth, isNameLeft } = places.get(id)!;
+      const place = places.get(id)!;
+      const { x, y, nameWidth, isNameLeft } = place;
       const shape = drawShape(MEMBER_STATES[state].role, 0.55 * fontSize);
       shapes.push(svg('g', { transform: `translate(${x} ${y})`, 'data-id': id }, shape));
       const name = el('span', { class: `name ${state}`, dir: 'auto', 'data-id': String(id) }, textOf(mark));
       name.classList.toggle('help', needHelp.has(id));
       name.classList.toggle('chosen', id === chosen);
       name.style.cssText = `top: ${y}px; translate: 0 -50%; max-width: ${nameWidth}px; font-size: ${fontSize}px`;
-      if (isNameLeft === true) name.style.right = `${width - x + NAME_OFFSET * fontSize}px`;
-      else name.style.left = `${x + NAME_OFFSET * fontSize}px`;
+      if (isNameLeft === true) name.style.right = `${width - nameEdge(place, fontSize)}px`;
+      else name.style.left = `${nameEdge(place, fontSize)}px`;
       texts.push(name);
     }
     this.#element.replaceChildren(svg('svg', {}, ...shapes), ...texts);
   }
 }
 
-function drawMessage(
-  { from, to, kind, isOld }: Arrow,
-  { places, fontSize }: ClassLayout,
-  progress: number,
-): SVGElement {
-  const { x, y, nameWidth, exit = x } = places.get(from)!;
-  const target = places.get(to)!;
-  const end = { x: target.x - NAME_OFFSET * fontSize, y: target.y };
-  const shaft = { start: { x: exit, y }, end };
+function drawMessage(arrow: Arrow, layout: ClassLayout, progress: number): SVGElement {
+  const { kind, isOld } = arrow;
+  const [tail, start, end] = arrowPath(arrow, layout);
+  const shaft = { start, end };
   const isLost = kind === 'lost';
   const { color } = lookOf({ label: '', role: ARROW_ROLES[kind] });
   return svg(
     'g',
     { class: `request ${kind} ${isOld === true ? 'aside' : ''}`, style: `--color: ${color}` },
-    svg('path', { class: 'shaft', d: `M${x + NAME_OFFSET * fontSize + nameWidth} ${y}H${exit}` }),
+    svg('path', { class: 'shaft', d: `M${tail.x} ${tail.y}H${start.x}` }),
     ...drawArrow(isLost ? { ...shaft, end: pointOn(shaft, 0.85) } : shaft, progress, isLost),
   );
 }

@@ -1,10 +1,11 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
 import { setText } from '../../../canvas/draw/controls.ts';
 import { validateName } from '../badge.ts';
-import { pollSeat, SEAT_PATH, type SeatAnswer, type SeatRequest } from '../hosted-client.ts';
+import { pollSeat, SEAT_PATH, type SeatAnswer } from '../hosted-client.ts';
 import { showCodeForm } from './code-form.ts';
 import { Device, type DeviceStorage } from './device.ts';
 import { NewsPanel } from './news-panel.ts';
+import { PhoneState } from './phone-state.ts';
 
 /** The browser edition's storage format, so that a device with both pages open is one member. */
 const [PREFIX, VERSION] = ['rumor-has-it:', 1];
@@ -34,44 +35,30 @@ const form = byId('enter') as HTMLFormElement;
 const field = byId('name') as HTMLInputElement;
 const device = new Device(storage);
 const panel = new NewsPanel((guess) => device.update({ guess }));
-let isAdmitted = false;
-let hasEdition = false;
+const phone = new PhoneState(device);
 byId('in').prepend(panel.element);
 byId('edition').querySelector('a')!.href = `/workshop${location.search}`;
 
-/** Before the learner has a name, the request holds nothing about them, and only checks the ticket. */
-function request(): SeatRequest {
-  const { seat, badge } = device;
-  return badge.name === '' ? { seat: '', badge } : { seat, badge, isPhone: true };
-}
-
-/** The stored name says whether the learner has joined. Another tab may have changed it. */
 function showStage(): void {
-  const hasName = device.badge.name !== '';
-  form.hidden = !isAdmitted || hasName;
-  byId('edition').hidden = form.hidden || !hasEdition;
-  byId('in').hidden = !isAdmitted || !hasName;
+  form.hidden = !phone.asksForName;
+  byId('edition').hidden = !phone.offersEdition;
+  byId('in').hidden = !phone.hasJoined;
+  byId('help').setAttribute('aria-pressed', String(device.badge.help));
 }
 
 function show(answer: SeatAnswer): void {
-  if (answer === 'unreachable') return setText(byId('said'), 'The room is not responding. Reconnecting …');
-  isAdmitted = answer !== 'refused';
-  hasEdition ||= answer !== 'refused' && answer.hasEdition === true;
-  showCodeForm(!isAdmitted);
+  phone.receive(answer);
+  if (phone.status) setText(byId('said'), phone.status);
+  if (answer === 'unreachable') return;
+  showCodeForm(!phone.isAdmitted);
   showStage();
-  const { name, help = false, guess } = device.badge;
-  if (answer === 'refused' || name === '') return;
-  setText(byId('said'), answer.others < 1 ? 'Joining …' : `You are in the class as ${name}.`);
-  setHelp(help && answer.isHelpCleared !== true);
-  panel.show(answer, guess);
+  if (answer !== 'refused' && phone.hasJoined) panel.show(answer, device.badge.guess);
 }
 
-function setHelp(help: boolean): void {
-  if (help !== device.badge.help) device.update({ help });
-  byId('help').setAttribute('aria-pressed', String(help));
-}
-
-byId('help').onclick = () => setHelp(!device.badge.help);
+byId('help').onclick = () => {
+  device.update({ help: !device.badge.help });
+  showStage();
+};
 byId('leave').onclick = () => {
   device.update({ name: '', help: false });
   showStage();
@@ -84,4 +71,4 @@ form.addEventListener('submit', (event) => {
   showStage();
 });
 addEventListener('storage', showStage);
-pollSeat(`${SEAT_PATH}${location.search}`, request, show);
+pollSeat(`${SEAT_PATH}${location.search}`, () => phone.request(), show);

@@ -2,9 +2,10 @@
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
 import { ACT_KEYS, effectOf, type Focus } from '../projector-keys.ts';
-import type { PollView, View } from '../projector-view.ts';
+import type { View } from '../projector-view.ts';
 import { ClassPicture } from './class-picture.ts';
 import { followEvents } from './events.ts';
+import { barsOf, panelOf, totalsOf, type AnswerBar } from './projector-panel.ts';
 
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const picture = new ClassPicture(byId('ring'), (id) => sendCommand({ do: 'choose', id }));
@@ -25,58 +26,29 @@ words.oninput = () => sendCommand({ do: 'words', words: words.value });
 byId('legend').append(picture.legend.list);
 byId('acts').append(...acts.map(([, control]) => control), stopButton, hideButton);
 
-/** Progress is shown only as totals, so that no learner is singled out for being behind. */
-function showTotals({ dots, totals, act }: View): void {
-  const finished = dots.flatMap(({ solved = [] }) => solved);
-  const steps = [...new Set([...finished, ...totals.map(({ step }) => step)])].sort((a, b) => a - b);
-  const row = (title: string, cell: (step: number) => number): HTMLElement =>
-    el('tr', {}, el('th', {}, title), ...steps.map((step) => el('td', {}, String(cell(step)))));
-  byId('totals').hidden = act !== undefined || steps.length === 0;
-  byId('totals').replaceChildren(
-    row('Step', (step) => step),
-    row('Working', (step) => totals.find((total) => total.step === step)?.working ?? 0),
-    row('Solved', (step) => finished.filter((each) => each === step).length),
+function showTotals(shown: View): void {
+  const rows = totalsOf(shown).map(([title, ...cells]) =>
+    el('tr', {}, el('th', {}, title), ...cells.map((cell) => el('td', {}, String(cell)))),
   );
+  byId('totals').hidden = rows.length === 0;
+  byId('totals').replaceChildren(...rows);
 }
 
 function showPanel(shown: View): void {
-  const { say, left, hint, act, hasStarted, poll, replay, part, note, code, phone, browser } = shown;
-  setText(byId('say'), hint ?? say);
-  setText(byId('left'), left === undefined || hint !== undefined ? '' : `${left} s left`);
-  setText(byId('note'), note);
-  setText(byId('asked'), hasStarted ? poll!.text.split('. ').at(-1)! : '');
+  const { act, poll, phone } = shown;
+  const panel = panelOf(shown);
+  for (const [id, text] of Object.entries(panel.texts)) setText(byId(id), text);
+  for (const [id, isShown] of Object.entries(panel.shown)) byId(id).hidden = !isShown;
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
   stopButton.hidden = act === undefined;
-  const isPollOpen = poll?.isOpen === true;
-  byId('vote').hidden = !isPollOpen;
-  setText(byId('voted'), `${poll?.counts.reduce((sum, count) => sum + count, 0)} of ${poll?.eligible}`);
-  byId('guesses').hidden = poll === undefined;
-  byId('guesses').replaceChildren(...(poll === undefined ? [] : drawAnswers(poll)));
-  words.hidden = !isPollOpen || (act !== 'rumor' && act !== 'loss');
-  setText(byId('part'), part ?? '');
-  setText(byId('next'), act !== undefined && !hasStarted ? '→ Start' : describeReplay(replay));
-  document.body.classList.toggle('replaying', replay !== undefined && replay.position > 0);
-  byId('join').hidden = code === undefined || hasStarted;
-  setText(byId('line'), code ?? '');
-  setText(byId('browser'), browser ?? '');
-  // A demonstration needs the space for its guesses.
-  byId('addresses').hidden = code === undefined || act !== undefined;
+  byId('guesses').replaceChildren(...(poll ? barsOf(poll).map(drawBar) : []));
+  document.body.classList.toggle('replaying', panel.isReplaying);
   byId('qr').title = phone ?? '';
 }
 
-/** The votes stay hidden while the poll is open. */
-function drawAnswers({ answers, counts, isOpen, right }: PollView): HTMLElement[] {
-  return answers.map((answer, i) => {
-    const share = isOpen ? 0 : counts[i]! / Math.max(1, ...counts);
-    const attributes = { class: i === right ? 'right' : '', style: `--share: ${share}` };
-    return el('li', attributes, el('span', {}, answer), el('b', {}, isOpen ? '' : String(counts[i])));
-  });
-}
-
-function describeReplay(replay: View['replay']): string {
-  if (replay === undefined) return '';
-  if (replay.position === replay.length) return '→ Finish';
-  return replay.position === 0 ? '→ Replay' : `Replay: ${replay.position} of ${replay.length}`;
+function drawBar({ answer, votes, share, isRight }: AnswerBar): HTMLElement {
+  const attributes = { class: isRight ? 'right' : '', style: `--share: ${share}` };
+  return el('li', attributes, el('span', {}, answer), el('b', {}, votes));
 }
 
 addEventListener('keydown', (event) => {

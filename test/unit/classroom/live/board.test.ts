@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ProgressBoard, type ProgressReport } from '../../../../src/classroom/live/board/board.ts';
+import { rehearseProgress } from '../../../../src/classroom/live/board/rehearsal.ts';
 import { REPORT_PATH, reportRoute, sendReport } from '../../../../src/classroom/live/board/reporting.ts';
 import { serveBoard } from '../../../../src/classroom/live/board/server.ts';
 import { NOTICE_KEY } from '../../../../src/classroom/live/notice.ts';
@@ -48,6 +49,7 @@ test('the board sorts by need, groups by failure, and gives the projector only t
     { step: 2, working: 1 },
     { step: 3, working: 3 },
   ]);
+  expect(board.positions()).toEqual([1, 2, 2, 2, 3]);
 });
 
 test('a learner who stops after the counter has finished a part, unlike one who has not started it', () => {
@@ -60,6 +62,39 @@ test('a learner who stops after the counter has finished a part, unlike one who 
   const rows = board.view().rows.map(({ name, need }) => `${name}: ${need}`);
   expect(rows).toEqual(['Failing: stuck', 'Blank: not started', 'Stopped: finished a part']);
   expect(board.totals()).toEqual([{ step: 10, working: 2 }]);
+});
+
+test("a phone has a row only while it asks for help, and never replaces its browser's row", () => {
+  const board = new ProgressBoard(() => 0);
+  board.receive(report('Ann'));
+  const rowsAfter = (help: boolean) => {
+    for (const name of ['Ann', 'Ben']) board.receiveFromPhone({ learner: name, name, help });
+    return board.view().rows.map(({ name, need }) => `${name}: ${need}`);
+  };
+  expect(rowsAfter(true)).toEqual(['Ben: asked for help', 'Ann: working']);
+  expect(rowsAfter(false)).toEqual(['Ann: working']);
+});
+
+test('a rehearsal has learners with every need, and the badge of one who finishes gains the step', () => {
+  const board = new ProgressBoard(() => 0);
+  const finished: unknown[] = [];
+  const learners = Array.from({ length: 30 }, (_, id) => ({
+    id,
+    name: `Ann ${id}`,
+    node: { read: () => undefined },
+    updateBadge: (changes: object) => finished.push(changes),
+  }));
+  rehearseProgress(board, learners as never)();
+  const { rows, requests } = board.view();
+  const done = rows.filter(({ need }) => need === 'finished');
+  expect([...new Set(rows.map(({ need }) => need))]).toEqual(['asked for help', 'stuck', 'working', 'finished']);
+  expect(finished).toEqual(done.map(() => ({ steps: '4' })));
+  // Every third learner is willing to ask, and does so after 400 of the 480 seconds that have passed.
+  expect(requests.filter(({ learner }) => Number(learner) % 3 !== 0)).toEqual([]);
+  for (const { status } of rows.filter(({ need }) => need === 'asked for help')) {
+    expect(status).toMatchObject({ state: 'failing', gap: 'spread' });
+    expect(status!.idleSeconds).toSatisfy((seconds: number) => seconds > 400 && seconds <= 480);
+  }
 });
 
 test('reports need the secret, cannot be read back, and fail quietly once the room is gone', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { layOutClass } from '../../../../src/classroom/live/page/class-layout.ts';
+import { arrowPath, layOutClass, nameEdge } from '../../../../src/classroom/live/page/class-layout.ts';
 import type { Arrow } from '../../../../src/classroom/live/view-types.ts';
 
 /** Columns with these numbers of members, who are numbered from 0. Each name is `nameWidth` font sizes wide. */
@@ -50,4 +50,15 @@ test.each([
   ['lost', [500, 250, 500]],
 ] as const)('with a %s arrow, three columns have their members at %j', (kind, ys) => {
   expect(layOut([1, 1, 1], 2000, 3, [{ kind, from: 0, to: 2 }]).ys).toEqual(ys);
+});
+
+test('names and arrows keep 0.85 font sizes away from a dot', () => {
+  const sender = { x: 100, y: 50, nameWidth: 60, exit: 200 };
+  const places = new Map([sender, { x: 400, y: 90, nameWidth: 60 }].entries());
+  expect([nameEdge(sender, 20), nameEdge({ ...sender, isNameLeft: true }, 20)]).toEqual([117, 83]);
+  expect(arrowPath({ kind: 'rumor', from: 0, to: 1 }, { places, fontSize: 20 })).toEqual([
+    { x: 177, y: 50 },
+    { x: 200, y: 50 },
+    { x: 383, y: 90 },
+  ]);
 });

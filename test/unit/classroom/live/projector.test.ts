@@ -64,6 +64,7 @@ test('a hidden name is on no screen, even if it is hidden during the replay', as
   advance(35);
   expect(simulated[0]!.news().lines).toContain('Your node declared Dmitri dead.');
   projector.toggleName();
+  expect(projector.results().members.map(({ name }) => name)).toContain('Dmitri');
   while (projector.view().act !== undefined) {
     expect(screens()).not.toContain('Dmitri');
     projector.press(1);
@@ -101,6 +102,13 @@ test("each screen shows what its own node holds, and nothing of the previous dem
   expect(new Set(lastWords(1))).toEqual(new Set([undefined]));
   projector.act('cut');
   expect(lastWords(30)).toEqual(['SUSHI.', 'SUSHI.', 'PIZZA.', 'PIZZA.']);
+  expect(projector.view().picture).toMatchObject({
+    isSplit: true,
+    columns: [
+      [{ id: 101 }, {}],
+      [{ id: 103 }, {}],
+    ],
+  });
   expect(lastWords(40)).toEqual(['PIZZA.', 'PIZZA.', 'PIZZA.', 'PIZZA.']);
   expect(projector.view().say).toContain('The later write, sushi, was lost');
 });
