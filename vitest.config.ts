@@ -67,7 +67,7 @@ const EXHAUSTIVE = [
   'learner/language/rules',
   'learner/take-home/{application-recipes,protocol,store-contract}',
   'learner/watch/{close-up,draw,experiment,keys,layout,ordering}',
-  'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/harm,summaries}',
+  'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
   'sim/theory',
   'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
   'view/{counts,events/page,film,frame,layout,network,printed-picture}',

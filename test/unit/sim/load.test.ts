@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
 import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import { demoFile } from '../../../src/course/source/recorded-nodes.ts';
-import { defineScenario } from '../../../src/sim/scenario.ts';
+import { firstRoundOver } from '../../../src/sim/membership-load.ts';
+import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
+import { steadyWritesIn } from '../../../src/sim/steady-writes.ts';
 
 /** Node 0 sends `count` messages of 1,000 bytes at once. */
 function fatesOf(count: number, bandwidth: number) {
@@ -49,6 +51,37 @@ test.each([
     (event) => event.type === 'wrote' && written.push(event.round),
   );
   expect(written).toEqual(rounds);
+});
+
+test('the 21st steady write is the second version of the first key', () => {
+  const writes = steadyWritesIn(7, defineScenario({ writeRate: 3 }));
+  expect(writes.map(({ key, version }) => `${key} v${version}`)).toEqual([
+    'service/18 v1',
+    'service/19 v1',
+    'service/0 v2',
+  ]);
+});
+
+const crashes = (count: number) =>
+  Array.from({ length: count }, (_, node) => ({ type: 'crash', node, at: 10 }) as const);
+
+// If every probe fails, 1, 4 and then 13 rumors are hot. With 200 pushes, their work is 10,200, 43,200 and 163,800.
+test.each<[string, number | undefined, Partial<Scenario>]>([
+  ['a round trip of 800 ms', undefined, { latency: 400 }],
+  ['a round trip of 1,200 ms', 4, { latency: 600 }],
+  [
+    'a network that slows down in round 70',
+    73,
+    { faults: [{ type: 'link', from: 'all', to: 'all', latency: 600, at: 70 }] },
+  ],
+  ['10% loss, with proxies', undefined, { loss: 0.1, proxies: 8 }],
+  ['10% loss, with proxies that are asked too late', expect.any(Number), { loss: 0.1, proxies: 8, pingTimeout: 850 }],
+  ['10% loss, without proxies', expect.any(Number), { loss: 0.1, proxies: 0 }],
+  ['one crash', undefined, { faults: crashes(1) }],
+  ['40 crashes', expect.toSatisfy((round: number) => round > 10), { faults: crashes(40) }],
+])('among 100 nodes with %s, suspicions become too much work in round %s', (_, round, changes) => {
+  const scenario = defineScenario({ nodes: 100, fanout: 2, k: 4, rounds: 90, latency: 50, ...changes });
+  expect(firstRoundOver(50_000, scenario)).toEqual(round);
 });
 
 test.each([

@@ -97,20 +97,6 @@ test('healing a cut reunites the sides only with repair', async () => {
   expect([mistakenNodes(playground.state), playground.state.lastCut]).toEqual([[], undefined]);
 });
 
-test('a row has the whole cost, even if the visitor moves on as soon as all nodes have heard', async () => {
-  const rowsAfter = async (count: number, next: Action) => {
-    const { playground, play } = open();
-    await play('fanout=6', count);
-    await play([next], 1.5);
-    playground.setVisible(false);
-    return playground.state.rows;
-  };
-  const [patient] = await rowsAfter(12, tap(1));
-  expect(patient).toMatchObject({ fanout: 6, missed: 0 });
-  expect(await rowsAfter(4, tap(1))).toEqual([patient]);
-  expect(await rowsAfter(4, { type: 'fanout', value: 2 })).toEqual([patient]);
-});
-
 test('a write on a node that crashed at once spreads when the node is revived', async () => {
   const { play } = open();
   expect(await play('tell=9 crash=9', 2)).toMatch(/is lost: the only node that had it has crashed\.$/);

@@ -3,20 +3,11 @@ import type { Round, RoundInput } from '../../../../src/canvas/playground/cluste
 import { ALL_DARES, revealedControls, withDareMet } from '../../../../src/canvas/playground/dares.ts';
 import { parseProgress } from '../../../../src/canvas/playground/progress.ts';
 import { followSpread, rowOf, type Spread } from '../../../../src/canvas/playground/spread.ts';
+import { DOWN_THE_MIDDLE } from '../../../../src/canvas/playground/state.ts';
 import { tableOf } from '../../../../src/canvas/playground/table.ts';
-import { nodesWith, spreadWith, stateWith, write } from './states.ts';
+import { INPUT, nodesWith, spreadWith, stateWith, write } from './states.ts';
 
 const pizza = write('pizza', 1, 0);
-const INPUT: RoundInput = {
-  number: 1,
-  seed: 1,
-  fanout: 3,
-  loss: 0,
-  hasRepair: false,
-  down: [],
-  cut: undefined,
-  writes: [],
-};
 
 interface Step {
   /** The nodes below this number hold the write. */
@@ -57,6 +48,12 @@ test('a spread counts rounds until its last news, and messages until it has cool
 
 test('a crashed node is not missed', () => {
   expect(follow([{ reached: 62 }], { down: [63] })[0]).toMatchObject({ missed: 1, crashed: 1 });
+});
+
+test('a row names the cut and the repair under which its news spread', () => {
+  expect(follow([{ reached: 32 }])[0]).toMatchObject({ wasCut: false, hasRepair: false });
+  const conditions = { cut: DOWN_THE_MIDDLE, hasRepair: true };
+  expect(follow([{ reached: 32 }], conditions)[0]).toMatchObject({ wasCut: true, hasRepair: true });
 });
 
 test('with repair, a cooled spread waits six rounds for the nodes that it missed', () => {
@@ -107,6 +104,16 @@ test.each([
   ['lossy', { loss: 0.5, hasRepair: true }, false],
 ] as const)('the dare "%s" with the result %j is met: %s', (dare, row, isMet) => {
   expect(withDareMet(stateWith({ dares: [dare] }), rowWith(row)).met).toEqual(isMet ? [dare] : []);
+});
+
+test('the sides are reunited once they have given each other up, the cut has healed, and no doubt is left', () => {
+  const healed = stateWith({ dares: ['reunited'], wasEstranged: true });
+  const doubting = nodesWith(
+    () => pizza,
+    () => 'dead',
+  );
+  const changes = [{}, { wasEstranged: false }, { cut: DOWN_THE_MIDDLE }, { nodes: doubting }];
+  expect(changes.map((change) => withDareMet({ ...healed, ...change }).met)).toEqual([['reunited'], [], [], []]);
 });
 
 test('each dare brings its controls, and only the current one can be met', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { marksOf, sidesOf } from '../../../../src/canvas/playground/beliefs.ts';
+import { isEstranged, marksOf, sidesOf } from '../../../../src/canvas/playground/beliefs.ts';
 import { PLACES } from '../../../../src/canvas/playground/cluster.ts';
 import { sentenceOf } from '../../../../src/canvas/playground/sentence.ts';
 import type { PlaygroundState } from '../../../../src/canvas/playground/state.ts';
@@ -106,6 +106,50 @@ test('each side of a cut has its own belief', () => {
   expect(say({ cut, lastCut: cut, nodes, topic: 'cut' })).not.toContain('Each side');
 });
 
+test('the sides are estranged once each has given up that share of the other', () => {
+  // Each side gives up the odd nodes of the other, which are about half of it.
+  const nodes = nodesWith(
+    () => pizza,
+    (node, member) => (isTop(node) !== isTop(member) && member % 2 === 1 ? 'dead' : undefined),
+  );
+  const state = stateWith({ lastCut: cut, nodes });
+  expect([isEstranged(state, 0.3), isEstranged(state, 0.7)]).toEqual([true, false]);
+  expect(sidesOf({ ...state, down: [...PLACES.keys()].filter(isTop) })).toBeUndefined();
+});
+
+const oneMistake = nodesWith(
+  () => pizza,
+  (node, member) => (node === 1 && member === 2 ? 'dead' : undefined),
+);
+
+test('a mistaken node is marked during a spread only if the network has been cut', () => {
+  const markOf = (changes: Partial<PlaygroundState>) => marksOf(stateWith({ nodes: oneMistake, ...changes }))[1];
+  expect([markOf({}), markOf({ lastCut: cut }), markOf({ topic: 'loss' })]).toEqual([undefined, 'dead', 'dead']);
+});
+
+test.each([
+  [{ topic: 'loss' }, 'No message is lost.'],
+  [
+    { topic: 'loss', loss: 0.3, nodes: oneMistake },
+    'The network loses 30% of all messages. Now 1 node thinks that a working node is down.',
+  ],
+  [{ topic: 'heal' }, 'The network is whole, and no working node is thought to be down.'],
+  [{ topic: 'heal', nodes: oneMistake }, 'The network is whole, but 1 node thinks that a working node is down.'],
+  [
+    { topic: 'repair', hasRepair: true },
+    'Repair is on: every other round, each node compares notes with a random one.',
+  ],
+] as const)('state %# says "$1"', (changes, sentence) => {
+  expect(say(changes)).toBe(sentence);
+});
+
+test('repair is suggested after a heal, unless finding it is the dare', () => {
+  const apart = { lastCut: cut, nodes: estranged, topic: 'heal' } as const;
+  expect(say(apart)).toContain('Only repair');
+  expect(say({ ...apart, dares: ['reunited'] })).not.toContain('repair');
+  expect(say({ ...apart, hasRepair: true })).not.toContain('stay apart');
+});
+
 test('a cut is told from its first moment to the reunion, and never by an earlier spread', () => {
   const split = { ...allHave, cut, lastCut: cut, topic: 'cut' } as const;
   const healed = { ...split, cut: undefined, wasEstranged: true };
@@ -135,6 +179,7 @@ test.each([
   [3, 'learner', [], 'Your step 03'],
   [5, 'mixed', [1, 2, 3, 4], 'Your step 05, with the reference in its open gaps, and in steps 01 to 04'],
   [5, 'learner', [1, 3], 'Your step 05, with the reference in steps 01 and 03'],
+  [5, 'learner', [1, 2, 4], 'Your step 05, with the reference in steps 01, 02 and 04'],
   [2, 'learner', [1, 2], 'The reference solution for step 02, from your catch-up'],
   [4, 'goal', [], 'The reference solution, until you start step 04'],
   [10, 'stand-in', [], 'Step 10 uses the nodes of step 07. A simpler protocol, until you start step 07'],

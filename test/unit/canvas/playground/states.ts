@@ -1,10 +1,21 @@
 /** Literal states of the playground. */
-import type { NodeState } from '../../../../src/canvas/playground/cluster.ts';
+import type { NodeState, RoundInput } from '../../../../src/canvas/playground/cluster.ts';
 import type { Spread } from '../../../../src/canvas/playground/spread.ts';
 import { INITIAL_STATE, type PlaygroundState } from '../../../../src/canvas/playground/state.ts';
 import type { Belief, Update } from '../../../../src/gossip/types.ts';
 
 export const FEATURES = ['merge', 'decay', 'probes', 'suspicion', 'sync'] as const;
+
+export const INPUT: RoundInput = {
+  number: 1,
+  seed: 1,
+  fanout: 3,
+  loss: 0,
+  hasRepair: false,
+  down: [],
+  cut: undefined,
+  writes: [],
+};
 
 export const write = (value: string, version: number, writer: number): Update => ({
   key: 'rumor',

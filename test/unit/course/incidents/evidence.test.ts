@@ -112,6 +112,8 @@ test('the keys are grouped by what the running nodes hold', () => {
     title: 'Keys on node 2 at the end',
     lines: ['nothing for k'],
   });
+  expect(evidencePage(evidence, 'logs', { node: 1 }).title).toBe('Log of node 1');
+  expect(evidencePage(evidence, 'logs', { isWholeLog: true }).title).toBe('Log of the cluster');
 });
 
 test('the counters are sorted, below their medians, without those that are always zero', () => {
@@ -123,6 +125,7 @@ test('the counters are sorted, below their medians, without those that are alway
   );
   expect(evidencePage(evidence, 'counters', { order: { by: 'sent', isAscending: false } })).toMatchObject({
     title: 'By sent: messages that it sent',
+    notes: expect.arrayContaining([expect.stringMatching(/^Zero on every node: .*received/)]),
     table: {
       headings: ['node', 'sent', 'traffic'],
       rows: [

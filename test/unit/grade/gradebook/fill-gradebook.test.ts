@@ -315,6 +315,95 @@ test('completes a short row, and scales it like the others', () => {
   expect(filled.bytes.toString()).toBe('Name,Essay,Grade,Maximum\r\nAnn,,25\r\nBob,3,,50\r\nCid,4,50');
 });
 
+const WORKSHEET = `Identifier,Full name,Group,Grade,Maximum grade,Grade can be changed,Feedback comments
+Participant 11,Ann Ash,Red,,50,Yes,Well done.
+Participant 12,Bob Birch,Red,,50,Yes,
+Participant 13,Cid Cedar,Blue,,50,No,
+`;
+
+test("adds feedback to Moodle's comment, once, and leaves a locked grade alone", () => {
+  const results = [person('Ann Ash', 5), person('Cid Cedar', 5)];
+  const fillWith = (csv: Buffer, text: string) => fill(csv, results, 10, undefined, undefined, () => text);
+  const filled = fillWith(fillWith(Buffer.from(WORKSHEET), 'old').bytes, 'a < b');
+  const comment = 'Well done.<pre>[Rumor Has It feedback]<br>a &#60; b<br>[End of feedback]</pre>';
+  expect(filled.bytes.toString()).toBe(WORKSHEET.replace(',,50,Yes,Well done.', `,25,50,Yes,${comment}`));
+  expect(filled).toMatchObject({ feedbackColumn: 'Feedback comments', skipped: [expect.stringContaining('locked')] });
+  expect(fill(Buffer.from(WORKSHEET), results, 10).feedbackColumn).toBeUndefined();
+});
+
+test("a learner's submission gets its participant number from Moodle, and a group's gets none", () => {
+  const idsIn = (csv: string, name: string) => {
+    const { isMoodle, rows } = fill(Buffer.from(csv), [person(name, 5)], 10);
+    return [isMoodle, ...[...rows.values()].map(({ moodleId }) => moodleId)];
+  };
+  expect(idsIn(WORKSHEET, 'Bob Birch')).toEqual([true, '12']);
+  expect(idsIn(WORKSHEET, 'Red')).toEqual([true, undefined]);
+  expect(idsIn('Name,Grade,Maximum\nBob Birch,,50', 'Bob Birch')).toEqual([false, undefined]);
+});
+
+test.each(['Yes/No', 'Workflow,Yes/No'])('finds a locked grade by its place in the columns %s', (titles) => {
+  const state = titles.includes(',') ? 'Released,' : '';
+  const csv = `ID,Name,Bewertung,Bestwertung,${titles}\nTeilnehmer 11,Ann,,50,${state}Nein`;
+  expect(fill(Buffer.from(csv), [person('Ann', 5)], 10).count).toBe(0);
+});
+
+test.each([
+  ['Identifier,Name,Grade,Scale\nParticipant 11,Ann,,good', 'Grade', 'uses a scale'],
+  ['ID,Name,Grade,?\nParticipant 11,Ann,,"bad\ngood"\nParticipant 12,Bob,,"bad\ngood"', 'Grade', 'uses a scale'],
+  ['Grade,Email\n,ann@example.org', 'Email', 'identifies learners'],
+  ['Who,Grade\nAnn,', 'Who', 'identifies learners'],
+])('refuses %j with --column %s, because it %s', (csv, column, reason) => {
+  expect(() => fill(Buffer.from(csv), [person('Ann', 5)], 10, column)).toThrow(reason);
+});
+
+test.each([
+  ['Student,ID,Section,Gossip (78)\nAnn Ash,11,A,$', '2.5'],
+  ['Student,ID,Section,Gossip (78),Max\nAnn Ash,11,A,$,50', '2.5'],
+  ['Name,Grade\nMax points,"50,0"\nAnn Ash,$', '"12,5"'],
+  ['First name,Grade\nAnn Ash,$', '2.5'],
+  ['Name,Max,Grade\nAnn Ash,50,$', '12.5'],
+  ['Name,ID,Max,Grade\nAnn Ash,11,50,$', '12.5'],
+  ['Name,Grade,Max of the course\nAnn Ash,$,50', '12.5'],
+])('enters 2.5 of 10 points in %j as %s', (csv, score) => {
+  const filled = fill(Buffer.from(csv.replace('$', '')), [person('Ann Ash', 2.5)], 10);
+  expect(filled.bytes.toString()).toBe(csv.replace('$', score));
+});
+
+test("a Canvas ID under a group's name fills that member's row, and an anonymous one fills none", () => {
+  const filled = fill(
+    Buffer.from(CANVAS),
+    [from('canvas', 'teamred', '11'), from('canvas', 'x', 'anon_7')],
+    50,
+    'Gossip',
+  );
+  expect(filled).toMatchObject({
+    count: 1,
+    byIdOnly: ['teamred (Example, Ann)'],
+    unmatched: [expect.stringContaining('SpeedGrader')],
+  });
+});
+
+test('the summary calls a learner absent only if every submission found its row', () => {
+  const summaryFor = (...names: string[]) => {
+    const results = names.map((name) => person(name, 5));
+    return describeFillResult(
+      fill(Buffer.from('Name,Grade,Max\nAnn,,10\nBob,,10'), results, 10),
+      'a.csv',
+      undefined,
+      10,
+    );
+  };
+  expect(summaryFor('Ann').slice(1)).toEqual([
+    'a.csv: entered points for 1 learner in "Grade".',
+    'In the gradebook, but no submission: Bob',
+  ]);
+  expect(summaryFor('Zoe').slice(1)).toEqual([
+    'a.csv is unchanged: no points could be entered.',
+    'Submitted but not matched to a row; enter these manually: Zoe',
+    'Not matched; compare with the submissions above: Ann; Bob',
+  ]);
+});
+
 function permutations(items: readonly number[]): number[][] {
   if (items.length === 0) return [[]];
   return items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));

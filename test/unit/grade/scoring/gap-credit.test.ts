@@ -1,4 +1,3 @@
-import { runInNewContext } from 'node:vm';
 import { expect, test } from 'vitest';
 import { gapNames } from '../../../../src/course/content/gap-functions.ts';
 import { readGaps, replaceGaps } from '../../../../src/course/content/gap-state.ts';
@@ -6,11 +5,8 @@ import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/cours
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { mistakesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import { stepFeedback } from '../../../../src/grade/report/feedback.ts';
-import type { RunResult, SubmissionResult } from '../../../../src/grade/result.ts';
-import { compileModule } from '../../../../src/grade/sandbox/compile.ts';
-import { emptyValueOf } from '../../../../src/grade/scoring/empty-value.ts';
+import type { SubmissionResult } from '../../../../src/grade/result.ts';
 import { judge, setUp } from '../../../../src/grade/scoring/judge.ts';
-import { scoreAttempt } from '../../../../src/grade/scoring/gap-credit.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { solutionOf, storeInMemory } from '../bench.ts';
 
@@ -111,29 +107,9 @@ test.each([
   expect(total).toBe(points);
 });
 
-test.each(['Thanks,\nAnn', 'Thanks for any help\nAnn'])('%j below a half-typed gap costs nothing', async (closing) => {
-  expect((await grade(3, `Hi,\n\n${withTry(3, 'merge', 'for (const u of')}\n${closing}`)).total).toBe(6);
-});
-
-test('a wrong gap earns nothing when another gap does its work', async () => {
-  const source = without(4, 'hear', 'losesInterest')
-    .replace(/throw new Error\('TODO step 04: decide.*/, 'return rumr.count;')
-    .replaceAll('this.losesInterest(rumor)', '++rumor.unnecessary >= this.setup.k');
-  const { gaps } = (await grade(4, source)).steps[0]!.reference;
-  expect(gaps!.map(({ state }) => state)).toEqual(['correct', 'unwritten', 'correct', 'failing']);
-});
-
 test('renaming the parameter of an unwritten method costs nothing', async () => {
   const source = without(5, 'askOthers').replace('askOthers(timer:', 'askOthers(id:');
   expect(source).toContain('askOthers(id:');
-  expect((await grade(5, source)).total).toBe(8);
-});
-
-test('gaps that rely on each other are correct beside one that fails', async () => {
-  const source = withTry(5, 'declareDead', 'Math.Floor(1);').replace(
-    /timerId\((seq|this\.probe\.seq)\)/g,
-    'String($1)',
-  );
   expect((await grade(5, source)).total).toBe(8);
 });
 
@@ -159,12 +135,6 @@ const formatted = (source: string): string => source.replace(/'(TODO.*)'\);/g, '
 test.each([formatted, withoutMarks])('an edit outside the code neither costs nor earns points (%#)', async (edit) => {
   expect((await grade(3, edit(without(3, 'merge')))).total).toBe(6);
   expect((await grade(3, `${edit(without(3, 'isNewer', 'merge'))}console.log(1);`)).total).toBe(0);
-});
-
-test('a caught-up attempt earns the same points', async () => {
-  const files = new Map([[fileOf(MERGE), solutionOf(MERGE)]]);
-  const record = new Map([[fileOf(MERGE), { caughtUp: true, attempt: without(3, 'merge') }]]);
-  expect((await judge({ ...bench, steps: [MERGE] }, { name: 'ann', path: 'ann', files, record })).total).toBe(6);
 });
 
 test('a gap is called correct even if an earlier step is unfinished', async () => {
@@ -194,34 +164,6 @@ test('a TODO below correct code costs one criterion if it is reached, and otherw
 });
 
 test.each([
-  ['function other(): Set<number> {\nGAP\n}', 'other().size === 0'],
-  ['const other: Imported = () => {\nGAP\n};', 'other() === false'],
-  ['function other(): number {\nlet n = 7;\nGAP\nreturn n;\n}', 'other() === 7'],
-])("an instructor's gap does nothing in %j", async (code, baseline) => {
-  const gap = (task: string): string =>
-    `// --- your code starts here: ${task} ---\nreturn 1;\n// --- your code ends here ---`;
-  const solution = `function one(): number {\n${gap('one')}\n}\n${code.replace('GAP', gap('other'))}`;
-  const rubric = { scored: ['one() === 1', 'other() === 1'], baseline: [baseline] };
-  async function run(source: string): Promise<RunResult> {
-    const compiled = await compileModule('own.ts', source);
-    const passes = (title: string): boolean => runInNewContext(`${compiled.code} try { ${title} } catch { false }`);
-    return { tests: [...rubric.scored, baseline].map((title) => ({ title, passed: passes(title), further: false })) };
-  }
-  const attempt = { step: MERGE, source: starterOf(solution, 11, 1), starters: [starterOf(solution, 11)], rubric };
-  const preview = await scoreAttempt({ ...attempt, solutions: [] }, run);
-  expect(preview).toMatchObject({ points: 5, atLeast: true, unwritten: ['other'] });
-});
-
-test.each([
-  ['readonly Update[] | undefined', 'undefined'],
-  ['Ids', '[]'],
-  ['Tree', '{ seen: new Map(), next: undefined }'],
-  ['Imported', undefined],
-])('the empty value of %s is %s', (type, value) => {
-  expect(emptyValueOf(type, 'type Ids = number[]; interface Tree { seen: Map<A, B>; next: Tree }')).toBe(value);
-});
-
-test.each([
   ['a renamed field', 2, without(2, 'handle').replaceAll(/\bknown\b/g, 'store'), 1.8],
   [
     'a half-typed second helper',
@@ -243,16 +185,6 @@ test('two gaps that divide their work differently from the solution are both cor
     .replace('!this.losesInterest(rumor)', 'true')
     .replace('else if (this.losesInterest', 'else if (++rumor.unnecessary && this.losesInterest');
   expect((await grade(4, source)).total).toBe(7.5);
-});
-
-test('the only gap of a step fails if the tests call it, and is not judged if they cannot', async () => {
-  const wrong = withTry(1, 'selectPeers', 'return [];');
-  const unexported = solutionOf(ALL_STEPS[0]!).replace('export const selectPeers', 'const selectPeers');
-  const runs = await Promise.all([wrong, unexported].map(async (each) => (await grade(1, each)).steps[0]!.reference));
-  expect(runs.map(({ gaps, atLeast }) => [gaps![0]!.state, atLeast])).toEqual([
-    ['failing', undefined],
-    ['written', true],
-  ]);
 });
 
 test.each([

@@ -2,18 +2,25 @@ import { describe, expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
-import { judge, setUp } from '../../../../src/grade/scoring/judge.ts';
+import { withResumedAttempts } from '../../../../src/grade/scoring/authorship.ts';
+import { withReference } from '../../../../src/grade/scoring/course-helpers.ts';
+import { whyInconclusive } from '../../../../src/grade/scoring/inconclusive.ts';
+import { judge, openBench, setUp } from '../../../../src/grade/scoring/judge.ts';
+import { inLanes } from '../../../../src/grade/scoring/lanes.ts';
 import {
   mayBeMisplaced,
   ungradedFileNotes,
   withLooseHelpers,
   withMisplacedWork,
 } from '../../../../src/grade/scoring/misplaced-work.ts';
+import { RUBRICS } from '../../../../src/grade/scoring/rubrics.ts';
 import { ownOf, solutionOf, storeInMemory } from '../bench.ts';
 
 const [PEERS, PUSH] = [ALL_STEPS[0]!, ALL_STEPS[1]!];
 const [FIRST, SECOND] = [fileOf(PEERS), fileOf(PUSH)];
 const STARTER = starterOf(solutionOf(PEERS), 1);
+/** One of its two gaps is written. */
+const HALF_PUSH = starterOf(solutionOf(PUSH), 2, 1);
 const bench = await setUp([PEERS, PUSH], storeInMemory());
 
 function submissionOf(files: Record<string, string>, fields = {}) {
@@ -51,10 +58,87 @@ test('a step without its earlier one runs on the reference, and the note says so
 test('a caught-up step earns what its attempt earned', async () => {
   const record = new Map([
     [FIRST, { caughtUp: true }],
-    [SECOND, { caughtUp: true, attempt: ownOf(PUSH) }],
+    [SECOND, { caughtUp: true, attempt: HALF_PUSH }],
   ]);
   const { steps } = await grade({ [FIRST]: solutionOf(PEERS), [SECOND]: solutionOf(PUSH) }, { record });
-  expect(steps).toEqual(['caught-up 0', 'graded 10']);
+  expect(steps).toEqual(['caught-up 0', 'graded 5']);
+});
+
+test('an attempt that was restored in an editor is graded as the file that it now is', async () => {
+  const files = { [FIRST]: `${STARTER}let a;`, [SECOND]: starterOf(solutionOf(PUSH), 2) };
+  const record = new Map([[FIRST, { caughtUp: true, attempt: files[FIRST]! }]]);
+  expect(withResumedAttempts(submissionOf(files, { record })).record!.get(FIRST)).toEqual({ caughtUp: false });
+});
+
+test('a wrong earlier step costs the next one nothing, and is not called missing', async () => {
+  const files = { [FIRST]: `${ownOf(PEERS)}throw new Error('broken');`, [SECOND]: HALF_PUSH };
+  const { steps, note } = await judge(bench, submissionOf(files, { record: new Map() }));
+  expect(steps[1]).toMatchObject({ own: { points: 0 }, reference: { points: 5 } });
+  expect(note).toMatch(/^01 earns at least 0 of 10 points: [^;]*$/);
+});
+
+test('a file in a message is graded without it, unless its code is damaged', async () => {
+  expect(await grade({ [FIRST]: `Is this right?\n${ownOf(PEERS)}Thank you` })).toMatchObject({
+    total: 10,
+    note: `${FIRST} was graded without the text around its code`,
+  });
+  expect(await grade({ [FIRST]: `${ownOf(PEERS)}}` })).toMatchObject({
+    total: null,
+    note: '01 has a syntax error outside its gaps, so it has no score',
+  });
+});
+
+test.each([
+  ['/** Step 01: peers */', undefined, undefined],
+  ['', { kind: 'todo' }, undefined],
+  ['', { kind: 'missing-import' }, '01 imports a file that was not submitted'],
+  ['/** Step 02: push */', undefined, '01 seems to be the file for step 02'],
+  [STARTER.slice(0, STARTER.indexOf('\n', 5)).replace('01', '02'), undefined, undefined],
+])('a failing file %j, with the failure %j, is in doubt: %s', (text, failure, doubt) => {
+  const run = { tests: [{ passed: false, failure }] };
+  const result = { step: 1, folder: PEERS.folder, state: 'graded', own: run, reference: run };
+  expect(whyInconclusive(result as never, submissionOf({ [FIRST]: text }))).toBe(doubt);
+});
+
+const passing = (titles: readonly string[]) => titles.map((title) => ({ title, passed: true }));
+const { scored, baseline = [] } = RUBRICS[PEERS.folder]!;
+
+test.each([
+  [{ tests: [{ title: 'a', passed: false, thrown: { message: 'no' } }] }, /in test\/01-peer-selection.test.ts: a\nno$/],
+  [{ tests: [{ title: 'a', passed: false, skipped: true }] }, 'while "a" is skipped'],
+  [{ tests: [], trouble: { message: 'no memory' } }, 'no memory\nTo see where: node rumor step 1'],
+  [{ tests: [] }, 'it has no tests'],
+  [{ tests: passing(['a']) }, `has no test titled "${scored[0]}"`],
+  [{ tests: passing([...scored, ...baseline]) }, 'the starter for step 01-peer-selection passes its tests'],
+])('grading is refused if every run has the result %#', async (result, message) => {
+  const store = { get: () => ({ ...result, printed: '' }) as never, set() {} };
+  await expect(openBench([PEERS], store)).rejects.toThrow(message);
+});
+
+test('one submission that fails does not keep the other lanes from finishing', async () => {
+  const done: string[] = [];
+  async function work(name: string, index: number): Promise<void> {
+    if (name === 'ben') throw new Error('disk full');
+    done.push(`${index} ${name}`);
+  }
+  await inLanes(2, ['ann'], work);
+  await expect(inLanes(2, ['ben', 'cy', 'di'], work)).rejects.toThrow('disk full');
+  expect(done).toEqual(['0 ann', '1 cy', '2 di']);
+});
+
+test("reference code gets the solutions' helper, if the student's differs", () => {
+  const helper = '01-peer-selection/pick.ts';
+  const modulesOf = (files: Record<string, string>) =>
+    new Map(Object.entries(files).map(([name, code]) => [name, { code }]));
+  const reference = modulesOf({ [FIRST]: 'require("./pick.ts"); require("chalk")', [helper]: 'right' });
+  expect(withReference(modulesOf({ [helper]: 'right' }), reference, [FIRST])).toEqual(reference);
+  expect(withReference(modulesOf({ [helper]: 'mine' }), reference, [FIRST])).toEqual(
+    modulesOf({
+      [FIRST]: 'require("./pick.ts.reference.ts"); require("chalk")',
+      [helper]: 'mine',
+      [`${helper}.reference.ts`]: 'right',
+    }),
+  );
 });
 
 test('what cannot be read has no total, which is not the same as 0', async () => {

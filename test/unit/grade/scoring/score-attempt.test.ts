@@ -1,8 +1,10 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { starterOf } from '../../../../src/course/content/gaps.ts';
+import { starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import type { RunResult } from '../../../../src/grade/result.ts';
+import { compileModule } from '../../../../src/grade/sandbox/compile.ts';
+import { emptyValueOf } from '../../../../src/grade/scoring/empty-value.ts';
 import { scoreAttempt } from '../../../../src/grade/scoring/gap-credit.ts';
 
 const TODO = "throw new Error('TODO step 03: write it');";
@@ -15,7 +17,7 @@ function fileWith(...bodies: string[]): string {
   const functionOf = (name: string, body: string) =>
     `function ${name}(n) {\n  // --- your code starts here: ${name} it ---\n` +
     `  ${body}\n  // --- your code ends here ---\n}\n`;
-  return bodies.map((body, index) => functionOf(['double', 'quadruple'][index]!, body)).join('\n');
+  return bodies.map((body, index) => functionOf(['double', 'quadruple', 'negate'][index]!, body)).join('\n');
 }
 
 /** Runs the criteria in this process. */
@@ -26,6 +28,7 @@ function score(
     isWithheld = false,
     scored = SCORED,
     baseline = [] as string[],
+    unscored = [] as string[],
     step = ALL_STEPS[2]!,
   } = {},
 ) {
@@ -37,7 +40,7 @@ function score(
     return { message: error.message, failure, place: `${fileOf(step)}:${line || 1}` };
   }
   async function run(text: string): Promise<RunResult> {
-    const titles = [...scored, ...baseline];
+    const titles = [...scored, ...baseline, ...unscored];
     const evaluate = (expression: string): boolean =>
       runInNewContext(`${text}\n;${expression}`, { console }, 'step.js');
     try {
@@ -113,6 +116,12 @@ describe('a criterion that code meets by doing nothing', () => {
     expect((await score(fileWith(DOUBLE, second), { baseline })).points).toBe(points);
   });
 
+  test('is not lost in a file whose first gap was rewritten under another name', async () => {
+    const renamed = withoutMarks(fileWith(DOUBLE, TODO)).replace('double', 'twice');
+    const source = `${renamed}var { double } = { double: twice };`;
+    expect((await score(source, { baseline })).points).toBe(7.5);
+  });
+
   test('keeps the message of the TODO, and shows none from the idle run', async () => {
     const { tests } = await score(fileWith(DOUBLE, TODO), { baseline });
     expect(tests.map(({ passed, message }) => message?.slice(0, 4) ?? passed)).toEqual([
@@ -146,10 +155,73 @@ test('a gap is judged beside the solution of the other', async () => {
   );
 });
 
+describe('with a third gap that is wrong, a gap', () => {
+  const scored = ['quadruple(1) === 4', 'negate(1) === -1'];
+  const solution = fileWith(DOUBLE, QUADRUPLE, 'return -n;');
+
+  test.each([
+    ['that no other calls is correct only if it passes by itself', DOUBLE, 'return 4 * n;', '6.6, correct, correct'],
+    ['earns nothing when another does its work', 'return 5;', 'return 4 * n;', '5, failing, correct'],
+    ['may rely on another', 'return [n];', 'return 4 * double(n)[0];', '6.6, correct, correct'],
+    ['may fail only in combination', 'return n < 3 ? 2 * n : 0;', 'return double(4 * n) / 2;', '6.6, correct, correct'],
+  ])('%s', async (_, first, second, expected) => {
+    expect(await summaryOf(fileWith(first, second, 'return n;'), { solution, scored })).toBe(`${expected}, failing`);
+  });
+});
+
+test('a test outside the rubric does not count against a gap, even if it throws there', async () => {
+  const unscored = ['double(1n) === 2n'];
+  expect(await summaryOf(fileWith(DOUBLE, TODO), { unscored })).toBe('7.5, correct, unwritten');
+  expect(await summaryOf(fileWith(DOUBLE, TODO), { unscored, isWithheld: true })).toBe(
+    'at least 7.5, written, unwritten',
+  );
+});
+
+test('a leftover TODO is reported on its own line, even if the file has a syntax error', async () => {
+  const source = `\n\n${fileWith(DOUBLE, `${TODO}\n${QUADRUPLE}`)}}`;
+  expect((await score(source)).gaps).toEqual([
+    { name: 'double', state: 'correct' },
+    { name: 'quadruple', state: 'blocked', line: 11 },
+  ]);
+});
+
 test.each([
   ['one application that does not compile costs only its own criteria', fileWith(DOUBLE, 'Here is my code'), '7.5'],
   ['an unwritten application earns no share', fileWith(TODO, QUADRUPLE), '0'],
   ['two applications that do not compile need a look', fileWith('return n +;', 'return n -;'), 'at least 0'],
 ])('in step 10, %s', async (_, source, expected) => {
   expect(await summaryOf(source, { step: ALL_STEPS[9]! })).toBe(expected);
+});
+
+test.each([
+  ['function other(): Set<number> {\nGAP\n}', 'other().size === 0'],
+  ['const other: Imported = () => {\nGAP\n};', 'other() === false'],
+  ['function other(): number {\nlet n = 7;\nGAP\nreturn n;\n}', 'other() === 7'],
+])("an instructor's gap does nothing in %j", async (code, baseline) => {
+  const gap = (task: string): string =>
+    `// --- your code starts here: ${task} ---\nreturn 1;\n// --- your code ends here ---`;
+  const solution = `function one(): number {\n${gap('one')}\n}\n${code.replace('GAP', gap('other'))}`;
+  const rubric = { scored: ['one() === 1', 'other() === 1'], baseline: [baseline] };
+  async function run(source: string): Promise<RunResult> {
+    const compiled = await compileModule('own.ts', source);
+    const passes = (title: string): boolean => runInNewContext(`${compiled.code} try { ${title} } catch { false }`);
+    return { tests: [...rubric.scored, baseline].map((title) => ({ title, passed: passes(title), further: false })) };
+  }
+  const attempt = {
+    step: ALL_STEPS[2]!,
+    source: starterOf(solution, 11, 1),
+    starters: [starterOf(solution, 11)],
+    rubric,
+  };
+  const preview = await scoreAttempt({ ...attempt, solutions: [] }, run);
+  expect(preview).toMatchObject({ points: 5, atLeast: true, unwritten: ['other'] });
+});
+
+test.each([
+  ['readonly Update[] | undefined', 'undefined'],
+  ['Ids', '[]'],
+  ['Tree', '{ seen: new Map(), next: undefined }'],
+  ['Imported', undefined],
+])('the empty value of %s is %s', (type, value) => {
+  expect(emptyValueOf(type, 'type Ids = number[]; interface Tree { seen: Map<A, B>; next: Tree }')).toBe(value);
 });

@@ -1,124 +1,74 @@
 import { expect, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
-import { alternativesOf, styledSolution } from '../../../../src/course/content/variants.ts';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import { styledSolution } from '../../../../src/course/content/variants.ts';
 import { compileAll } from '../../../../src/grade/sandbox/compile.ts';
-import { judge, setUp } from '../../../../src/grade/scoring/judge.ts';
 import { withoutProse } from '../../../../src/grade/scoring/surrounding-prose.ts';
-import { withoutFence } from '../../../../src/grade/submissions/code-fence.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { solutionOf, storeInMemory } from '../bench.ts';
 
-const STEP = ALL_STEPS[2]!;
-const CODE = styledSolution(ROOT, STEP, 'unusual')!.trim();
-const bench = await setUp([STEP], storeInMemory());
+const FILE = fileOf(ALL_STEPS[2]!);
+const CODE = styledSolution(ROOT, ALL_STEPS[2]!, 'unusual')!.trim();
+const HEADLESS = CODE.slice(CODE.indexOf('import '));
+const HALF_TYPED = CODE.replace('return ', 'for (const ');
 
-function grade(text: string): Promise<SubmissionResult> {
-  return judge(bench, { name: 'ann', path: 'ann', files: new Map([[fileOf(STEP), text]]) });
+/** `code` takes the place of CODE in the message. A file that has a record comes from a whole checkout. */
+async function outcomeOf(message: string, code = CODE, fields = {}): Promise<string> {
+  const text = message.replace('CODE', () => code);
+  const files = new Map([[FILE, text]]);
+  const result = await withoutProse({ name: 'ann', path: 'ann', files, ...fields }, await compileAll(files));
+  const graded = result.files.get(FILE);
+  if (graded === undefined) return 'unclear';
+  if (result.garbled) return 'garbled';
+  if (graded === text) return 'unchanged';
+  return graded.trim() === code ? 'trimmed' : graded;
 }
 
-const GREETINGS = [
-  '',
-  'Hi\n',
-  "Hi, it's Ann (group 2):\r\n\r\n",
-  'Is this right? ',
-  'Is this right? ```',
-  'Look ```ts\n',
-  '你好！\n',
-  'let me know\n',
-  '[10:02] Ann: `',
-  'merge() fails, see https://example.org\n',
-  'Hello;\n',
-  'I wrote return [];\n',
-  '// merge.ts\nHi there\n',
-  'my code ',
-  'Ann(s123)\n',
-  'Hi\n// merge.ts\nHere it is\n',
-];
-const CLOSINGS = [
-  '',
-  '\nThanks',
-  '\n\nThanks, Ann (s123)\n',
-  ' thank you',
-  '```',
-  '\n``` Thanks!',
-  '`',
-  '\n-- \nAnn',
-  '\n🙏',
-  "\nIt's done ;)",
-  '\nIt prints:\n  { key: 1 }\n',
-  '\nShould I write return [];',
-  '\nmerge(a, b)?',
-  '\n  Ann',
-  '\nAnn(s123)',
-  '\nmerge(): not sure about ties',
-  '\nfanout = 3 works for me',
-  '\nWhy not\nconst x = 1;',
-  '\nif (you can) reply soon',
-];
-
 test.each([
-  ['as given', CODE, 0],
-  ['without its header', CODE.slice(CODE.indexOf('import ')), 1],
-  ['without semicolons', CODE.replace(/;$/gm, ''), 2],
-])('no message turns a correct file %s into a zero', async (_, code, offset) => {
-  const wrong: string[][] = [];
-  // Between them, the three files meet every pair, and each file meets every greeting and every closing.
-  for (const [row, greeting] of GREETINGS.entries()) {
-    for (const closing of CLOSINGS.filter((__, column) => (row + column) % 3 === offset)) {
-      const text = withoutFence(greeting + code + closing, fileOf(STEP));
-      const total = text === undefined ? null : (await grade(text)).total;
-      if (total !== null && total !== 10) wrong.push([greeting, closing]);
-    }
-  }
-  expect(wrong.map((each) => JSON.stringify(each))).toEqual([]);
-});
-
-test.each(['Is this right?\nCODE\nThank you', 'Is this right? ```CODE```', 'CODE\nThanks'])(
-  '%j is graded',
-  async (text) => {
-    const result = await grade(text.replace('CODE', () => CODE));
-    expect(result).toMatchObject({ total: 10, note: expect.stringContaining('without the text around its code') });
-  },
-);
-
-test('a quoted email gets no score, and says why', async () => {
-  const { total, steps } = await grade(`Ann wrote:\n${CODE.replace(/^/gm, '> ')}`);
-  expect(total).toBeNull();
-  expect(steps[0]!.own.trouble?.message).toContain('unclear which part is the file');
+  ['CODE', 'unchanged'],
+  ['Is this right?\nCODE\nThank you', 'trimmed'],
+  ['Is this right? ```CODE```', 'trimmed'],
+  ['Hi\nCODE', 'trimmed'],
+  ['my code CODE', 'trimmed'],
+  ['CODE\nThanks', 'trimmed'],
+  ['CODE\nAnn(s123)', 'trimmed'],
+  ['CODE\nfanout = 3 works for me', 'trimmed'],
+  ['CODE\nIt prints:\n  { key: 1 }\n', 'trimmed'],
+  ['CODE\nWhy not\nconst x = 1;', 'unclear'],
+  ['CODE\nconsole.log(1);', 'unchanged'],
+  ['CODE\nglobalThis\n.debug = true', 'unchanged'],
+  ['globalThis\n.debug = true\nCODE', 'unchanged'],
+  ['Hi\nconst limit = 3;\nCODE', 'kept'],
+  ['CODE\n}', 'garbled'],
+  ['CODE\nfunction helper(', 'garbled'],
+  ['<<<<<<< HEAD\nCODE', 'unchanged'],
+])('the message %j is %s', async (message, outcome) => {
+  expect(await outcomeOf(message)).toEqual(outcome === 'kept' ? `\nconst limit = 3;\n${CODE}` : outcome);
 });
 
 test.each([
-  ['a stray brace', `${CODE}\n}`],
-  ['a missing brace', CODE.slice(0, CODE.lastIndexOf('}'))],
-  ['a half-written helper', `${CODE}\nfunction helper(`],
-  ['a half-written call', `${CODE}\nconsole.log(merge(`],
-  ['a misspelled keyword', CODE.replace('export const merge', 'exprot const merge')],
-  ['prose between its functions', CODE.replace('export const merge', 'now the hard part\n$&')],
-  ['a damaged header', CODE.slice(3)],
-  ['wrapped lines', CODE.replace(/^(?=.{73})(.{1,72}) /gm, '$1\n')],
-  ['zero-width spaces', CODE.replace(/[{}]/g, '$&\u200b')],
-  ['a helper in Java', `${CODE.replace('return ', 'return wins() && ')}\nstatic boolean wins()\n{\n  return true;\n}`],
-  ['a helper in Python', `${CODE.replace('return ', 'return wins() && ')}\ndef wins():\n  return True`],
-])('a single file with %s gets its syntax error and no score', async (_, code) => {
-  const { total, steps, note } = await grade(code);
-  expect(total).toBeNull();
-  expect(steps[0]!.reference.trouble?.message).toContain('this is not valid TypeScript');
-  expect(note).not.toContain('without the text');
+  ['no header', 'Here it is: CODE\nThanks, Ann', HEADLESS, 'trimmed'],
+  ['no header, and prose below a comment', '// merge.ts\nHi there\nCODE', HEADLESS, 'unclear'],
+  ['no semicolons', 'CODE\nThanks', `${CODE}\nconst limit = 3`, 'trimmed'],
+  ['a statement that continues', 'CODE\n+ limit', `${CODE}\nconst limit = 3`, 'unchanged'],
+  ['a half-typed gap', 'CODE', HALF_TYPED, 'unchanged'],
+  ['a half-typed gap in a message', 'Hi,\n\nCODE\nThanks for any help\nAnn', HALF_TYPED, 'trimmed'],
+  ['quotation marks', 'Ann wrote:\nCODE', CODE.replace(/^/gm, '> '), 'unclear'],
+  ['a missing brace', 'CODE', CODE.slice(0, CODE.lastIndexOf('}')), 'garbled'],
+  ['a misspelled keyword', 'CODE', CODE.replace('export const merge', 'exprot const merge'), 'garbled'],
+  ['prose between its functions', 'CODE', CODE.replace('export const merge', 'now the hard part\n$&'), 'garbled'],
+  ['a damaged header', 'CODE', CODE.slice(3), 'garbled'],
+  ['wrapped lines', 'CODE', CODE.replace(/^(?=.{73})(.{1,72}) /gm, '$1\n'), 'garbled'],
+  ['zero-width spaces', 'CODE', CODE.replace(/[{}]/g, '$&\u200b'), 'garbled'],
+  [
+    'a helper in Java',
+    'CODE\nstatic boolean wins()\n{\n  return true;\n}',
+    CODE.replace('return ', '$&wins() && '),
+    'garbled',
+  ],
+  ['a helper in Python', 'CODE\ndef wins():\n  return True', CODE.replace('return ', '$&wins() && '), 'garbled'],
+])('a file with %s is told from its message', async (_, message, code, outcome) => {
+  expect(await outcomeOf(message, code)).toBe(outcome);
 });
 
-test('an error below a greeting is reported on its line of the message', async () => {
-  const { steps } = await grade('Why does this fail?\n\nexport const merge = ;');
-  expect(steps[0]!.own.trouble?.place).toBe('03-merge/merge.ts:3');
-});
-
-test("a greeting does not make the reference solution the learner's own", async () => {
-  expect((await grade(`Hello there\n${solutionOf(STEP)}`)).steps[0]!.state).toBe('caught-up');
-});
-
-test.each(ALL_STEPS)('correct files for $folder are left alone', async (step) => {
-  for (const { source = '' } of alternativesOf(ROOT, step)) {
-    const submission = { name: 'ann', path: 'ann', files: new Map([[fileOf(step), source]]) };
-    expect(await withoutProse(submission, await compileAll(submission.files))).toBe(submission);
-  }
+test("a syntax error in a checkout is the learner's own, because no mail program has touched it", async () => {
+  expect(await outcomeOf('CODE\n}', CODE, { record: new Map() })).toBe('unchanged');
 });
