@@ -66,7 +66,8 @@ export function sidesOf(state: PlaygroundState): [Side, Side] | undefined {
 
 /** Whether each side considers at least this share of the other dead. */
 export function isEstranged(state: PlaygroundState, share: number): boolean {
-  const [first, second] = sidesOf(state) ?? [];
-  if (first === undefined || second === undefined) return false;
+  const both = sidesOf(state);
+  if (both === undefined) return false;
+  const [first, second] = both;
   return first.givenUp >= share * second.size && second.givenUp >= share * first.size;
 }

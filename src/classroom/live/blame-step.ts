@@ -6,6 +6,22 @@ export interface CodeFault {
   readonly sends?: string;
 }
 
+/** In a room of 60, a member sends three messages per second, and a few dozen while others are joining. */
+const MAX_MESSAGES_PER_SECOND = 200;
+/** Feedback counts for less: a new member forwards all it has heard, which causes hundreds of legitimate replies. */
+const FEEDBACK_WEIGHT = 0.1;
+
+/** Returns a function to call for each message that a member sends. `now` is in milliseconds. */
+export function floodDetector(): (type: string, now: number) => CodeFault | undefined {
+  let [second, sent] = [0, 0];
+  return (type, now) => {
+    if (Math.floor(now / 1_000) !== second) [second, sent] = [Math.floor(now / 1_000), 0];
+    sent += type === 'feedback' ? FEEDBACK_WEIGHT : 1;
+    if (sent <= MAX_MESSAGES_PER_SECOND) return undefined;
+    return { sentence: `it sent more than ${MAX_MESSAGES_PER_SECOND} messages in a second`, sends: type };
+  };
+}
+
 /** The steps that send each message type, most likely first. */
 const STEPS_BY_MESSAGE_TYPE: Readonly<Record<string, readonly number[]>> = {
   push: [4, 2, 1],

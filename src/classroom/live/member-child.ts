@@ -5,7 +5,7 @@ import type { StoringNode, World } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { SocketError } from '../../wire/udp.ts';
 import { parseFields, type Badge } from './badge.ts';
-import type { CodeFault } from './blame-step.ts';
+import { floodDetector, type CodeFault } from './blame-step.ts';
 import { startParticipant, type RunningParticipant } from './start-participant.ts';
 import { countPeers, type MemberConfig, type MemberCommand, type MemberReport } from './member-messages.ts';
 import { openTransports, PROJECTOR_RELAY_ADDRESS } from './transports.ts';
@@ -15,10 +15,6 @@ const [HANDLER_CPU_LIMIT_MS, LOAD_CPU_LIMIT_MS] = [2_000, 15_000];
 const REPORT_INTERVAL_MS = 1_000;
 const NEWS_INTERVAL_MS = 200;
 const REJOIN_MS = 8_000;
-/** In a room of 60, a member sends three messages per second, and a few dozen while others are joining. */
-const MAX_MESSAGES_PER_SECOND = 200;
-/** Feedback counts for less: a new member forwards all it has heard, which causes hundreds of legitimate replies. */
-const FEEDBACK_WEIGHT = 0.1;
 /** Joining is tried over UDP once per second, this many times, before falling back to the relay. */
 const UDP_JOIN_ATTEMPTS = 3;
 
@@ -66,25 +62,19 @@ function updateBadge(changes: Partial<Badge>): void {
 
 /** Wraps `world` to report exceptions in learner code and to enforce the rate limit. */
 function guarded(world: World): World {
-  let [second, sent] = [0, 0];
+  const detectFlood = floodDetector();
   return {
     random: world.random,
     listen: (listener) => world.listen((from, bytes) => attempt(() => listener(from, bytes))),
     after: (milliseconds, callback) => world.after(milliseconds, () => attempt(callback)),
     send(to, bytes) {
-      const now = Math.floor(performance.now() / 1_000);
-      if (now !== second) [second, sent] = [now, 0];
       // Stop a flood at its source. Otherwise the peers that forward it would be blamed.
-      const { type } = parseFields(new TextDecoder().decode(bytes));
-      sent += type === 'feedback' ? FEEDBACK_WEIGHT : 1;
-      if (hasFailed || sent > MAX_MESSAGES_PER_SECOND) return failOnFlood(String(type));
+      const flood = detectFlood(String(parseFields(new TextDecoder().decode(bytes)).type), performance.now());
+      if (flood !== undefined) fail(flood);
+      if (hasFailed) return;
       world.send(to, bytes);
     },
   };
-}
-
-function failOnFlood(sends: string): void {
-  fail({ sentence: `it sent more than ${MAX_MESSAGES_PER_SECOND} messages in a second`, sends });
 }
 
 function attempt(run: () => void): void {

@@ -4,9 +4,10 @@ import { createNode as merge } from '../../../solutions/03-merge/merge.ts';
 import { createNode as probe } from '../../../solutions/05-failure-detection/failure-detection.ts';
 import { createNode as suspect } from '../../../solutions/06-suspicion/suspicion.ts';
 import { createNode as sync } from '../../../solutions/07-anti-entropy/anti-entropy.ts';
-import { isMet, measureRun, parseCondition, parseReading } from '../../../src/course/claims/claims.ts';
+import { isMet, measureRun, observeRun, parseCondition, parseReading } from '../../../src/course/claims/claims.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
+import { workloadOf } from '../../../src/sim/clients/workloads.ts';
 import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';
 
 const write = (node: number, value: string, round = 1, key = 'k') => ({ node, value, round, key, version: round });
@@ -58,9 +59,43 @@ describe('the measures of', () => {
     expectFigures(suspect, changes, { accusers: '3', flaps: 0, lastFlap: 0 });
   });
 
+  test('traffic are in kB per second and node, with the headers of each datagram', () => {
+    const message = { type: 'x'.repeat(1000 - 28 - '{"type":""}'.length) };
+    const createNode: CreateNode = ({ id }) => ({
+      id,
+      handle: ({ type }) => (id === 0 && type === 'round' ? [1, 2].map((to) => ({ type: 'send', to, message })) : []),
+      write() {},
+      read: () => undefined,
+      isHot: () => false,
+    });
+    expectFigures(createNode, { bandwidth: 10 }, { traffic: 0.5 });
+  });
+
+  test('a delete count the nodes that still hold the first write', () => {
+    const changes = { writes: [write(0, 'a'), write(0, '', 2)], faults: [cut([0, 1, 2], [3], { at: 2 })] };
+    expectFigures(merge, changes, { firstWriteHolders: 1, lastWriteHolders: 3, staleReads: 1 });
+  });
+
+  test('an application show five likes for each round on a single replica', () => {
+    const scenario = defineScenario({ nodes: 2, rounds: 41, writes: [], faults: [{ type: 'crash', node: 1, at: 1 }] });
+    const run = { step: ALL_STEPS[9]!, scenario, conditions: ['shown@2', 'shown'].map(parseReading) };
+    expect(measureRun(run, sync, undefined, workloadOf('counter'))).toEqual([10, 200]);
+  });
+
   test('anti-entropy count a digest for each node and interval', () => {
     expectFigures(sync, { rounds: 10, repairEvery: 5 }, { syncs: 8 });
   });
+});
+
+test("an incident's evidence covers the whole run, even if its claims end earlier", () => {
+  const scenario = defineScenario({ nodes: 2, fanout: 1, rounds: 3, writes: [write(0, 'a')] });
+  const run = { step: ALL_STEPS[1]!, scenario, conditions: [parseReading('sent@1')] };
+  expect(observeRun(run, push)).toEqual({ figures: [1] });
+  expect(observeRun({ ...run, hasEvidence: true }, push)).toMatchObject({
+    figures: [1],
+    evidence: { counters: [{ sent: 3 }, { sent: 2 }], log: [{ node: 0 }, { node: 1 }] },
+  });
+  expect(observeRun({ ...run, hasEvidence: true, omitsLog: true }, push).evidence!.log).toEqual([]);
 });
 
 test.each([

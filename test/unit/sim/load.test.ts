@@ -8,12 +8,12 @@ import { simulate } from '../../../src/sim/simulate.ts';
 import { steadyWritesIn } from '../../../src/sim/steady-writes.ts';
 
 /** Node 0 sends `count` messages of 1,000 bytes at once. */
-function fatesOf(count: number, bandwidth: number) {
+function fatesOf(count: number, bandwidth: number, duplicate = 0) {
   const message = { type: 'x'.repeat(1000 - 28 - '{"type":""}'.length) };
   const fates: (number | string)[] = [];
   let round = 0;
   simulate(
-    defineScenario({ nodes: 2, rounds: 6, writes: [], latency: 10, bandwidth }),
+    defineScenario({ nodes: 2, rounds: 6, writes: [], latency: 10, bandwidth, duplicate }),
     ({ id }) => ({
       id,
       handle: ({ type }) =>
@@ -35,6 +35,10 @@ function fatesOf(count: number, bandwidth: number) {
 test('a link sends one message after another, and drops those that would wait over two seconds', () => {
   expect(fatesOf(5, 1)).toEqual(['queue', 'queue', 1010, 2010, 3010]);
   expect(fatesOf(3, Infinity)).toEqual([10, 10, 10]);
+});
+
+test('a duplicate waits for the link as long as its original', () => {
+  expect(fatesOf(1, 1, 1)).toEqual([1010, 1010]);
 });
 
 test.each([

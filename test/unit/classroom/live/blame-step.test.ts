@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { blameStep } from '../../../../src/classroom/live/blame-step.ts';
+import { blameStep, floodDetector } from '../../../../src/classroom/live/blame-step.ts';
 
 const stack = `TypeError: no such peer
     at selectPeers (/home/ann/.workshop/room/1/0/01-peer-selection/select-peers.ts:12:3)
@@ -11,6 +11,18 @@ test('blames the innermost learner step in the stack trace', () => {
   expect(blameStep({ sentence: '', stack: 'at handle (file:///C:/ann/04-rumor-decay/rumor-decay.ts)' }, [4])).toEqual({
     step: 4,
   });
+});
+
+test.each([
+  ['push', 200, 0, undefined],
+  ['push', 201, 0, 'push'],
+  ['push', 1000, 5, undefined],
+  ['feedback', 1900, 0, undefined],
+  ['feedback', 2100, 0, 'feedback'],
+])('sending %s %i times, %i ms apart, is a flood of %s', (type, count, interval, sends) => {
+  const detect = floodDetector();
+  const faults = Array.from({ length: count }, (_, index) => detect(type, index * interval));
+  expect(faults.find(Boolean)?.sends).toBe(sends);
 });
 
 test('blames a flood on the step that sends that message type', () => {

@@ -49,6 +49,17 @@ test('a flood of bulletins gets three reports a second, and their question ends 
   expect(heard).toHaveLength(3);
 });
 
+test('a bulletin that was overtaken by a later one is ignored', () => {
+  const { clock, members } = openVirtualRoom(2);
+  clock.pass(5_000);
+  const linesAfter = (run: number, sentAt: number) => {
+    members[0]!.wired.send(1, encodeMessage({ type: 'bulletin', run, sentAt, lines: [`${run} at ${sentAt}`] }));
+    clock.pass(100);
+    return members[1]!.news().lines;
+  };
+  expect([linesAfter(1, 9), linesAfter(1, 8), linesAfter(2, 1)]).toEqual([['1 at 9'], ['1 at 9'], ['2 at 1']]);
+});
+
 test.each([
   { rumor: null },
   { rumor: { received: '1', pushed: 1 } },

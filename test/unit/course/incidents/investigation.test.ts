@@ -59,6 +59,19 @@ test.each([
   ]);
 });
 
+test("the symptom's claims are checked against their own figures, which follow the compared ones", async () => {
+  const incident = { ...INCIDENT, conditions: ['flaps = 5..', 'syncs = 0'].map(parseCondition) };
+  const observe: Observe = async () => ({ scenario, evidence, figures: [7, 7, 0] });
+  expect((await investigate(incident, 1, true, observe)).attempt.isReference).toBe(false);
+});
+
+test('an edition that lacks the runs of a variant opens the first, and says so', async () => {
+  const { attempt } = await open(2, (query, isReference) =>
+    query.swap ? Promise.resolve(undefined) : observer(7)(query, isReference),
+  );
+  expect(attempt).toMatchObject({ variant: 1, isReference: true, notes: [expect.stringContaining('variant')] });
+});
+
 test('a later variant has another culprit, in its text too, and then the first one returns', async () => {
   const [second, third] = [await open(2), await open(3)];
   expect([second.title, second.attempt.incident.hints[1]]).toEqual(['Incident 2: Flapping (variant 2)', 'See node 2.']);

@@ -341,6 +341,12 @@ test("a learner's submission gets its participant number from Moodle, and a grou
   expect(idsIn('Name,Grade,Maximum\nBob Birch,,50', 'Bob Birch')).toEqual([false, undefined]);
 });
 
+test("a submission with an ID wins over one with only the name, and a member's own over the group's", () => {
+  const results = [person('Red', 10), person('Ann Ash', 2), from('moodle', 'Ann Ash', '11')];
+  const { rows } = parseCsv(fill(Buffer.from(WORKSHEET), results, 10).bytes);
+  expect(rows.map((row) => row[3]!.text)).toEqual(['Grade', '35', '50', '']);
+});
+
 test.each(['Yes/No', 'Workflow,Yes/No'])('finds a locked grade by its place in the columns %s', (titles) => {
   const state = titles.includes(',') ? 'Released,' : '';
   const csv = `ID,Name,Bewertung,Bestwertung,${titles}\nTeilnehmer 11,Ann,,50,${state}Nein`;

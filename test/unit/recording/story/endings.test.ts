@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Metric } from '../../../../src/recording/recording.ts';
 import { factsOf } from '../../../../src/recording/story/facts.ts';
-import { comparedFigures, concludeGain } from '../../../../src/recording/story/gain.ts';
+import { comparedFigures, concludeGain, figureOf } from '../../../../src/recording/story/gain.ts';
 import { harmIn } from '../../../../src/recording/story/harm.ts';
 import { runningTotal, storyOf } from '../../../../src/recording/story/story.ts';
 import { halves, recordingWith, told, type Facts } from './literal-recording.ts';
@@ -38,6 +38,18 @@ test.each<[string, Facts]>([
   [
     'Node 3 refuted 1 suspicion and was never declared dead.',
     { followed: [3], refutations: [3, 4, 4].map((node) => ({ round: 2, node, incarnation: 1 })) },
+  ],
+  [
+    'The picks are unfair: each node was picked 0 to 200 times.',
+    { view: 'calls', scenario: { rounds: 100 }, frames: { 0: { called: [0, 200, 100, 100, 100, 100, 100, 100] } } },
+  ],
+  [
+    'The run ends with the rumor on 5 of 8 nodes.',
+    { view: 'rumor', features: ['sync'], frames: { 1: { knowing: 5 } } },
+  ],
+  [
+    'No live node was declared dead.',
+    { followed: [3], refutations: [{ round: 2, node: 3, incarnation: 1 }], hidesCauses: true },
   ],
   ['The run stops early, in round 4.', { fault: { round: 4, sentence: 'it threw' } }],
   [
@@ -160,6 +172,11 @@ describe('a gain', () => {
     expect(comparedFigures(withGain('awareness', undefined, aware(6)))).toBeUndefined();
   });
 
+  test("in traffic is measured by the last round's pushes and replies, while the rumor is hot", () => {
+    const frames = { 5: { spreading: 8, now: { sent: 16, others: 15 } } };
+    expect([figureOf('messages', recordingWith({ frames })), figureOf('messages', recordingWith({}))]).toEqual([31, 0]);
+  });
+
   test('in reach is called unlucky only if every node that knew the rumor pushed it', () => {
     // Eight nodes need about log2(8) + ln(8) = 5.1 rounds.
     const isUnlucky = (round: number, sent: number) => {
@@ -171,6 +188,7 @@ describe('a gain', () => {
 });
 
 test.each<[Metric, string | undefined, Facts]>([
+  ['messages', 'The rumor never cools.', { frames: { 5: { holders: [8], latest: 0, fresh: 1, infective: 1 } } }],
   ['accused', undefined, { frames: { 5: { everFalselyDead: 3 } } }],
   ['accused', '4 live nodes are declared dead.', { frames: { 5: { everFalselyDead: 4 } } }],
   ['awareness', undefined, { ...doubted(6), down: [5], followed: [5] }],

@@ -20,7 +20,16 @@ export function recordingWith(facts: Facts): Recording {
   const values = { knowing: 0, susceptible: 8, spreading: 0, removed: 0, holders: [], latest: -1 };
   const beliefs = { opinions: [], falsePositives: 0, falselyDead: 0, everFalselyDead: 0 };
   const cells = Array.from({ length: 8 }, (_, node) => (down.includes(node) ? CRASHED : 0));
-  const frame = { ...values, ...beliefs, cells, crashed: down.length, now: traffic, total: traffic, called: [] };
+  const frame = {
+    ...values,
+    ...beliefs,
+    cells,
+    crashed: down.length,
+    now: traffic,
+    total: traffic,
+    called: [],
+    callers: 0,
+  };
   const column = (field: keyof Change, fallback: number) => changes.map((change) => change[field] ?? fallback);
   return {
     scenario: defineScenario({ nodes: 8, rounds: 5, writes: [], ...scenario }),
