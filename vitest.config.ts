@@ -37,13 +37,16 @@ const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 
+/** These share a folder with the instructor's tests, but take only milliseconds. */
+const CHEAP = 'explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text';
+
 /** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
 const INSTRUCTOR = [
   'test/unit/{grade,classroom}/[^.]*.test.ts',
-  'test/unit/grade/{archives,hand-in,report,sandbox,submissions}/[^.]*.test.ts',
+  `test/unit/grade/{archives,hand-in,report,sandbox,submissions}/!(.*|${CHEAP}).test.ts`,
   'test/unit/grade/gradebook/lms.test.ts',
   'test/unit/grade/scoring/{authorship,course-helpers,gap-credit,inconclusive,rubrics}.test.ts',
-  'test/unit/classroom/{deck,kit}/**/[^.]*.test.ts',
+  `test/unit/classroom/{deck,kit}/**/!(.*|${CHEAP}).test.ts`,
 ];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
