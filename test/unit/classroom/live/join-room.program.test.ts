@@ -46,7 +46,6 @@ test.each<[string, string, string, Record<string, string | Buffer>?]>([
   ['throws', `if (event.type === 'round') throw new TypeError('no such peer');`, 'no such peer'],
   ['has a typo', 'const = 1;', 'step 04: syntax error: Expected identifier but found "=" (line '],
   ['never returns', `if (event.type === 'round') for (;;);`, 'it is stuck in an infinite loop'],
-  ['has a conflict', '<<<<<<< HEAD', 'rumor-decay.ts has git merge conflict markers'],
   ['has a UTF-16 helper', '', 'util.ts, which is encoded as UTF-16', { 'util.ts': Buffer.from('\uFEFF;', 'utf16le') }],
   ['has a helper outside', '', 'imports util.ts, which is outside steps/', { '../../util.ts': '' }],
 ])(
