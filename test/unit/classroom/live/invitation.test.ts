@@ -34,6 +34,7 @@ test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
       code.toUpperCase(),
       code.replaceAll('-', ''),
       code.replaceAll('-', ' '),
+      `The code is ${code.replaceAll('-', ' ')} for today`,
       code.replaceAll('-', '–'),
       `http://${code}`,
       `http://${pages}/${secret}`,

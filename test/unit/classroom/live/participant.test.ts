@@ -86,6 +86,18 @@ test('names reach every node, and the projector gets a rumor receipt from each m
   for (const receipt of heard) expect(receipt).toMatchObject({ type: 'heard', version: 7 });
 });
 
+test.each([
+  [0, 1],
+  [1, 0],
+])('under a loss of %d, %d of 1 messages arrive', (loss, expected) => {
+  const { clock, members, heard } = openVirtualRoom(2);
+  clock.pass(5_000);
+  members[1]!.follow({ run: 1, sentAt: 0, lines: [], fault: { loss } });
+  members[1]!.world.send(0, encodeMessage({ type: 'report', run: 1, sentAt: 0, now: 0 }));
+  clock.pass(100);
+  expect(heard).toHaveLength(expected);
+});
+
 test('a partition replaces an earlier fault, splits the room, and heals', () => {
   const { clock, nodes } = openVirtualRoom(12);
   const beliefs = (from: number) => [...nodes[from]!.beliefs!.keys()].sort((a, b) => a - b);

@@ -113,6 +113,13 @@ test("each screen shows what its own node holds, and nothing of the previous dem
   expect(projector.view().say).toContain('The later write, sushi, was lost');
 });
 
+test('a partition counts down the 5 seconds before it, and then its own 30', async () => {
+  const { projector, advance } = await openVirtualProjector(2);
+  projector.act('cut');
+  projector.act('cut');
+  expect([2, 13, 25].map((seconds) => advance(seconds).at(-1)!.left)).toEqual([3, 20, undefined]);
+});
+
 test('ending a demonstration early takes a deliberate second press, and settles no poll', async () => {
   const { projector, advance } = await openVirtualProjector(4);
   for (let press = 0; press < 4; press++) projector.press(1, 'lid');
