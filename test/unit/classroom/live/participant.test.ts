@@ -87,9 +87,9 @@ test('names reach every node, and the projector gets a rumor receipt from each m
 });
 
 test.each([
-  [0, 1],
-  [1, 0],
-])('under a loss of %d, %d of 1 messages arrive', (loss, expected) => {
+  ['delivered', 0, 1],
+  ['dropped', 1, 0],
+])('a message is %s when the loss rate is %d', (_, loss, expected) => {
   const { clock, members, heard } = openVirtualRoom(2);
   clock.pass(5_000);
   members[1]!.follow({ run: 1, sentAt: 0, lines: [], fault: { loss } });

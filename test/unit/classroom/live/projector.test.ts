@@ -113,7 +113,7 @@ test("each screen shows what its own node holds, and nothing of the previous dem
   expect(projector.view().say).toContain('The later write, sushi, was lost');
 });
 
-test('a partition counts down the 5 seconds before it, and then its own 30', async () => {
+test('the projector counts down 5 seconds to a partition, and then 30 seconds to its end', async () => {
   const { projector, advance } = await openVirtualProjector(2);
   projector.act('cut');
   projector.act('cut');
