@@ -36,6 +36,13 @@ export class Workshop {
     return new Workshop(root);
   }
 
+  /** Gives the copy this checkout's build tools for the browser edition. Without them, it installs its own. */
+  withWebTools(): this {
+    const tools = join(ROOT, 'web', 'node_modules');
+    if (existsSync(tools)) symlinkSync(tools, join(this.root, 'web', 'node_modules'), 'junction');
+    return this;
+  }
+
   /** Runs `node rumor …` with its output piped. */
   run(...args: string[]): Promise<Finished> {
     return rumor(args, {}, this.root);

@@ -11,7 +11,8 @@ import type { Course } from './course.ts';
 /** Shorter lines, and single matches, occur in unrelated code by chance. */
 const MIN_LINE_LENGTH = 20;
 const MIN_MATCHES = 2;
-const EMBEDDED_GZIP = /H4sI[A-Za-z0-9+/]{100,}={0,2}/g;
+/** With a counted repetition such as `{100,}`, V8 runs out of stack on a match of several megabytes. */
+const EMBEDDED_GZIP = /H4sI[A-Za-z0-9+/]+={0,2}/g;
 
 /** Returns the label of the first step whose solution a text contains. */
 export type LeakFinder = (text: string) => string | undefined;
