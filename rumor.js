@@ -6,7 +6,14 @@ var version = process.versions.node.split('.').map(Number);
 var isOldEnough = version[0] > OLDEST_NODE[0] || (version[0] === OLDEST_NODE[0] && version[1] >= OLDEST_NODE[1]);
 
 if (isOldEnough) {
-  import('./src/cli/enter.js').then(function (door) {
+  import('node:fs').then(function (fs) {
+    if (fs.existsSync(new URL('src', import.meta.url))) return import('./src/cli/enter.js');
+    // The package of a course holds only its student edition.
+    if (fs.existsSync(new URL('dist/package', import.meta.url))) return import('./dist/package/src/cli/enter.js');
+    var advice = 'unpack or download the whole workshop again. In a course, run node rumor publish before npm pack.';
+    console.error('The src folder is missing: ' + advice);
+    process.exit(2);
+  }).then(function (door) {
     return door.enter(process.argv.slice(2));
   }).catch(function (error) {
     if (error.code === 'ERR_MODULE_NOT_FOUND') {

@@ -3,7 +3,7 @@ import Markdown from 'reveal.js/plugin/markdown';
 import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
-import { questions, repository, timetables } from 'virtual:course';
+import { questions, repository, sections, timetables } from 'virtual:course';
 import { partOf, planClass } from '../src/classroom/deck/timetable.ts';
 import { parseActName, type Part } from '../src/classroom/live/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
@@ -37,7 +37,6 @@ import { Windows } from './stage/windows.ts';
 const DIGIT_1 = 49;
 /** The keys of the answers a, b and c. */
 const ANSWERS = [65, 66, 67];
-const texts: Record<string, string> = import.meta.glob('./content/*.md', { query: '?raw', import: 'default', eager: true });
 const query = new URLSearchParams(location.search);
 const path = pathIn(query);
 const onPaper = query.get('view') === 'print';
@@ -155,9 +154,8 @@ void deck.initialize();
 
 /** One section a slide. The Markdown plugin turns them into pages when the deck starts. */
 function fill(into: Element): void {
-  const byName = Object.fromEntries(Object.entries(texts).map(([file, text]) => [file.replace(/^.*\/|\.md$/g, ''), text]));
   try {
-    const slides = deckOf(path, byName);
+    const slides = deckOf(path, sections);
     into.append(...slides.map(sectionOf));
     timetable = planClass(slides, timetables[path], path);
   } catch (error) {

@@ -1,8 +1,8 @@
 import { nearMiss } from '../../src/course/source/misnamed-steps.ts';
-import { CLUSTER_STEP, fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { CLUSTER_STEP, fileOf, labelOf, STEPS } from '../../src/course/content/steps.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
 import { callerNode } from '../../src/host/node/caller-node.ts';
-import { mistakes, reliable, standalone } from 'virtual:course';
+import { mistakes, reliable, solutions, standalone } from 'virtual:course';
 import { sortedByCoin } from './coin-sort.ts';
 import { simulatedNode, simulatedReliableNode } from './standalone.ts';
 import * as presenter from './presenter-code.ts';
@@ -14,7 +14,6 @@ export type Code = 'solutions' | 'steps';
 
 type Loaders = Record<string, () => Promise<unknown>>;
 
-const solutions: Loaders = import.meta.glob('../../solutions/*/*.ts');
 let steps: Loaders = presenter.steps;
 let lastProblem: string | undefined;
 /** A load has failed, and nobody has said why yet. */
@@ -44,14 +43,14 @@ export function whenCodeChanges(listener: () => void): () => void {
  * Throws an error whose message can be shown when the file is missing or cannot be read.
  */
 export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step' | 'chooser' | 'mistake'>, code: Code): Promise<CreateNode> {
-  if (mistake !== undefined) return loadMistake(step, mistake);
-  const folder = code === 'steps' ? steps : solutions;
   const given = STEPS[step - 1];
   if (given === undefined) throw new Error(`There is no step ${step} in ${code}/.`);
+  if ((code === 'solutions' || mistake !== undefined) && solutions[step] === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
+  if (mistake !== undefined) return loadMistake(step, mistake);
   const where = `${code}/${fileOf(given)}`;
-  const load = folder[`../../${where}`];
+  const load = code === 'steps' ? steps[`../../${where}`] : solutions[step];
   if (load === undefined) {
-    const instead = Object.keys(folder).find((path) => nearMiss(path.split('/')) === fileOf(given));
+    const instead = Object.keys(steps).find((path) => nearMiss(path.split('/')) === fileOf(given));
     const advice = instead === undefined ? '' : `; found ${instead.replace('../../', '')} instead, so rename that file`;
     throw new Error(`${where} is missing${advice}.`);
   }
@@ -64,19 +63,18 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
 
 /** The reference solution of step 08, with the runtime around its node. */
 export async function loadRuntime(): Promise<Runtime> {
-  const where = `solutions/${fileOf(CLUSTER_STEP)}`;
-  const load = solutions[`../../${where}`];
-  if (load === undefined) throw new Error(`${where} is missing.`);
+  const load = solutions[CLUSTER_STEP.number];
+  if (load === undefined) throw notReleased(`the solution for step ${labelOf(CLUSTER_STEP.number)}`);
   return (await load()) as Runtime;
 }
 
 /** The node of rumor-mongering.ts, or with additions, of reliable-gossip.ts. Throws an error whose message can be shown if the file is withheld. */
 export async function loadStandalone(additions: string | null): Promise<CreateNode> {
   if (additions?.trim()) {
-    if (reliable === undefined) throw new Error('solutions/reliable-gossip.ts is missing.');
+    if (reliable === undefined) throw notReleased('reliable-gossip.ts');
     return simulatedReliableNode(await reliable(), additions.trim().split(/\s+/));
   }
-  if (standalone === undefined) throw new Error('solutions/rumor-mongering.ts is missing.');
+  if (standalone === undefined) throw notReleased('rumor-mongering.ts');
   return simulatedNode(await standalone());
 }
 
@@ -85,6 +83,10 @@ async function loadMistake(step: number, title: string): Promise<CreateNode> {
   const load = Object.hasOwn(mistakes, title) ? mistakes[title] : undefined;
   if (load === undefined) throw new Error(`Cannot simulate the mistake “${title}”. Run node rumor check for details.`);
   return nodeIn(await load(), step, title, 'step');
+}
+
+function notReleased(code: string): Error {
+  return new Error(`This runs ${code}, which is not released yet.`);
 }
 
 function nodeIn(module: unknown, step: number, where: string, chooser: Settings['chooser']): CreateNode {

@@ -12,6 +12,7 @@ import { checkSections } from './deck/check-sections.ts';
 import { DeckError } from './deck/deck-files.ts';
 import { findBrokenSimulations } from './deck/broken-simulations.ts';
 import { buildEdition } from './browser/edition.ts';
+import { Handout } from './handout/handout.ts';
 import { isShipped } from './publish/release-files.ts';
 import { knownStarters } from '../course/source/edition.ts';
 import { exportedNames, findImports } from '../course/source/imports.ts';
@@ -79,7 +80,7 @@ export async function problemOfSlides(): Promise<string | undefined> {
 export async function checkPage(): Promise<{ readonly problem?: string; readonly warning?: string }> {
   if (!existsSync(join(ROOT, 'web', 'node_modules'))) return { warning: 'the browser edition was not checked; run node rumor web build first' };
   try {
-    await buildEdition(() => {});
+    await buildEdition(new Handout(ROOT), () => {});
     return {};
   } catch (error) {
     return { problem: `the browser edition does not build: ${(error as Error).message}` };

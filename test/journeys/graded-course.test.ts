@@ -103,8 +103,8 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
   ]);
   for (const name of ['docs/exam.md', 'docs/syllabus.md']) instructor.write(name, 'Text\n');
   edition.git('remote', 'add', 'origin', 'https://ines:secret@git.example.org/course.git');
-  const published = await instructor.run('publish', folder, '--solutions', '1', '--exclude', 'docs/exam.md');
-  expect(published.stdout + published.stderr).toMatch(/Students get[^]*syllabus[^]*do not get[^]*exam/);
+  const published = await instructor.run('publish', folder, '--solutions', '1', '--include', 'docs/syllabus.md');
+  expect(published.stdout + published.stderr).toMatch(/Students get[^]*syllabus[^]*Left out[^]*exam/);
   expect(existsSync(join(folder, 'docs', 'exam.md'))).toBe(false);
   commitAll(edition, 'Upgrade');
   expect(JSON.parse(edition.read('edition/edition.json')).repository).toBe('https://git.example.org/course.git');

@@ -16,7 +16,7 @@ import { nextVersion, writeVersion } from './raise-version.ts';
 import { writeReleaseList } from './release-list.ts';
 
 const COPIES = 'src/cli/left-out';
-const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|(.+\/)?\.npmrc)$/;
+const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|\.npmignore|(.+\/)?\.npmrc)$/;
 
 /** The compatibility test adds the new entries of each section that has lost none. */
 function recordInterface(): void {

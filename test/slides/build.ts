@@ -3,6 +3,8 @@ import type { TestProject } from 'vitest/node';
 import { chromium, type BrowserServer } from 'playwright-core';
 import { browserFlags } from '../../src/classroom/deck/browser.ts';
 import { buildDeck } from '../../src/classroom/deck/build.ts';
+import { Handout } from '../../src/classroom/handout/handout.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
 import { testBrowser } from './driver.ts';
 
 declare module 'vitest' {
@@ -16,7 +18,7 @@ declare module 'vitest' {
 
 /** Builds the deck once and starts the browser once, for all tests. */
 export default async function build(project: TestProject): Promise<() => Promise<void>> {
-  const [deck, browser] = await Promise.all([buildDeck(), startBrowser()]);
+  const [deck, browser] = await Promise.all([buildDeck(new Handout(ROOT)), startBrowser()]);
   project.provide('deck', pathToFileURL(deck).href);
   project.provide('browser', browser?.wsEndpoint() ?? '');
   return async () => browser?.close();

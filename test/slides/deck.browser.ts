@@ -117,7 +117,7 @@ describe.skipIf(SKIP)('the PDF', () => {
     const built = fileURLToPath(inject('deck'));
     const folder = fileURLToPath(new URL('../../slides/content/', import.meta.url));
     const texts = Object.fromEntries(await Promise.all(SECTIONS.map(async ({ name }) => [name, await readFile(`${folder}${name}.md`, 'utf8')] as const)));
-    const pdf = await readFile(await printDeck('all', built), 'latin1');
+    const pdf = await readFile(await printDeck(undefined, 'all', built), 'latin1');
     expect(pdf.match(/\/Type\s*\/Page\b/g)).toHaveLength(2 * deckOf('all', texts).length);
   });
 });

@@ -20,7 +20,7 @@ await mkdir(folder, { recursive: true });
 const browser = await openBrowser();
 try {
   const page = await browser.newPage({ viewport: { width, height } });
-  const url = `${pathToFileURL(await buildDeck()).href}?path=${minutes}`;
+  const url = `${pathToFileURL(await buildDeck(undefined)).href}?path=${minutes}`;
   await openDeck(page, url);
   if (process.argv[7] === 'light') await page.keyboard.press('t');
   const count = await page.locator('.slides > section').count();

@@ -114,9 +114,11 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     const build = "import('./src/classroom/deck/build.ts').then(({ buildDeck }) => buildDeck())";
     await promisify(execFile)(process.execPath, ['--import', 'tsx', '--eval', build], { cwd: folder });
 
-    await show(PROBE, pathToFileURL(join(folder, 'dist/slides/index.html')).href);
+    await show(PROBE, pathToFileURL(join(folder, 'dist/private-slides/index.html')).href);
     await page.keyboard.press('PageDown');
-    expect(await visible('[role=alert]')).toEqual([expect.stringContaining('rumor-decay.ts is missing')]);
+    expect(await visible('[role=alert]')).toEqual([
+      expect.stringContaining('the solution for step 04, which is not released'),
+    ]);
     expect(await visible('.row')).toEqual([expect.stringContaining('Node 3 crashes')]);
     await goTo(page, await slideCalled(page, 'The whole protocol on one screen'));
     expect(await visible('blockquote')).toEqual([expect.stringContaining('released with the solution')]);

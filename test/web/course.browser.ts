@@ -9,10 +9,18 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
-import { buildInto, choose, contentsOf, launch, seedStorage, withoutLanguageService } from './support.ts';
+import {
+  buildInto,
+  choose,
+  contentsOf,
+  launch,
+  seedStorage,
+  withoutLanguageService,
+  releasedThrough,
+} from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-web-'));
-const built = await buildInto(folder, { releasedThrough: 2 });
+const built = await buildInto(folder, releasedThrough(2));
 const url = withoutLanguageService(built);
 const browser = await launch();
 afterAll(async () => {

@@ -7,20 +7,33 @@ import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, CHALLENGE, fileOf } from '../../src/course/content/steps.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
-import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildRunner } from '../../web/build/build.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
+import { Handout } from '../../src/classroom/handout/handout.ts';
+import { limitsOf } from '../../src/classroom/handout/limits.ts';
 import { expectText } from './expect-text.ts';
 import { buildInto, choose, contentsOf, launch, replaceCode } from './support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-journey-'));
 const incident = '# Split brain\n\nTwo halves.\n\n```sh\nnode rumor play 2 --scenario incidents/split/run.json\n```\n';
-replaceFile(join(folder, 'incidents/split/README.md'), incident);
-replaceFile(join(folder, 'incidents/split/run.json'), '{ "nodes": 7 }');
+const added: Record<string, string> = {
+  'incidents/split/README.md': incident,
+  'incidents/split/run.json': '{ "nodes": 7 }',
+};
+
+/** Has the incident above, as if an instructor had added it. */
+class HandoutWithIncident extends Handout {
+  override readonly names = [...new Handout(ROOT, this.limits).names, ...Object.keys(added)];
+
+  override text(name: string) {
+    return added[name] ?? super.text(name);
+  }
+}
+
 // Step 09 is withheld, as in a course that has not released it yet.
-const options = { articleRoot: folder, releasedThrough: 8 };
-const url = await buildInto(folder, options);
+const handout = new HandoutWithIncident(ROOT, { ...limitsOf(ROOT), released: 8 });
+const url = await buildInto(folder, handout);
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });
 const errors: string[] = [];
@@ -201,7 +214,7 @@ test('lab, hunt, and a warning about the step that was broken on purpose', async
 });
 
 test('step 09 works without its solution, which the page does not contain', async () => {
-  expect(await buildRunner(options)).not.toContain(`solutions/${fileOf(CHALLENGE)}`);
+  expect(await buildRunner(handout)).not.toContain(`solutions/${fileOf(CHALLENGE)}`);
   const longest = solution(9)
     .split('\n')
     .filter((line) => !/['"`\\*]/.test(line))

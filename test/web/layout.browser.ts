@@ -3,6 +3,7 @@ import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { Handout } from '../../src/classroom/handout/handout.ts';
 import { articlesIn } from '../../web/build/content.ts';
 import { expectText } from './expect-text.ts';
 import { launch, replaceCode } from './support.ts';
@@ -74,7 +75,7 @@ function failureFaults(): string[] {
 const pages = [
   ...ALL_STEPS.map(({ number, title }) => ({ id: String(number), title, query: '' })),
   // An incident opens on its evidence, but a link to its run opens the picture.
-  ...articlesIn(ROOT).map(({ id, title, incident }) => ({
+  ...articlesIn(new Handout(ROOT)).map(({ id, title, incident }) => ({
     id,
     title,
     query: `?${new URLSearchParams({ play: `${incident!.run.join(' ')} --code solutions` })}`,
@@ -101,23 +102,26 @@ test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, qu
   }
 });
 
-test.each(articlesIn(ROOT))('the evidence of $id fits, and several of its lines are in view', async ({ id, title }) => {
-  await page.setViewportSize(ZOOMED);
-  await page.goto(`${url}#${id}`);
-  await expectText(page, '#page-title', title);
-  await page.click('button[data-pane=simulation]');
-  for (const view of ['Counters', 'Logs', 'Keys']) {
-    await page.click(`#evidence button:text-is("${view}")`);
-    for (const size of [LAPTOP, PHONE, ZOOMED]) {
-      await resize(size);
-      const place = `${view} at ${size.width}`;
-      expect.soft(await page.evaluate(layoutFaults), place).toEqual([]);
-      const { y, height } = (await page.locator('#evidence :is(pre, .figures)').boundingBox())!;
-      expect.soft(y + height, place).toBeLessThanOrEqual(size.height);
-      expect.soft(size.height - y, place).toBeGreaterThan(100);
+test.each(articlesIn(new Handout(ROOT)))(
+  'the evidence of $id fits, and several of its lines are in view',
+  async ({ id, title }) => {
+    await page.setViewportSize(ZOOMED);
+    await page.goto(`${url}#${id}`);
+    await expectText(page, '#page-title', title);
+    await page.click('button[data-pane=simulation]');
+    for (const view of ['Counters', 'Logs', 'Keys']) {
+      await page.click(`#evidence button:text-is("${view}")`);
+      for (const size of [LAPTOP, PHONE, ZOOMED]) {
+        await resize(size);
+        const place = `${view} at ${size.width}`;
+        expect.soft(await page.evaluate(layoutFaults), place).toEqual([]);
+        const { y, height } = (await page.locator('#evidence :is(pre, .figures)').boundingBox())!;
+        expect.soft(y + height, place).toBeLessThanOrEqual(size.height);
+        expect.soft(size.height - y, place).toBeGreaterThan(100);
+      }
     }
-  }
-});
+  },
+);
 
 test.each([
   ['no-preference', 'Pause'],

@@ -16,6 +16,7 @@ import { zip as writeZip } from '../../src/platform/fs/zip-writer.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';
 import { choose, launch, replaceCode } from './support.ts';
+import { Handout } from '../../src/classroom/handout/handout.ts';
 import { articlesIn } from '../../web/build/content.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
@@ -353,7 +354,7 @@ test('lesson 07 leads to an incident, whose remedies follow the diagnosis', asyn
 test('no page scrolls sideways, and every figure has its own caption', async () => {
   const page = await open();
   const lessons = ALL_STEPS.map(({ number, title }) => ({ id: String(number), title }));
-  for (const { id, title } of [...lessons, ...articlesIn(ROOT)]) {
+  for (const { id, title } of [...lessons, ...articlesIn(new Handout(ROOT))]) {
     await page.goto(`${url}#${id}`);
     await expectText(page, '#page-title', title);
     if (await page.isHidden('#lesson')) await page.click('[data-panel=lesson]');

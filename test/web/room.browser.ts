@@ -11,7 +11,7 @@ import { readRoomLink, writeRoomLink } from '../../src/learner/watch/room/help-r
 import { readRoomFile, writeRoomFile } from '../../src/learner/watch/room/news-file.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
-import { launch, replaceCode } from './support.ts';
+import { launch, releasedThrough, replaceCode } from './support.ts';
 
 function start({ root }: Workshop, ...args: string[]): ChildProcess {
   const child = spawn(process.execPath, ['rumor.js', 'room', ...args], { cwd: root });
@@ -50,7 +50,7 @@ function solved(...numbers: number[]): Record<string, string> {
 
 test('a terminal learner, a browser learner and a phone get help, outlast a restart, and go home', async () => {
   const workshop = Workshop.fresh();
-  workshop.write('dist/workshop.html', await buildHtml({ releasedThrough: 0 }));
+  workshop.write('dist/workshop.html', await buildHtml(releasedThrough(0)));
   const first = await openRoom(workshop, '--port', String((await freePort()) - 1));
   const [projectorUrl, join, boardUrl, pageUrl] = first.addresses as [string, string, string, string];
   start(workshop, ...join.split(' '), '--name', 'Tess');

@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { browserFlags } from '../../src/classroom/deck/browser.ts';
+import { Handout } from '../../src/classroom/handout/handout.ts';
+import { limitsOf } from '../../src/classroom/handout/limits.ts';
+import { ROOT } from '../../src/platform/fs/root.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
-import { buildHtml, buildRunner, type BuildOptions } from '../../web/build/build.ts';
+import { buildHtml, buildRunner } from '../../web/build/build.ts';
 import { LATE_WORKERS } from '../../web/page/late-parts.ts';
 import type { PageRecording, Reply, RunnerApi } from '../../web/protocol.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
@@ -20,10 +23,14 @@ export function launch(): Promise<Browser> {
   return chromium.launch({ executablePath: testBrowser(), args: browserFlags() }).then(withTimeLimits);
 }
 
+export function releasedThrough(released: number): Handout {
+  return new Handout(ROOT, { ...limitsOf(ROOT), released });
+}
+
 /** Returns the page's file URL. */
-export async function buildInto(folder: string, options?: BuildOptions): Promise<string> {
+export async function buildInto(folder: string, handout = new Handout(ROOT)): Promise<string> {
   const file = join(folder, 'workshop.html');
-  replaceFile(file, await buildHtml(options));
+  replaceFile(file, await buildHtml(handout));
   return pathToFileURL(file).href;
 }
 
@@ -77,7 +84,7 @@ export async function startRunner(browser: Browser) {
   const page = await browser.newPage();
   const worker = await page.evaluateHandle(
     (code) => new Worker(URL.createObjectURL(new Blob([code]))),
-    await buildRunner(),
+    await buildRunner(new Handout(ROOT)),
   );
   return <T>(method: keyof RunnerApi, ...args: unknown[]): Promise<T> =>
     worker.evaluate(

@@ -2,7 +2,8 @@ import { SourceMap } from 'node:module';
 import { posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
-import { limitedHints, readCourse } from '../../src/classroom/publish/course.ts';
+import type { Handout } from '../../src/classroom/handout/handout.ts';
+import { stampOf } from '../../src/classroom/handout/limits.ts';
 import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { testedExports } from '../../src/course/content/test-files.ts';
@@ -10,7 +11,6 @@ import { refuseUnsupportedTests } from '../../src/course/content/test-problems.t
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
-import type { Files } from '../protocol.ts';
 import {
   parseTour,
   runsIn,
@@ -22,16 +22,7 @@ import {
 import { decisionsOf } from '../../src/course/content/experiments.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
-import { Reference } from './reference.ts';
-
-export interface BuildOptions {
-  /** The last step whose solution the page may contain; 0 for none. By default, it has all that are present. */
-  readonly releasedThrough?: number;
-  /** The folder to read articles, such as incidents, from. */
-  readonly articleRoot?: string;
-  /** Articles and scenario files to leave out. By default, those that the course excludes. */
-  readonly exclude?: readonly string[] | undefined;
-}
+import { readAll, Reference } from './reference.ts';
 
 const pageStyles = (...names: string[]): string[] => names.map((name) => `web/page/style/${name}.css`);
 const FIRST_STYLES = [
@@ -44,21 +35,21 @@ const WORKSHOP_STYLES = [
 ];
 
 /** The whole browser edition, as one HTML document. */
-export async function buildHtml(options: BuildOptions = {}): Promise<string> {
+export async function buildHtml(handout: Handout): Promise<string> {
   refuseUnsupportedTests(ROOT, ALL_STEPS);
-  const reference = new Reference(options.releasedThrough);
+  const reference = new Reference(handout);
   const [runner, language, intake] = await Promise.all(
-    [buildRunner(options), buildLanguageService(), bundle('worker/intake.ts', {})].map(async (script) =>
+    [buildRunner(handout), buildLanguageService(handout), bundle(handout, 'worker/intake.ts', {})].map(async (script) =>
       gzipSync(await script).toString('base64'),
     ),
   );
-  const script = await bundle('page/main.ts', {
+  const script = await bundle(handout, 'page/main.ts', {
     'generated:page':
       dataModule({ workers: { runner }, release: releaseOf(ROOT) }) +
       packedDataModule({
-        lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(step, reference))),
-        articles: articlesIn(options.articleRoot ?? ROOT, options.exclude),
-        documents: readAll([
+        lessons: await Promise.all(ALL_STEPS.map((step) => lessonOf(handout, step))),
+        articles: articlesIn(handout),
+        documents: readAll(handout, [
           'docs/typescript.md',
           'docs/node-api.md',
           'docs/glossary.md',
@@ -66,27 +57,31 @@ export async function buildHtml(options: BuildOptions = {}): Promise<string> {
           'docs/next-steps.md',
           'incidents/README.md',
           ...ALL_STEPS.map(testFileOf),
-          ...exampleTestsIn(ROOT, options.exclude),
+          ...exampleTestsIn(handout),
           ...reference.documents(),
         ]),
       }),
   });
   // A browser runs each script as it arrives, so the tour does not wait for the workshop, nor that for the compiler.
   const scripts = [
-    ...(await buildTour(reference)),
-    styleElement(WORKSHOP_STYLES),
+    ...(await buildTour(handout)),
+    styleElement(handout, WORKSHOP_STYLES),
     scriptElement(script),
     dataElement(LATE_WORKERS.intake, intake!),
     dataElement(LATE_WORKERS.language, language!),
   ];
-  return readText(ROOT, 'web/page/index.html')
+  return handout
+    .text('web/page/index.html')
     .replace(/^ +/gm, '')
-    .replace('<!-- style -->', () => styleElement(FIRST_STYLES))
+    .replace(
+      '<!-- style -->',
+      () => `<meta name="handout" content="${stampOf(handout.limits)}">${styleElement(handout, FIRST_STYLES)}`,
+    )
     .replace('<!-- script -->', () => scripts.join('\n'));
 }
 
-function styleElement(paths: readonly string[]): string {
-  const sheets = paths.map((path) => readText(ROOT, path));
+function styleElement(handout: Handout, paths: readonly string[]): string {
+  const sheets = paths.map((path) => handout.text(path));
   return `<style>${transformSync(sheets.join('\n'), { loader: 'css', minify: true }).code}</style>`;
 }
 
@@ -100,15 +95,16 @@ function dataElement(id: string, base64: string): string {
 }
 
 /** The tour's script, followed by the recordings of withheld steps in the order in which it plays them. */
-async function buildTour(reference: Reference): Promise<string[]> {
+async function buildTour(handout: Handout): Promise<string[]> {
+  const reference = new Reference(handout);
   // The instructions for authors and the claims would only delay the first picture.
-  const file = readText(ROOT, TOUR_FILE);
+  const file = handout.text(TOUR_FILE);
   const markdown = file.slice(file.indexOf('\n## ')).replace(/^<!-- claim.*\n/gm, '');
   const screens = parseTour(markdown, decisionsOf(ROOT));
   const runs = runsIn(screens);
   const decided = screens.flatMap(({ chapter, decision }) => (decision ? [[chapter.step, decision] as const] : []));
   const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
-  const script = await bundle('tour/main.ts', {
+  const script = await bundle(handout, 'tour/main.ts', {
     'generated:files': dataModule({ files: {} }),
     'generated:tour': dataModule({ markdown, decisions: Object.fromEntries(decided) }) + reference.nodesModule(steps),
   });
@@ -118,38 +114,39 @@ async function buildTour(reference: Reference): Promise<string[]> {
   return [scriptElement(script), ...files.map((each) => dataElement(each, demos[each]!))];
 }
 
-export async function buildRunner({
-  releasedThrough,
-  articleRoot = ROOT,
-  exclude,
-}: BuildOptions = {}): Promise<string> {
-  const reference = new Reference(releasedThrough);
+export async function buildRunner(handout: Handout): Promise<string> {
+  const reference = new Reference(handout);
   const files = {
-    ...readAll([...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
-    ...Object.fromEntries(limitedHints(ROOT, readCourse(ROOT))),
+    ...readAll(handout, [...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
     ...reference.providedHelpers(),
     ...reference.files(),
     ...reference.manifest(),
     ...Object.fromEntries(Object.entries(await reference.demos()).filter(([path]) => !path.endsWith(TOUR_DEMO_SUFFIX))),
-    ...scenarioFilesIn(articleRoot, exclude),
-    ...Object.fromEntries(articlesIn(articleRoot, exclude).map(({ id, markdown }) => [`${id}/README.md`, markdown])),
+    ...scenarioFilesIn(handout),
+    ...Object.fromEntries(articlesIn(handout).map(({ id, markdown }) => [`${id}/README.md`, markdown])),
   };
-  return bundle('worker/runner.ts', { 'generated:files': dataModule({ files }), 'generated:tests': testsModule() });
+  return bundle(handout, 'worker/runner.ts', {
+    'generated:files': dataModule({ files }),
+    'generated:tests': testsModule(handout),
+  });
 }
 
-function buildLanguageService(): Promise<string> {
-  const files = { ...readAll(['src/gossip/types.ts', 'steps/console.d.ts']), ...new Reference().providedHelpers() };
+function buildLanguageService(handout: Handout): Promise<string> {
+  const files = {
+    ...readAll(handout, ['src/gossip/types.ts', 'steps/console.d.ts']),
+    ...new Reference(handout).providedHelpers(),
+  };
   const libraries = new Set(['es2023']);
   for (const name of libraries) {
     const text = readText(ROOT, `web/node_modules/typescript/lib/lib.${name}.d.ts`);
     files[`lib.${name}.d.ts`] = text;
     for (const [, next] of text.matchAll(/<reference lib="(.+?)"/g)) libraries.add(next!);
   }
-  return bundle('worker/language.ts', { 'generated:files': dataModule({ files }) });
+  return bundle(handout, 'worker/language.ts', { 'generated:files': dataModule({ files }) });
 }
 
 /** Splits modules as verify's loader does: test code may hold state and is reloaded, while src is loaded once. */
-function testsModule(): string {
+function testsModule(handout: Handout): string {
   const paths = new Set(['test/setup/rejections.ts', ...ALL_STEPS.map(testFileOf)]);
   const shared = new Set<string>();
   const imports = new Set<string>();
@@ -157,7 +154,7 @@ function testsModule(): string {
   const sourceLines: Record<string, number[]> = {};
   for (const path of paths) {
     const define = { 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
-    const { code, map } = transformSync(readText(ROOT, path), { loader: 'ts', format: 'cjs', define, sourcemap: true });
+    const { code, map } = transformSync(handout.text(path), { loader: 'ts', format: 'cjs', define, sourcemap: true });
     scripts[path] = code;
     if (path.endsWith('.test.ts')) sourceLines[path] = sourceLinesOf(code, map);
     for (const [, variable, specifier = ''] of code.matchAll(/(?:(\w+) = )?require\("(.+?)"\)/g)) {
@@ -187,10 +184,6 @@ function sourceLinesOf(code: string, map: string): number[] {
     const entry = sourceMap.findEntry(index, text.length - text.trimStart().length);
     return 'originalLine' in entry ? entry.originalLine + 1 : 1;
   });
-}
-
-function readAll(paths: readonly string[]): Files {
-  return Object.fromEntries(paths.map((path) => [path, readText(ROOT, path)]));
 }
 
 function dataModule(data: object): string {

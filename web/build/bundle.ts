@@ -1,5 +1,6 @@
 import { join, relative } from 'node:path';
 import { build, type Plugin } from 'esbuild';
+import type { Handout } from '../../src/classroom/handout/handout.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 
@@ -40,10 +41,16 @@ const TOUR_ADAPTERS: Readonly<Record<string, string>> = {
 };
 
 /** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */
-export async function bundle(entry: string, generated: Readonly<Record<string, string>>): Promise<string> {
+export async function bundle(
+  handout: Handout,
+  entry: string,
+  generated: Readonly<Record<string, string>>,
+): Promise<string> {
   const isIntake = entry === 'worker/intake.ts';
   const adapters = { 'worker/intake.ts': INTAKE_ADAPTERS, 'tour/main.ts': TOUR_ADAPTERS }[entry] ?? ADAPTERS;
-  const { outputFiles } = await build({
+  const { outputFiles, metafile } = await build({
+    absWorkingDir: ROOT,
+    metafile: true,
     entryPoints: [join(ROOT, 'web', entry)],
     bundle: true,
     write: false,
@@ -55,6 +62,8 @@ export async function bundle(entry: string, generated: Readonly<Record<string, s
     inject: isIntake ? [join(ROOT, 'web', 'platform', 'buffer.ts')] : [],
     plugins: [browserPlatform(generated, adapters)],
   });
+  // An input with a colon in its name is not a file.
+  handout.checkBundled(Object.keys(metafile.inputs).filter((name) => !name.includes(':')));
   return outputFiles[0]!.text;
 }
 

@@ -1,24 +1,21 @@
 /** Collects what the page displays: lessons, their walkthroughs, and articles. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { walkthroughsIn } from '../../src/canvas/walkthrough/script.ts';
 import { loadClusterCode } from '../../src/cluster/code.ts';
 import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
-import { limitedLesson } from '../../src/course/content/hints.ts';
 import { parseIncident } from '../../src/course/content/incidents.ts';
-import { filesIn, hasSolutions, readText } from '../../src/course/content/material.ts';
+import { hasSolutions } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { parseTakeaway } from '../../src/course/content/takeaways.ts';
 import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
-import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Article, Files, Lesson } from '../protocol.ts';
-import type { Reference } from './reference.ts';
-import { hintLimitOf, isExcluded, readCourse } from '../../src/classroom/publish/course.ts';
+import { readAll, Reference } from './reference.ts';
+import type { Handout } from '../../src/classroom/handout/handout.ts';
+import { readCourse } from '../../src/classroom/publish/course.ts';
 import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
-import { leakFinder } from '../../src/classroom/publish/leaks.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
 import type { Walkthrough } from '../../src/recording/walkthrough.ts';
 import { problemIn, readWalkthrough } from '../../src/course/content/walkthroughs.ts';
@@ -26,20 +23,22 @@ import { loadCode } from '../../src/course/source/load-code.ts';
 import { currentTests } from '../../src/course/content/test-files.ts';
 import { checksum } from '../../src/classroom/publish/release-files.ts';
 
-/** Each subfolder with a README.md is an article, and its JSON files are scenarios that the article can quote. */
-const ARTICLE_FOLDER = 'incidents';
+/** Each subfolder of incidents/ with a README.md is an article. Its JSON files are scenarios that it can quote. */
+const ARTICLE = /^(incidents\/[^/]+)\/README\.md$/;
 const DIAGRAM = /^!\[(.+)\]\(\.\.\/\.\.\/(docs\/diagrams\/.+\.svg)\)$/gm;
 
-export async function lessonOf(step: Step, reference: Reference): Promise<Lesson> {
+export async function lessonOf(handout: Handout, step: Step): Promise<Lesson> {
   const course = readCourse(ROOT);
-  const released = ALL_STEPS.filter((each) => reference.solution(each) !== undefined).length;
-  const walkthrough = await walkthroughOf(step);
-  const hints = hintLimitOf(course, step);
-  const markdown = limitedLesson(ROOT, step, hints);
+  const reference = new Reference(handout);
+  const walkthrough = await walkthroughOf(handout, step);
+  const markdown = handout.text(`steps/${step.folder}/README.md`);
   return {
     ...step,
     path: `steps/${fileOf(step)}`,
-    markdown: withDiagram(markdown, walkthrough !== undefined).replace(EXPERIMENT, '<div class="experiment"></div>'),
+    markdown: withDiagram(handout, markdown, walkthrough !== undefined).replace(
+      EXPERIMENT,
+      '<div class="experiment"></div>',
+    ),
     opening: openingOf(markdown, walkthrough !== undefined),
     task: taskOf(markdown),
     questions: questionsOf(ROOT, step),
@@ -47,7 +46,7 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
     takeaway: parseTakeaway(markdown, step),
     walkthrough,
     starter: reference.starter(step),
-    starters: startersToPublish(step, leakFinder(ROOT, released), course && readManifest(course.folder), hints),
+    starters: startersToPublish(handout, step, course && readManifest(course.folder)),
     isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
     references: reference.versions(step),
@@ -57,27 +56,25 @@ export async function lessonOf(step: Step, reference: Reference): Promise<Lesson
   };
 }
 
-export function articlesIn(root: string, exclude = readCourse(root)?.exclude): Article[] {
-  return filesIn(root, ARTICLE_FOLDER)
-    .map((name) => `${ARTICLE_FOLDER}/${name}`)
-    .filter((id) => existsSync(join(root, id, 'README.md')) && !isExcluded(`${id}/README.md`, exclude))
+export function articlesIn(handout: Handout): Article[] {
+  return handout.names
+    .flatMap((name) => ARTICLE.exec(name)?.[1] ?? [])
     .map((id, index) => {
-      const markdown = readText(root, `${id}/README.md`);
+      const markdown = handout.text(`${id}/README.md`);
       const number = Number(/^# Incident (\d+)/m.exec(markdown)?.[1] ?? index + 1);
       const incident = /^## Diagnose$/m.test(markdown) ? parseIncident(`${id}/README.md`, markdown, number) : undefined;
       return { id, markdown, incident, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
     });
 }
 
-export function exampleTestsIn(root: string, exclude = readCourse(root)?.exclude): string[] {
-  const paths = ALL_STEPS.map(({ folder }) => `steps/${folder}/${EXAMPLES_FILE}`);
-  return paths.filter((path) => existsSync(join(root, path)) && !isExcluded(path, exclude));
+export function exampleTestsIn(handout: Handout): string[] {
+  return ALL_STEPS.map(({ folder }) => `steps/${folder}/${EXAMPLES_FILE}`).filter((path) => handout.has(path));
 }
 
-export function scenarioFilesIn(root: string, exclude = readCourse(root)?.exclude): Files {
-  const paths = articlesIn(root, exclude).flatMap(({ id }) => filesIn(root, id).map((name) => `${id}/${name}`));
-  const scenarios = paths.filter((path) => path.endsWith('.json') && !isExcluded(path, exclude));
-  return Object.fromEntries(scenarios.map((path) => [path, readText(root, path)]));
+export function scenarioFilesIn(handout: Handout): Files {
+  const folders = articlesIn(handout).map(({ id }) => id);
+  const isScenario = (name: string): boolean => name.endsWith('.json') && folders.includes(posix.dirname(name));
+  return readAll(handout, handout.names.filter(isScenario));
 }
 
 /** The paragraph below the title. The problem's first one follows, unless a walkthrough can take over from there. */
@@ -101,18 +98,17 @@ function taskOf(markdown: string): string {
 }
 
 /** The interactive walkthrough replaces a lesson's picture. A lesson without one embeds the picture. */
-function withDiagram(markdown: string, hasWalkthrough: boolean): string {
+function withDiagram(handout: Handout, markdown: string, hasWalkthrough: boolean): string {
   return markdown.replace(DIAGRAM, (_, alt: string, file: string) => {
     if (hasWalkthrough) return '<div class="diagram"></div>';
-    const svg = readIfThere(join(ROOT, file));
-    return svg === undefined ? '' : `![${alt}](data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')})`;
+    return handout.has(file) ? `![${alt}](data:image/svg+xml;base64,${handout.read(file).toString('base64')})` : '';
   });
 }
 
 /** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */
-async function walkthroughOf(step: Step): Promise<Walkthrough | undefined> {
-  const slides = readIfThere(join(ROOT, 'slides', 'content', `${step.folder.replace(/^\d+-/, '')}.md`)) ?? '';
-  const [script] = walkthroughsIn(slides);
+async function walkthroughOf(handout: Handout, step: Step): Promise<Walkthrough | undefined> {
+  const section = `slides/content/${step.folder.replace(/^\d+-/, '')}.md`;
+  const [script] = handout.has(section) ? walkthroughsIn(handout.text(section)) : [];
   // A student edition has neither the deck nor the solution, but it has the data that was generated from them.
   if (script === undefined || !hasSolutions(ROOT, step.number)) return readWalkthrough(ROOT, step);
   // Only the recorded cards go into the page, so it does not matter whether the solution is released.

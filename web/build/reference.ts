@@ -1,41 +1,32 @@
-import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { isForStudents } from '../../src/classroom/publish/edition-files.ts';
+import type { Handout } from '../../src/classroom/handout/handout.ts';
 import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
-import {
-  earlierSolutionsOf,
-  filesIn,
-  hasSolutions,
-  readText,
-  solutionIfGiven,
-  STANDALONE_FILES,
-} from '../../src/course/content/material.ts';
+import { earlierSolutionsOf, hasSolutions, STANDALONE_FILES } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { styledSolution, workedAnswerFile } from '../../src/course/content/variants.ts';
 import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 import type { Files } from '../protocol.ts';
-import {
-  knownStarters,
-  MANIFEST_FILE,
-  MANIFEST_SCHEMA,
-  MANIFEST_VERSION,
-  readManifest,
-} from '../../src/course/source/edition.ts';
+import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION, readManifest } from '../../src/course/source/edition.ts';
 import { DEMO_FOLDER } from '../../src/course/source/recorded-nodes.ts';
 
-/** The only way in which reference code reaches the page. A solution that is missing counts as not released. */
-export class Reference {
-  readonly #releasedThrough: number;
+export function readAll(handout: Handout, paths: readonly string[]): Files {
+  return Object.fromEntries(paths.map((path) => [path, handout.text(path)]));
+}
 
-  constructor(releasedThrough = Infinity) {
-    this.#releasedThrough = releasedThrough;
+/** The reference code that a handout has, in the forms that the page needs. */
+export class Reference {
+  readonly #handout: Handout;
+
+  constructor(handout: Handout) {
+    this.#handout = handout;
   }
 
   solution(step: Step): string | undefined {
-    return step.number <= this.#releasedThrough ? solutionIfGiven(ROOT, step) : undefined;
+    const path = `solutions/${fileOf(step)}`;
+    return this.#handout.has(path) ? this.#handout.text(path) : undefined;
   }
 
   versions(step: Step): string[] {
@@ -54,12 +45,10 @@ export class Reference {
 
   /** The paths of the released one-file protocols, worked answers, and the reference files that those link to. */
   documents(): string[] {
-    const answered = ALL_STEPS.filter(
-      (step) => this.solution(step) !== undefined && isFile(join(ROOT, workedAnswerFile(step))),
-    );
+    const answered = ALL_STEPS.filter((step) => this.#handout.has(workedAnswerFile(step)));
     const answers = answered.flatMap((step) => [workedAnswerFile(step), `solutions/${fileOf(step)}`]);
     const paths = [...STANDALONE_FILES.map(({ file }) => file), ...answers];
-    return paths.filter((path) => isForStudents(path, this.#releasedThrough) && isFile(join(ROOT, path)));
+    return paths.filter((path) => this.#handout.has(path));
   }
 
   /** A module whose `solutions` has the `createNode` of each of these steps that is released. */
@@ -73,7 +62,7 @@ export class Reference {
   }
 
   starter(step: Step): string {
-    return knownStarters(ROOT, step)[0] ?? readText(ROOT, `steps/${fileOf(step)}`);
+    return this.#handout.text(`steps/${fileOf(step)}`);
   }
 
   /** The helper files that an instructor's starters import. A student edition has only `steps/` to tell from. */
@@ -81,20 +70,19 @@ export class Reference {
     const inEdition = readManifest(ROOT) && ALL_STEPS.flatMap((step) => helpersOf(join(ROOT, 'steps'), step));
     const files = inEdition ?? solutionHelpers(ROOT, ALL_STEPS).map((name) => join(ROOT, 'steps', name));
     const paths = files.filter(isFile).map((file) => slashed(relative(ROOT, file)));
-    return Object.fromEntries(paths.map((path) => [path, readText(ROOT, path)]));
+    return readAll(this.#handout, paths);
   }
 
   /** What the runner's file system contains: the released solutions, with their plain and earlier versions. */
   files(): Files {
     const released = ALL_STEPS.filter((step) => this.solution(step) !== undefined);
-    const paths = released.flatMap((step) => {
-      const earlier = `test/earlier/${step.folder}`;
-      return [`solutions/${fileOf(step)}`, ...filesIn(ROOT, earlier).map((name) => `${earlier}/${name}`)];
-    });
+    const paths = released.flatMap((step) => [
+      `solutions/${fileOf(step)}`,
+      ...this.#filesIn(`test/earlier/${step.folder}`),
+    ]);
     const helpers = solutionHelpers(ROOT, released).map((name) => `solutions/${name}`);
-    paths.push(...helpers.filter((path) => isForStudents(path, this.#releasedThrough)));
     const plain = released.map((step) => [`plain/${fileOf(step)}`, this.plainSolution(step)]);
-    return Object.fromEntries([...paths.map((path) => [path, readText(ROOT, path)]), ...plain]);
+    return { ...readAll(this.#handout, [...paths, ...helpers]), ...Object.fromEntries(plain) };
   }
 
   /** Gives the runner the starters of the withheld steps, as in a student edition. They show which code is provided. */
@@ -110,10 +98,12 @@ export class Reference {
 
   /** Recordings of the lessons' runs for the steps that are not released, in base64. */
   async demos(): Promise<Files> {
-    const demos = hasSolutions(ROOT) ? await recordDemos(this.#releasedThrough) : new Map<string, Buffer>();
-    for (const name of filesIn(ROOT, DEMO_FOLDER)) {
-      demos.set(`${DEMO_FOLDER}/${name}`, readFileSync(join(ROOT, DEMO_FOLDER, name)));
-    }
+    const demos = hasSolutions(ROOT) ? await recordDemos(this.#handout) : new Map<string, Buffer>();
+    for (const name of this.#filesIn(DEMO_FOLDER)) demos.set(name, this.#handout.read(name));
     return Object.fromEntries([...demos].map(([path, bytes]) => [path, bytes.toString('base64')]));
+  }
+
+  #filesIn(folder: string): string[] {
+    return this.#handout.names.filter((name) => name.startsWith(`${folder}/`));
   }
 }

@@ -9,9 +9,8 @@ import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { parseFields } from '../live/badge.ts';
-import { readCourse, releasedThrough } from '../publish/course.ts';
-import { hintFinder, leakFinder } from '../publish/leaks.ts';
-import { validateCourse } from '../publish/validate-course.ts';
+import type { Handout } from '../handout/handout.ts';
+import { isWithinLimits, limitsOf } from '../handout/limits.ts';
 
 export const EDITION_NAME = 'workshop.html';
 export const EDITION_FILE = join(ROOT, 'dist', EDITION_NAME);
@@ -21,36 +20,19 @@ const WEB = join(ROOT, 'web');
 class BuildError extends Refusal {}
 
 /** Returns the page's HTML. Rejects with a Refusal if it cannot be built, for example without a network. */
-export async function buildEdition(log: (message: string) => void, exclude?: readonly string[]): Promise<string> {
+export async function buildEdition(handout: Handout, log: (message: string) => void): Promise<string> {
   if (!hasSolutions(ROOT) && readManifest(ROOT) === undefined)
     throw new BuildError('the browser edition needs the solutions: restore solutions/');
-  validateCourse(ROOT);
   await installTools(log);
   const builder = pathToFileURL(join(WEB, 'build', 'build.ts')).href;
-  const { buildHtml } = (await import(builder)) as { buildHtml: (options: object) => Promise<string> };
-  const html = await buildHtml({ releasedThrough: releasedThrough(ROOT), exclude });
-  if (hasUnreleased(html)) throw new BuildError('the browser edition would contain unreleased solutions or hints');
-  return html;
+  const { buildHtml } = (await import(builder)) as { buildHtml: (handout: Handout) => Promise<string> };
+  return buildHtml(handout);
 }
 
-/** The last build, or the copy that came with the offline kit. A build with unreleased material does not count. */
+/** The last build, or the offline kit's copy. A build beyond the course's limits does not count. */
 export function builtEdition(): string | undefined {
   const html = readIfThere(EDITION_FILE);
-  return html === undefined || hasUnreleased(html) ? undefined : html;
-}
-
-let lastScan: { readonly html: string; readonly limits: string; readonly result: boolean } | undefined;
-
-/** The room asks on every request, so the last result is kept. */
-function hasUnreleased(html: string): boolean {
-  const course = readCourse(ROOT);
-  if (course === undefined) return false;
-  const limits = `${course.released} ${course.hints}`;
-  if (lastScan?.html !== html || lastScan.limits !== limits) {
-    const step = leakFinder(ROOT, course.released)(html) ?? hintFinder(ROOT, course)(html);
-    lastScan = { html, limits, result: step !== undefined };
-  }
-  return lastScan.result;
+  return html !== undefined && isWithinLimits(html, limitsOf(ROOT)) ? html : undefined;
 }
 
 async function installTools(log: (message: string) => void): Promise<void> {

@@ -1,23 +1,32 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { isAbsolute, join, relative } from 'node:path';
 import { build } from 'vite';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import type { Handout } from '../handout/handout.ts';
+import { stampOf } from '../handout/limits.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
-import { OUT, ROOT, viteConfig } from './vite-config.ts';
+import { handoutDeck, wholeDeck } from './deck-content.ts';
+import { outputFolder, ROOT, viteConfig } from './vite-config.ts';
 
 /**
  * Writes the whole deck into one HTML file that opens by double-click, with no network.
  *
  * Browsers refuse modules from `file://`, so everything becomes one classic script inside the page.
  * Answers the path of the file.
+ *
+ * @param handout undefined for the instructor's own deck, which has everything
  */
-export async function buildDeck(): Promise<string> {
-  await checkSections(ROOT);
+export async function buildDeck(handout: Handout | undefined): Promise<string> {
+  const listed = await checkSections(ROOT);
+  const content = handout === undefined ? wholeDeck(ROOT) : handoutDeck(handout, listed);
+  // Vite would bury a refusal in its own error.
+  for (const section of content.sections()) content.text(section);
   const config = viteConfig();
   const result = await build({
     ...config,
-    plugins: [coursePlugin()],
+    plugins: [coursePlugin(content)],
     define: { SERVED: 'false', 'process.env.NODE_ENV': '"production"' },
     build: {
       write: false,
@@ -34,8 +43,12 @@ export async function buildDeck(): Promise<string> {
   const styles = files.find((file) => file.type === 'asset' && file.fileName.endsWith('.css'));
   if (script?.type !== 'chunk' || styles?.type !== 'asset') throw new Error('The build output is missing its script or style sheet.');
   const page = await readFile(join(config.root!, 'index.html'), 'utf8');
-  const path = join(OUT, 'index.html');
-  replaceFile(path, inline(page, script.code, String(styles.source)));
+  // An ID with a query is generated from the content.
+  const sources = script.moduleIds.filter((id) => isAbsolute(id) && !id.includes('?'));
+  handout?.checkBundled(['slides/index.html', ...sources.map((id) => slashed(relative(ROOT, id)))]);
+  const path = join(outputFolder(handout), 'index.html');
+  const stamp = handout === undefined ? '' : `<!-- ${stampOf(handout.limits)} -->\n`;
+  replaceFile(path, inline(page, script.code, String(styles.source)) + stamp);
   return path;
 }
 

@@ -45,8 +45,11 @@ const ADDED = 'was added to the deck; to exclude it, move it out of that folder'
 const SEPARATE = 'separate them with an unindented --- line';
 const NOT_LISTED = 'was skipped: to include it, list it in slides/sections.ts and set its minutes above 0';
 
-/** The deck is assembled in the browser, so check for invalid or missing sections before it gets there. */
-export async function checkSections(root: string, warn: Warn = print): Promise<void> {
+/**
+ * The deck is assembled in the browser, so check for invalid or missing sections before it gets there. Returns the
+ * names that sections.ts lists.
+ */
+export async function checkSections(root: string, warn: Warn = print): Promise<string[]> {
   await checkSources(root, warn);
   const texts = readSections(root, warn);
   warnAboutMisplacedSections(root, warn);
@@ -83,6 +86,7 @@ export async function checkSections(root: string, warn: Warn = print): Promise<v
   } catch (error) {
     throw new DeckError((error as Error).message);
   }
+  return SECTIONS.map(({ name }) => name);
 }
 
 function print(message: string): void {

@@ -32,7 +32,12 @@ const INLINE_CODE = /(`+)[^`\n].*?\1|<code\b[^]*?<\/code>/g;
 const REMOTE_URL = /^(?!file:)(\w{2,}:|\/\/)/i;
 
 /** Embeds a section's images as data URLs, because the built deck is a single file. */
-export function inlineImages(root: string, section: string, warn: (message: string) => void): string {
+export function inlineImages(
+  root: string,
+  section: string,
+  warn: (message: string) => void,
+  mayEmbed: (file: string) => boolean = () => true,
+): string {
   const prose = withoutFences(section).replace(INLINE_CODE, (code) => ' '.repeat(code.length));
   return section.replace(IMAGE, (path: string, offset: number) => {
     const isExample = !prose.startsWith(path, offset);
@@ -44,6 +49,10 @@ export function inlineImages(root: string, section: string, warn: (message: stri
       return path;
     }
     const file = candidatePaths(root, name).find(isFile);
+    if (file !== undefined && !mayEmbed(file)) {
+      warn(`${path} was omitted from the built deck: the course keeps it back`);
+      return '';
+    }
     if (file !== undefined && type !== undefined) return `data:${type};base64,${readFileSync(file, 'base64')}`;
     const reason = file === undefined ? describeMissing(root, name) : 'it is not an image';
     warn(`${path} was omitted from the built deck: ${reason}`);

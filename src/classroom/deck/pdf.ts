@@ -4,10 +4,12 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { filesIn, readText } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import type { Handout } from '../handout/handout.ts';
+import { stampOf } from '../handout/limits.ts';
 import { browserFlags, findBrowser, onlyHostsIn } from './browser.ts';
 import { buildDeck } from './build.ts';
 import { BrowserTrouble, withBrowser, type Ask } from './devtools.ts';
-import { OUT, ROOT } from './vite-config.ts';
+import { outputFolder, ROOT } from './vite-config.ts';
 
 const GIVE_UP_MS = 60_000;
 const LOOK_AGAIN_MS = 100;
@@ -17,16 +19,17 @@ const NO_BROWSER = 'No Chromium, Chrome or Edge was found. Install one, or set R
  * Prints the deck as it is on one path: a page a slide, each followed by a page with its notes. Builds
  * it before, unless `built` says where that has been done. Answers where it is.
  */
-export async function printDeck(path: string, built?: string): Promise<string> {
+export async function printDeck(handout: Handout | undefined, path: string, built?: string): Promise<string> {
   const browser = findBrowser();
   if (browser === undefined) throw new BrowserTrouble(NO_BROWSER);
-  const url = `${pathToFileURL(built ?? (await buildDeck())).href}?view=print&showNotes=separate-page&path=${path}`;
-  const file = join(OUT, 'rumor-has-it.pdf');
+  const url = `${pathToFileURL(built ?? (await buildDeck(handout))).href}?view=print&showNotes=separate-page&path=${path}`;
+  const file = join(outputFolder(handout), 'rumor-has-it.pdf');
   const profile = await mkdtemp(join(tmpdir(), 'rumor-pdf-'));
   try {
     const flags = [...browserFlags(), ...onlyHostsIn(ownTexts()), `--user-data-dir=${profile}`];
     const pdf = await withBrowser(browser, flags, (ask) => print(ask, url));
-    replaceFile(file, pdf);
+    // A line that starts with a percent sign is a comment in a PDF.
+    replaceFile(file, handout === undefined ? pdf : Buffer.concat([pdf, Buffer.from(`\n%${stampOf(handout.limits)}\n`)]));
     return file;
   } finally {
     await rm(profile, { recursive: true, force: true, maxRetries: 5, retryDelay: 200 });

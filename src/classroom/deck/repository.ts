@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readIfThere } from '../../platform/fs/files.ts';
 
 /** The URL that learners clone, and the folder that cloning creates. */
 export interface Repository {
@@ -9,7 +8,7 @@ export interface Repository {
   readonly folder: string;
 }
 
-const UNKNOWN: Repository = { address: '(ask for the address)', folder: 'rumor-has-it' };
+export const UNKNOWN: Repository = { address: '(ask for the address)', folder: 'rumor-has-it' };
 const LOOPBACK_HOST = /^(localhost|127\.[\d.]+)(:|$)/;
 /** A host that does not serve HTTPS, or an alias from an SSH config, such as `work` or `github.com-work`. */
 const SSH_ONLY_HOST = /^ssh\.|^[^.]+$|[-_][^.]*$/;
@@ -33,10 +32,4 @@ export function repositoryOf(origin: string | undefined): Repository {
   if (LOOPBACK_HOST.test(host) || (webUrl !== origin && SSH_ONLY_HOST.test(host))) return UNKNOWN;
   const [, folder = UNKNOWN.folder] = /([^/]+?)(?:\.git)?\/*$/.exec(pathname) ?? [];
   return { address: `${protocol}//${host}${pathname}`, folder };
-}
-
-/** Would the setup slide show a placeholder where the clone address belongs? */
-export function lacksCloneAddress(root: string): boolean {
-  const opening = readIfThere(join(root, 'slides', 'content', 'opening.md')) ?? '';
-  return opening.includes('{repository}') && repositoryOf(originOf(root)) === UNKNOWN;
 }

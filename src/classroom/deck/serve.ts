@@ -4,6 +4,7 @@ import { readableSteps } from '../../course/source/readable-steps.ts';
 import { addressOfOpenRoom } from '../live/session.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
+import { wholeDeck } from './deck-content.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
 
 /**
@@ -36,7 +37,7 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [readableSteps(ROOT), coursePlugin(), roomPlugin],
+    plugins: [readableSteps(ROOT), coursePlugin(wholeDeck(ROOT)), roomPlugin],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },

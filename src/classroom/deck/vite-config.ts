@@ -1,10 +1,15 @@
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { InlineConfig } from 'vite';
+import type { Handout } from '../handout/handout.ts';
 
 /** The repository's folder. */
 export const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
-/** Where the built deck and its PDF go. Git ignores it. */
-export const OUT = fileURLToPath(new URL('../../../dist/slides/', import.meta.url));
+
+/** Where a built deck and its PDF go. The instructor's own has every solution, so it is kept apart. */
+export function outputFolder(handout: Handout | undefined): string {
+  return join(ROOT, 'dist', handout === undefined ? 'private-slides' : 'slides');
+}
 
 /** What serving and building have in common. */
 export function viteConfig(): InlineConfig {

@@ -3,8 +3,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { currentStarter } from '../../course/source/edition.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
@@ -15,8 +13,8 @@ import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { EDITION_NAME } from '../browser/edition.ts';
 import { ANY_REGISTRY, neededPackages, PROCESSORS, SYSTEMS, withAddresses, withoutCopy, type Lockfile } from './lock.ts';
-import { repositoryFiles } from './repository-files.ts';
-import { isExcluded } from '../publish/course.ts';
+import type { Handout } from '../handout/handout.ts';
+import { stampOf } from '../handout/limits.ts';
 import { courseTestCopies } from '../../course/source/edited-tests.ts';
 
 /** What whoever unpacks the kit reads first. */
@@ -39,21 +37,16 @@ To check your setup, run:
     node rumor doctor
 
 The manual is in rumor-has-it/docs.
-`;
 
-const BROWSER_README = `
 No Node? Open rumor-has-it/dist/${EDITION_NAME} in a browser instead.
 `;
 
 export interface KitOptions {
-  /** Builds the browser edition. If that fails, the kit is made without it. */
-  readonly buildPage?: () => Promise<string>;
-  /** The student edition's files, to pack instead of the repository's. */
+  readonly handout: Handout;
+  /** The student edition's files, to pack instead of the whole handout. */
   readonly edition?: ReadonlyMap<string, Buffer>;
-  /** Files and folders of the repository to leave out. */
-  readonly exclude?: readonly string[];
-  /** The folder of the repository. */
-  readonly root: string;
+  /** The browser edition's HTML. */
+  readonly page: string;
   /** The archive to write. */
   readonly file: string;
   readonly say: (what: string) => void;
@@ -73,8 +66,6 @@ export interface KitReport {
 export const KIT_NAME = 'rumor-kit';
 const TOP = 'kit';
 const CACHE = 'cache';
-/** As many names as one likes to read. */
-const MOST_NAMES = 8;
 
 /** The kit cannot be made as it has to be. */
 class KitError extends Refusal {
@@ -82,12 +73,14 @@ class KitError extends Refusal {
 }
 
 /** Makes one archive for a USB stick: the repository, and an npm cache with what it needs on every system. */
-export async function makeKit({ root, file, say, buildPage, edition, exclude }: KitOptions): Promise<KitReport> {
+export async function makeKit({ handout, edition, page, file, say }: KitOptions): Promise<KitReport> {
+  const { root } = handout;
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
     throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
   }
-  const lock = jsonIn(readFileSync(join(root, 'package-lock.json')), 'package-lock.json') as Lockfile;
+  const files = edition ?? new Map(handout.names.map((name) => [name, handout.read(name)]));
+  const lock = jsonIn(handout.read('package-lock.json'), 'package-lock.json') as Lockfile;
   const needed = neededPackages(lock);
   const folder = mkdtempSync(join(tmpdir(), 'rumor-kit-'));
   const cache = join(folder, CACHE);
@@ -99,21 +92,22 @@ export async function makeKit({ root, file, say, buildPage, edition, exclude }: 
     if (lost.length > 0) throw new KitError(`package-lock.json does not match the registry for ${lost.join(', ')}, so the kit would fail to install`);
     dropAddresses(cache);
     const forNpm = new Map([
-      ['package.json', readFileSync(join(root, 'package.json'), 'utf8')],
+      ['package.json', handout.text('package.json')],
       ['package-lock.json', `${JSON.stringify(withAddresses(lock), null, 2)}\n`],
-      ['.npmrc', `${readFileSync(join(root, '.npmrc'), 'utf8').trimEnd()}\n${ANY_REGISTRY}\n`],
+      ['.npmrc', `${handout.text('.npmrc').trimEnd()}\n${ANY_REGISTRY}\n`],
     ]);
     say('testing an offline install');
     await rehearse(folder, cache, forNpm);
-    const page = await buildPage?.().catch((error: Error) => say(`skipped the browser edition: ${error.message}`));
     say('packing');
-    const { files, strangers } = repositoryFiles(root);
-    if (strangers.length > 0) say(`skipped files that are not part of the repository: ${strangers.slice(0, MOST_NAMES).join(', ')}${strangers.length > MOST_NAMES ? ` and ${strangers.length - MOST_NAMES} more` : ''}`);
-    const names = edition ? [...edition.keys()] : files.filter((name) => !isExcluded(name, exclude));
-    const entries = [...contentsOf(root, names, forNpm, edition), ...filesBelow(cache, `${TOP}/${CACHE}`), { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README + (page ? BROWSER_README : '')) }];
+    const entries = [
+      ...contentsOf(files, forNpm),
+      ...filesBelow(cache, `${TOP}/${CACHE}`),
+      { name: `${TOP}/${CACHE}/${stampOf(handout.limits)}`, read: () => Buffer.alloc(0) },
+      { name: `${TOP}/README.txt`, read: () => Buffer.from(KIT_README) },
+      { name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) },
+    ];
     for (const { name, text } of edition ? [] : courseTestCopies(root))
       entries.push({ name: `${TOP}/rumor-has-it/${name}`, read: () => Buffer.from(text) });
-    if (page) entries.push({ name: `${TOP}/rumor-has-it/dist/${EDITION_NAME}`, read: () => Buffer.from(page) });
     await writeArchive(file, entries);
     return { file, megabytes: Math.ceil(statSync(file).size / 2 ** 20), packages: needed.length, files: entries.length };
   } finally {
@@ -157,13 +151,10 @@ interface Content {
   readonly read: () => Uint8Array;
 }
 
-/** The steps go out as learners start from them, however far whoever makes the kit has come. */
-function* contentsOf(root: string, files: readonly string[], forNpm: ReadonlyMap<string, string>, edition?: ReadonlyMap<string, Buffer>): Generator<Content> {
-  const instead = new Map(forNpm);
-  for (const step of ALL_STEPS.filter((each) => each.optional !== true || files.includes(`steps/${fileOf(each)}`))) instead.set(`steps/${fileOf(step)}`, currentStarter(root, step));
-  for (const file of files) {
-    const text = instead.get(file);
-    yield { name: `${TOP}/rumor-has-it/${file}`, read: () => (text === undefined ? (edition?.get(file) ?? readFileSync(join(root, file))) : Buffer.from(text)) };
+function* contentsOf(files: ReadonlyMap<string, Buffer>, forNpm: ReadonlyMap<string, string>): Generator<Content> {
+  for (const [name, bytes] of files) {
+    const text = forNpm.get(name);
+    yield { name: `${TOP}/rumor-has-it/${name}`, read: () => (text === undefined ? bytes : Buffer.from(text)) };
   }
 }
 

@@ -1,9 +1,9 @@
-/** The instructor's copy remembers what it published, so that `kit`, `web` and `room` withhold the same solutions. */
+/** The instructor's copy remembers what it published, so that every other handout has the same limits. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix, relative, resolve } from 'node:path';
-import { HINT_LIMITS, HINTS_FILE, limitedHintsFile, type HintLimit } from '../../course/content/hints.ts';
+import { HINT_LIMITS, type HintLimit } from '../../course/content/hints.ts';
 import { filesIn } from '../../course/content/material.ts';
-import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -11,10 +11,11 @@ import { readRemotes } from '../../platform/process/git.js';
 import { UsageError } from '../../terminal/usage.ts';
 import { jsonIn } from '../../course/source/read-json.ts';
 import { repositoryOf } from '../deck/repository.ts';
+import { addCourseRules } from '../handout/package-rules.ts';
 
 export const COURSE_FILE = 'course.json';
 const VERSION = 1;
-const KEYS = ['version', 'released', 'folder', 'exclude', 'hints'];
+const KEYS = ['version', 'released', 'folder', 'exclude', 'include', 'hints'];
 
 export interface Course {
   /** Solutions are released up to this step; 0 means none. */
@@ -23,6 +24,8 @@ export interface Course {
   readonly folder: string;
   /** The instructor's own files and folders that are never handed out. */
   readonly exclude?: readonly string[];
+  /** Files and folders that are handed out although git does not track them, or they lie outside the workshop's. */
+  readonly include?: readonly string[];
   /** The hints that go out for unreleased steps; by default, all. */
   readonly hints?: HintLimit;
 }
@@ -40,7 +43,7 @@ export function readCourse(root: string, lastStep: number = ALL_STEPS.length): C
   } catch (error) {
     throw damaged(error instanceof UsageError ? error.message : `${file} cannot be read: ${(error as Error).message}`);
   }
-  const { version, released, folder, exclude = [] } = fields;
+  const { version, released, folder } = fields;
   if (typeof version === 'number' && version > VERSION) {
     throw new UsageError(`${file} was written by a newer version of the workshop: use that version`);
   }
@@ -53,11 +56,13 @@ export function readCourse(root: string, lastStep: number = ALL_STEPS.length): C
     throw damaged(`${file}: "released" must be a whole number from 0 to ${ALL_STEPS.length}, without quotes`);
   }
   if (typeof folder !== 'string') throw damaged(`${file}: "folder" must be the path of the student edition`);
-  if (!Array.isArray(exclude) || !exclude.every((path) => typeof path === 'string')) {
-    throw damaged(`${file}: "exclude" must be an array of paths`);
+  function pathsIn(key: string): string[] {
+    const paths = fields[key] ?? [];
+    if (Array.isArray(paths) && paths.every((path) => typeof path === 'string')) return paths.map(normalizePath);
+    throw damaged(`${file}: "${key}" must be an array of paths`);
   }
   const hints = parseHintLimit(fields.hints, `${file}: "hints"`);
-  return { released, folder: resolve(root, folder), exclude: exclude.map(normalizePath), hints };
+  return { released, folder: resolve(root, folder), exclude: pathsIn('exclude'), include: pathsIn('include'), hints };
 }
 
 /** @param source the flag or field that the value came from */
@@ -66,24 +71,6 @@ export function parseHintLimit(value: unknown, source: string): HintLimit | unde
   const limit = HINT_LIMITS.find((each) => each === value);
   if (limit !== undefined) return limit;
   throw new UsageError(`${source} must be "all", "questions" or "none", but is ${JSON.stringify(value)}`);
-}
-
-/** The hints files that students get in place of the complete ones, by path. */
-export function limitedHints(root: string, course: Course | undefined): Map<string, string> {
-  const files = new Map<string, string>();
-  if (course?.hints === undefined || course.hints === 'all') return files;
-  for (const step of ALL_STEPS.slice(course.released)) {
-    const folder = `steps/${step.folder}`;
-    for (const name of filesIn(root, folder).filter((each) => HINTS_FILE.test(each))) {
-      files.set(`${folder}/${name}`, limitedHintsFile(root, step, course.hints));
-    }
-  }
-  return files;
-}
-
-/** A step's hints are released with its solution. */
-export function hintLimitOf(course: Course | undefined, step: Step): HintLimit {
-  return course === undefined || step.number <= course.released ? 'all' : (course.hints ?? 'all');
 }
 
 /** Takes over the course of an older copy. If both copies have one, whatever either withholds stays withheld. */
@@ -104,6 +91,7 @@ export function importCourse(root: string, from: string): Course | undefined {
     released: Math.min(released, here?.released ?? Infinity),
     folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
     exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
+    include: here?.include ?? old.include,
     hints: HINT_LIMITS.find((limit) => limit === old.hints || limit === here?.hints),
   };
   saveCourse(root, course);
@@ -143,20 +131,24 @@ export function normalizePath(path: string): string {
   return posix.normalize(path.replaceAll('\\', '/')).replace(/\/$/, '');
 }
 
-export function isExcluded(name: string, exclude: readonly string[] = []): boolean {
-  return exclude.some((path) => name === path || name.startsWith(`${path}/`));
+/** Whether a file is one of these paths, or lies in one. */
+export function isBelow(name: string, paths: readonly string[]): boolean {
+  return paths.some((path) => name === path || name.startsWith(`${path}/`));
 }
 
 export function describeRelease(released: number): string {
   return released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
 }
 
-export function saveCourse(root: string, { released, folder, exclude = [], hints }: Course): void {
-  const saved = { version: VERSION, released, folder: slashed(relative(root, folder)), exclude, hints };
+export function saveCourse(root: string, { released, folder, exclude = [], include = [], hints }: Course): void {
+  const saved = {
+    version: VERSION,
+    released,
+    folder: slashed(relative(root, folder)),
+    exclude,
+    include: include.length === 0 ? undefined : include,
+    hints,
+  };
+  addCourseRules(root);
   replaceFile(join(root, COURSE_FILE), `${JSON.stringify(saved, null, 2)}\n`);
-}
-
-/** The last step whose solution may be handed out. */
-export function releasedThrough(root: string): number {
-  return (readManifest(root) ?? readCourse(root))?.released ?? ALL_STEPS.length;
 }

@@ -26,13 +26,14 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse, type Grammar } from '../../terminal/usage.ts';
-import { incidentPages, readIncidents } from '../../course/content/incidents.ts';
+import { incidentPages, parseIncident } from '../../course/content/incidents.ts';
 import { observeRun } from '../../course/claims/claims.ts';
 import { queryFor, type Query } from '../../course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../course/incidents/queries.ts';
 import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
 import { decisionsOf, experimentsOf } from '../../course/content/experiments.ts';
+import type { Handout } from '../handout/handout.ts';
 
 /** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
 type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
@@ -46,15 +47,22 @@ const PLAY: Grammar = {
 };
 
 /** Records each withheld step's standard and featured run, its experiments, the finale, the tour and quoted runs. */
-export async function recordDemos(released: number): Promise<Map<string, Buffer>> {
-  const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidentPages(ROOT)];
+export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>> {
+  const { released } = handout.limits;
+  const incidents = incidentPages(ROOT).filter((page) => handout.has(page));
+  const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidents];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
   const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step))
     .flatMap((each) => (isDecision(each) ? [] : each.measurements))
     .map(({ run }) => run.join(' '));
-  const commands = [FINALE.run, FINALE.baseline, ...experiments, ...pages.flatMap(commandsIn)];
+  const commands = [
+    FINALE.run,
+    FINALE.baseline,
+    ...experiments,
+    ...pages.flatMap((page) => commandsIn(handout.text(page))),
+  ];
   const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({
     ...run,
     file: demoFile(run.step, run.scenario),
@@ -81,7 +89,7 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
     if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
     demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
   }
-  for (const run of incidentQueries().map(planRun)) {
+  for (const run of incidentQueries(incidents).map(planRun)) {
     if (run.step.number <= released) continue;
     demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
   }
@@ -89,8 +97,9 @@ export async function recordDemos(released: number): Promise<Map<string, Buffer>
 }
 
 /** What an investigation of each incident's first variant asks for. */
-function incidentQueries(): Query[] {
-  return (incidentPages(ROOT).length === 0 ? [] : readIncidents(ROOT)).flatMap((incident) => [
+function incidentQueries(pages: readonly string[]): Query[] {
+  const incidents = pages.map((page, index) => parseIncident(page, readText(ROOT, page), index + 1));
+  return incidents.flatMap((incident) => [
     ...[incident, ...incident.remedies].map((run) => queryFor(incident, run)),
     ...(incident.hasSizing ? sizingQueries() : []),
   ]);
@@ -124,8 +133,8 @@ function fingerprintOf(step: Step, read: FileReader): string | undefined {
   return isComplete ? checksum(Buffer.from(JSON.stringify(code))) : undefined;
 }
 
-function commandsIn(page: string): string[] {
-  return [...readText(ROOT, page).matchAll(/^\$ node rumor play (.+)$/gm)].map(([, args]) => args!);
+function commandsIn(markdown: string): string[] {
+  return [...markdown.matchAll(/^\$ node rumor play (.+)$/gm)].map(([, args]) => args!);
 }
 
 function runOf(args: string): { step: Step; scenario: Scenario } {

@@ -12,14 +12,16 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { repositoryFiles } from '../kit/repository-files.ts';
 import { COURSE_FILE } from './course.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
-import { RELEASE_LIST } from '../../course/source/edition.ts';
+import { CHECKSUMS_FILE, RELEASE_LIST } from '../../course/source/edition.ts';
+import { PACKAGE_RULES } from '../handout/package-rules.ts';
+import { parseFields } from '../live/badge.ts';
 
 /** For the one release that could publish a course and had no list of its own. */
 const FIRST_LIST = 'src/classroom/publish/release-files-3aec7061.txt';
 /** That release told instructors to run its script, which put their own files on the list in their copy. */
 const SECOND_LIST = 'src/classroom/publish/release-files-b8013018.txt';
 const SECOND_SCRIPT = 'test/release/record-files.ts';
-const GENERATED = [COURSE_FILE, RELEASE_LIST, `steps/${RECORD_FILE}`];
+const GENERATED = [COURSE_FILE, PACKAGE_RULES, RELEASE_LIST, `steps/${RECORD_FILE}`];
 export const STEP_FILES: ReadonlySet<string> = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
 
 export { checksum, RELEASE_LIST };
@@ -35,6 +37,12 @@ export function releaseFiles(root: string): Map<string, string> {
   if (own === undefined) return parseList(readFileSync(join(ROOT, FIRST_LIST), 'utf8'));
   const files = parseList(own);
   return files.has(SECOND_SCRIPT) ? parseList(readFileSync(join(ROOT, SECOND_LIST), 'utf8')) : files;
+}
+
+/** The checksums that `publish` recorded, by file name. Empty unless `root` is a student edition. */
+export function editionChecksums(root: string): Map<string, string> {
+  const entries = Object.entries(parseFields(readIfThere(join(root, CHECKSUMS_FILE)) ?? ''));
+  return new Map(entries.map(([name, sum]) => [name, String(sum)]));
 }
 
 /** Whether a file is exactly as it came with the workshop. */

@@ -4,9 +4,9 @@ import { checkAll, checkPage, isExcerpt, problemOfSlides, type StepCheck } from 
 import { displayOf } from '../../terminal/display.ts';
 import { join as joinLines, line, type Line } from '../../terminal/line.ts';
 import { parse, UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { lacksCloneAddress } from '../../classroom/deck/repository.ts';
+import { lacksCloneAddress } from '../../classroom/deck/clone-address.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { courseWarnings, leaksInHandouts } from '../../classroom/publish/check-handout-leaks.ts';
+import { courseWarnings, problemsOfHandouts } from '../../classroom/handout/check-handouts.ts';
 import { readCourse } from '../../classroom/publish/course.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
@@ -29,7 +29,7 @@ import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
 const NO_CLONE_ADDRESS = 'the slides have no clone address; see "Set the clone address" in docs/slides.md';
-const NO_LEAKS = "Found no unreleased solution in the student edition, browser edition, kit or room's pages.";
+const NO_LEAKS = 'The student edition and the handouts in dist follow course.json.';
 /** Several steps, such as `1-5` or `1,3`. */
 const RANGE = /^\d\d?([-,]\d\d?)+$/;
 
@@ -147,7 +147,7 @@ async function checkCourse(json: boolean): Promise<number> {
   const slides = await problemOfSlides();
   const course = readCourse(ROOT);
   const page = await checkPage();
-  const handouts = [page.problem ?? [], course ? await leaksInHandouts(ROOT, course) : []].flat();
+  const handouts = [page.problem ?? [], course ? problemsOfHandouts(ROOT, course) : []].flat();
   const ready = bad === 0 && slides === undefined && handouts.length === 0;
   const warnings = [lacksCloneAddress(ROOT) ? NO_CLONE_ADDRESS : [], page.warning ?? [], course ? courseWarnings(ROOT, course) : []].flat();
   const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };

@@ -1,16 +1,20 @@
 import { resolve } from 'node:path';
-import { leaksInBuilds } from '../../classroom/publish/check-handout-leaks.ts';
-import { COURSE_FILE, readCourse, saveCourse, describeRelease, isExcluded } from '../../classroom/publish/course.ts';
+import { withdrawBuilds, writePackage } from '../../classroom/handout/builds.ts';
+import { Handout } from '../../classroom/handout/handout.ts';
+import { limitsOf } from '../../classroom/handout/limits.ts';
+import { handoutNotes } from '../../classroom/handout/notes.ts';
+import { hasCourseRules, PACKAGE_RULES } from '../../classroom/handout/package-rules.ts';
+import { checkStaleExclusions, chosenPaths, PATH_FLAGS } from '../../classroom/handout/path-flags.ts';
+import { COURSE_FILE, readCourse, saveCourse, describeRelease } from '../../classroom/publish/course.ts';
 import { parseHintLimit, stillReleased } from '../../classroom/publish/course.ts';
 import { describeChangedTests } from '../../classroom/publish/changed-tests.ts';
-import { editionFiles, previousFolderOf, untrackedMaterial } from '../../classroom/publish/edition-files.ts';
+import { editionFiles, previousFolderOf } from '../../classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
 import type { HintLimit } from '../../course/content/hints.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
-import { checkStaleExclusions, EXCLUDE_FLAG, exclusions, handoutNotes } from '../../classroom/publish/handout-notes.ts';
 import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import { readManifest, type Manifest } from '../../course/source/edition.ts';
@@ -35,7 +39,7 @@ export const publish: Command = {
       value: 'WHICH',
       help: 'hints for unreleased steps: all, questions or none (default: as before, or all)',
     },
-    exclude: EXCLUDE_FLAG,
+    ...PATH_FLAGS,
   },
   examples: ['node rumor publish ../students', 'node rumor publish ../students --solutions 3'],
   async run(args) {
@@ -51,16 +55,20 @@ export const publish: Command = {
     const released =
       args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? stillReleased(previous?.released ?? 0, publishedSteps);
     const saved = readCourse(ROOT);
-    const isFirst = saved === undefined;
+    const isFirst = saved === undefined || !hasCourseRules(ROOT);
     const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;
-    const course = { released, folder, exclude: exclusions(ROOT, args.texts('exclude')), hints };
-    const staleExclusions = checkStaleExclusions(ROOT, course);
+    const course = { released, folder, hints, ...chosenPaths(ROOT, args.texts('exclude'), args.texts('include')) };
+    const handout = new Handout(ROOT, limitsOf(ROOT, course));
+    const staleExclusions = checkStaleExclusions(handout, folder);
     const gains = describeStarterGains(ROOT, course);
 
     process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
     const changedTests = describeChangedTests(folder, ROOT);
-    const { changed, kept } = writeEdition(folder, await editionFiles(course, previous));
+    const files = await editionFiles(handout, folder);
+    const { changed, kept } = writeEdition(folder, files);
     saveCourse(ROOT, course);
+    writePackage(ROOT, files, handout.limits);
+    const withdrawn = withdrawBuilds(ROOT, handout.limits);
 
     const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
     if (released < ALL_STEPS.length) lines.push(HINT_NOTES[hints ?? 'all']);
@@ -72,16 +80,14 @@ export const publish: Command = {
       lines.push('Commit and push it. Students then follow "Get updates" in its README.');
     }
     if (repository === undefined) lines.push(NO_ADDRESS);
-    if (isFirst) lines.push(`kit, web and room now withhold the same solutions. Commit ${COURSE_FILE}, which says so.`);
+    if (isFirst)
+      lines.push(`Every other handout now has these limits too. Commit ${COURSE_FILE} and ${PACKAGE_RULES}.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     if (previous !== undefined) lines.push(...changedTests, ...describeMovedSteps(previous));
-    lines.push(...handoutNotes(ROOT, released, course.exclude));
+    lines.push(...handoutNotes(handout));
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
-    for (const name of untrackedMaterial(ROOT, released).filter((each) => !isExcluded(each, course.exclude)))
-      lines.push(`Left out ${name}, which git does not track. To include it, run git add and publish again.`);
-    for (const leak of leaksInBuilds(ROOT, course)) lines.push(`Warning: ${leak}.`);
-    lines.push(...staleExclusions, ...gains);
+    lines.push(...withdrawn, ...staleExclusions, ...gains);
     if (gains.length > 0) {
       lines.push(
         `To take a line back, first discard these changes in ${named}: an edition keeps its earlier starters.`,

@@ -1,5 +1,9 @@
 import { relative } from 'node:path';
 import { findBrokenSimulations } from '../../classroom/deck/broken-simulations.ts';
+import { Handout } from '../../classroom/handout/handout.ts';
+import { describeUndeclared } from '../../classroom/handout/notes.ts';
+import { describeRelease } from '../../classroom/publish/course.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { parentGone } from '../../platform/process/background-command.ts';
 import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
@@ -12,10 +16,11 @@ const PATHS = ['90', 'half', 'day', 'all', 'talk'];
 export const slides: Command = {
   name: 'slides',
   summary: "Serve, build or print the instructor's slides.",
-  usage: '[serve|build|pdf] [--port N] [--path 90|half|day|all|talk]',
+  usage: '[serve|build|pdf] [--port N] [--path 90|half|day|all|talk] [--private]',
   flags: {
     port: { type: 'string', value: 'N', help: 'serve: the port to try first (default 5173)' },
     path: { type: 'string', value: 'WHICH', help: 'pdf: which slides to print: 90 (minutes), half (a day, the default), day, all or talk' },
+    private: { type: 'boolean', help: 'build, pdf: keep what the course withholds, for presenting; writes to dist/private-slides' },
   },
   examples: [
     'node rumor slides          press S for speaker view; add ?path=90 to the URL for the 90-minute path,',
@@ -26,7 +31,7 @@ export const slides: Command = {
   run,
 };
 
-async function run({ positionals, text, wholeNumber }: Arguments): Promise<number> {
+async function run({ positionals, text, wholeNumber, on }: Arguments): Promise<number> {
   const [what = 'serve', ...more] = positionals;
   if (!COMMANDS.includes(what)) throw new UsageError(`slides has no command ${JSON.stringify(what)}; expected one of ${COMMANDS.join(', ')}`);
   if (more.length > 0) throw new UsageError(`unexpected argument ${JSON.stringify(more[0])}; slides takes one command`);
@@ -34,9 +39,11 @@ async function run({ positionals, text, wholeNumber }: Arguments): Promise<numbe
   const path = text('path');
   if (path !== undefined && what !== 'pdf') throw new UsageError(`--path applies only to slides pdf; in a browser, add ?path=${path} to the URL`);
   if (path !== undefined && !PATHS.includes(path)) throw new UsageError(`--path ${path}: expected one of ${PATHS.join(', ')}`);
+  if (on('private') && what === 'serve') throw new UsageError('--private applies only to slides build and slides pdf; the served deck always has everything');
   for (const sentence of findBrokenSimulations(ROOT)) process.stderr.write(`${sentence}\n`);
   if (what === 'serve') return serveUntilStopped(port);
-  return what === 'build' ? build() : print(path ?? 'half');
+  const handout = on('private') ? undefined : new Handout(ROOT);
+  return what === 'build' ? build(handout) : print(handout, path ?? 'half');
 }
 
 async function serveUntilStopped(port: number): Promise<number> {
@@ -60,23 +67,32 @@ async function serveUntilStopped(port: number): Promise<number> {
   return 0;
 }
 
-async function build(): Promise<number> {
+async function build(handout: Handout | undefined): Promise<number> {
   const { buildDeck } = await import('../../classroom/deck/build.ts');
-  say(`Wrote ${here(await buildDeck())}. Double-click to open it; it works offline.`);
+  say(`Wrote ${here(await buildDeck(handout))}. Double-click to open it; it works offline.`);
+  describeLimits(handout);
   return 0;
 }
 
-async function print(path: string): Promise<number> {
+async function print(handout: Handout | undefined, path: string): Promise<number> {
   const { printDeck } = await import('../../classroom/deck/pdf.ts');
   const { BrowserTrouble } = await import('../../classroom/deck/devtools.ts');
   try {
-    say(`Wrote ${here(await printDeck(path))}: every slide, each followed by its notes.`);
+    say(`Wrote ${here(await printDeck(handout, path))}: every slide, each followed by its notes.`);
+    describeLimits(handout);
     return 0;
   } catch (error) {
     if (!(error instanceof BrowserTrouble)) throw error;
     process.stderr.write(`${error.message}\n`);
     return 1;
   }
+}
+
+function describeLimits(handout: Handout | undefined): void {
+  if (handout === undefined) return say('It has every solution and every slide, so keep it to yourself.');
+  const { released } = handout.limits;
+  if (released < ALL_STEPS.length) say(`It is for students, and has ${describeRelease(released)}. For a deck to present from, add --private.`);
+  describeUndeclared(handout, (name) => /^slides\/content\/[^/]+\.md$/.test(name)).forEach(say);
 }
 
 function say(line: string): void {

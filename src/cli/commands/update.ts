@@ -27,6 +27,7 @@ import { inspectRepository } from '../../learner/git/repository-state.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
+import { addCourseRules, PACKAGE_RULES } from '../../classroom/handout/package-rules.ts';
 import { changesLeftIn, isShipped } from '../../classroom/publish/release-files.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
@@ -67,6 +68,7 @@ export const update: Command = {
     const pulled = updateWithGit(args.on('pull'), report);
     const isUnclear = pulled.isUnclear || process.env[CONTINUED_VARIABLE] === UNCLEAR;
     if (pulled.hasMoved) return continueInNewRelease(from, isUnclear);
+    if (existsSync(join(ROOT, COURSE_FILE)) && addCourseRules(ROOT)) report([`Updated ${PACKAGE_RULES}, so that npm pack follows ${COURSE_FILE}. Commit it.`]);
     const backUp = (names: readonly string[]): string[] => backUpReplaced(ROOT, names);
     // Helpers come first, because the merged steps are tested with them.
     report([...deliverHelpers(ROOT, backUp), ...followRenumbering(ROOT)]);
@@ -148,7 +150,7 @@ async function copyFrom(folder: string, from = folder): Promise<number> {
   // This comes first, so that solutions stay withheld even if importing the steps fails.
   const course = importCourse(ROOT, folder);
   if (course !== undefined) {
-    const handouts = `kit, web and room hand out ${describeRelease(course.released)}`;
+    const handouts = `your handouts have ${describeRelease(course.released)}`;
     process.stdout.write(`Carried over ${COURSE_FILE}: ${handouts}. Run node rumor publish to upgrade your students.\n`);
   }
   const basis = readBasis(ROOT, ALL_STEPS);

@@ -1,7 +1,11 @@
 import { resolve } from 'node:path';
 import { buildEdition, builtEdition, EDITION_FILE } from '../../classroom/browser/edition.ts';
+import { Handout } from '../../classroom/handout/handout.ts';
+import { describeUndeclared } from '../../classroom/handout/notes.ts';
+import { validateCourse } from '../../classroom/publish/validate-course.ts';
 import { startWebServer } from '../../classroom/live/web-server.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { SocketError } from '../../wire/udp.ts';
@@ -33,14 +37,14 @@ export const web: Command = {
 
 async function build(file: string): Promise<void> {
   if (!/\.html?$/i.test(file)) throw new UsageError(`--out ${file}: expected a file name that ends in .html`);
-  const html = await buildEdition(print);
+  const html = await buildPage();
   replaceFile(resolve(file), html);
   print(`Wrote ${file} (${(Buffer.byteLength(html) / 1e6).toFixed(1)} MB). Open it in a browser.`);
 }
 
 async function serve(port: number): Promise<void> {
   if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; choose another`);
-  const text = await buildEdition(print).catch(useLastBuild);
+  const text = await buildPage().catch(useLastBuild);
   const pages = new Map([['/', { type: 'text/html; charset=utf-8', text }]]);
   const server = await startWebServer('127.0.0.1', port, pages, {}).catch((error: unknown) => {
     throw error instanceof SocketError ? new UsageError(`cannot listen on port ${port}; choose another --port`) : error;
@@ -49,6 +53,14 @@ async function serve(port: number): Promise<void> {
   print(keysLine('q quit'));
   await untilQuit(() => {});
   await server.close();
+}
+
+async function buildPage(): Promise<string> {
+  validateCourse(ROOT);
+  const handout = new Handout(ROOT);
+  const html = await buildEdition(handout, print);
+  describeUndeclared(handout, (name) => name.startsWith('incidents/')).forEach(print);
+  return html;
 }
 
 function useLastBuild(error: unknown): string {

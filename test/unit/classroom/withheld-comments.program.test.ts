@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Handout } from '../../../src/classroom/handout/handout.ts';
+import { limitsOf } from '../../../src/classroom/handout/limits.ts';
 import { startersToPublish } from '../../../src/classroom/publish/edition-files.ts';
 import { fillGaps } from '../../../src/course/content/gaps.ts';
 import { readText } from '../../../src/course/content/material.ts';
@@ -13,7 +15,7 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
 function publish(step: Step, hints: 'all' | 'none', previous?: Manifest): Manifest {
-  const starters = startersToPublish(step, () => undefined, previous, hints);
+  const starters = startersToPublish(new Handout(ROOT, { ...limitsOf(ROOT), released: 0, hints }), step, previous);
   return {
     schema: MANIFEST_SCHEMA,
     version: 1,

@@ -3,7 +3,7 @@ import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
 import * as reliable from '../../../solutions/reliable-gossip.ts';
 import { readSettings, scenarioOf } from '../../../src/canvas/model/settings.ts';
 import { withoutDriver } from '../../../src/classroom/deck/protocol-listing.ts';
-import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
+import { isWithheld } from '../../../src/classroom/handout/handout.ts';
 import { readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
 import type { GossipNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -72,7 +72,11 @@ test('only the UDP driver uses a clock or global randomness', () => {
 });
 
 test('students get the file with the solution for step 07', () => {
-  expect([0, 6, 7].map((released) => isForStudents(RELIABLE.file, released))).toEqual([false, false, true]);
+  expect([0, 6, 7].map((released) => isWithheld(RELIABLE.file, { released, isCourse: true }))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 test('an unknown addition is refused', () => {

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { simulatedNode } from '../../../slides/model/standalone.ts';
 import { createNode as step04 } from '../../../solutions/04-rumor-decay/rumor-decay.ts';
-import { isForStudents } from '../../../src/classroom/publish/edition-files.ts';
+import { isWithheld } from '../../../src/classroom/handout/handout.ts';
 import { readText, STANDALONE } from '../../../src/course/content/material.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -79,5 +79,9 @@ test('a fanout larger than the cluster reaches each peer once', () => {
 
 test('the file imports nothing, and students get it with the solution for step 04', () => {
   expect(readText(ROOT, STANDALONE.file)).not.toMatch(/\b(import|require)\b/);
-  expect([0, 3, 4].map((released) => isForStudents(STANDALONE.file, released))).toEqual([false, false, true]);
+  expect([0, 3, 4].map((released) => isWithheld(STANDALONE.file, { released, isCourse: true }))).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });

@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lacksCloneAddress } from '../../../../src/classroom/deck/repository.ts';
+import { cloneAddress, lacksCloneAddress } from '../../../../src/classroom/deck/clone-address.ts';
+import { saveCourse } from '../../../../src/classroom/publish/course.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
@@ -15,4 +16,14 @@ test.each([
   execFileSync('git', ['init', '--quiet'], { cwd: root });
   execFileSync('git', ['remote', 'add', 'origin', remote], { cwd: root });
   expect(lacksCloneAddress(root)).toBe(expected);
+});
+
+test("a course's slides name the student edition, and never the instructor's repository", () => {
+  const [root, folder] = [temporaryFolder(), temporaryFolder()];
+  for (const cwd of [root, folder]) execFileSync('git', ['init', '--quiet'], { cwd });
+  execFileSync('git', ['remote', 'add', 'origin', 'https://git.example.org/you/private.git'], { cwd: root });
+  saveCourse(root, { released: 0, folder });
+  expect(cloneAddress(root).address).toBe('(ask for the address)');
+  execFileSync('git', ['remote', 'add', 'origin', 'git@git.example.org:you/students.git'], { cwd: folder });
+  expect(cloneAddress(root)).toEqual({ address: 'https://git.example.org/you/students.git', folder: 'students' });
 });

@@ -18,7 +18,7 @@ function copyOfSlides(): string {
   return root;
 }
 
-function checkWith(files: Record<string, string | Buffer>): Promise<void> {
+function checkWith(files: Record<string, string | Buffer>): Promise<string[]> {
   const root = copyOfSlides();
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(dirname(join(root, 'slides', name)), { recursive: true });
@@ -82,7 +82,7 @@ test('accepts UTF-16, byte order marks, notes and editor backups', async () => {
   const sections = { 'content/a.md': inUtf16(SLIDE), 'content/b.md': `\uFEFF${SLIDE}` };
   const others = { 'content/._a.md': '?', 'content/a.md.orig': CONFLICT_MARKERS, 'content/notes.txt': 'Bring chalk.' };
   Object.assign(others, { 'content/ideas.md': '# Ideas' });
-  await expect(checkWith({ ...sections, ...others })).resolves.toBeUndefined();
+  await expect(checkWith({ ...sections, ...others })).resolves.toContain('opening');
 });
 
 test('sections.ts exports nothing that an instructor’s own older copy would lack', async () => {

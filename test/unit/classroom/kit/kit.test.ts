@@ -10,9 +10,11 @@ import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { copyIn, withoutCopy } from '../../../../src/classroom/kit/lock.ts';
 import { KIT_NAME, makeKit } from '../../../../src/classroom/kit/kit.ts';
+import { Handout } from '../../../../src/classroom/handout/handout.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { solutionOf } from '../../grade/bench.ts';
+import { copyAsDownload } from '../../support/code-folder.ts';
 import { unzip } from '../unzip.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-kit-test-'));
@@ -67,14 +69,14 @@ function commandsOf(readme: string): string[] {
 
 beforeAll(async () => {
   if (!registry) return;
-  cpSync(ROOT, tree, { recursive: true, filter: (path) => !LEFT_OUT.has(path.slice(dirname(path).length + 1)) });
+  copyAsDownload(tree);
   // Somebody's work: none of it belongs to others.
   writeFileSync(join(tree, 'steps', FIRST), '// half of a private attempt\n');
   for (const name of ['.workshop/progress.json', '.git/config', 'node_modules/x/index.js', 'dist/old.zip', 'submissions/ann/steps.zip', 'points.csv', 'report.xml', 'exam.txt']) {
     mkdirSync(dirname(join(tree, name)), { recursive: true });
     writeFileSync(join(tree, name), 'private');
   }
-  await makeKit({ root: tree, file: archive, say: () => {} });
+  await makeKit({ handout: new Handout(tree), page: '<p>The browser edition</p>', file: archive, say: () => {} });
   mkdirSync(unpacked);
   unzip(archive, unpacked);
 });
@@ -92,8 +94,9 @@ test('a package is missed whose copy has another checksum', () => {
 
 test.skipIf(!registry)('the kit holds the repository as learners start from it, and nothing of whoever made it', () => {
   expect(readdirSync(kit).sort()).toEqual(['README.txt', 'cache', 'rumor-has-it']);
+  expect(readdirSync(join(workshop, 'dist'))).toEqual(['workshop.html']);
   expect(readdirSync(join(workshop, '.workshop'))).toEqual(['course-tests']);
-  for (const name of [...[...LEFT_OUT].filter((each) => each !== '.workshop'), 'submissions', 'points.csv', 'report.xml', 'exam.txt']) expect(existsSync(join(workshop, name)), name).toBe(false);
+  for (const name of [...[...LEFT_OUT].filter((each) => each !== '.workshop' && each !== 'dist'), 'submissions', 'points.csv', 'report.xml', 'exam.txt']) expect(existsSync(join(workshop, name)), name).toBe(false);
   for (const step of STEPS) expect(readFileSync(join(workshop, 'steps', fileOf(step)), 'utf8')).toBe(starterOf(solutionOf(step), step.number));
   for (const name of ['README.md', 'WORKSHOP.md', 'rumor.js', 'slides/index.html']) expect(existsSync(join(workshop, name)), name).toBe(true);
   expect(readFileSync(join(workshop, 'README.md'), 'utf8')).toBe(readFileSync(join(ROOT, 'README.md'), 'utf8'));
@@ -145,6 +148,6 @@ test.skipIf(!registry)('it names no registry, and installs from the one of whoev
 });
 
 test('without a lock file it says where to get one', async () => {
-  const made = makeKit({ root: folder, file: join(folder, 'none.zip'), say: () => {} });
+  const made = makeKit({ handout: new Handout(folder), page: '', file: join(folder, 'none.zip'), say: () => {} });
   await expect(made).rejects.toThrow('copy src/cli/left-out/package-lock.json.txt to package-lock.json');
 });

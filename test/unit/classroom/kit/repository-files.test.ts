@@ -1,5 +1,5 @@
-import { execFileSync, execSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -51,14 +51,4 @@ test.skipIf(!existsSync(join(ROOT, '.git')))('everything at the top of this repo
 
 test.skipIf(!existsSync(join(ROOT, '.git')))('git is not offered the submissions and reports that WORKSHOP.md names', () => {
   for (const name of ['submissions/ann/steps.zip', 'points.csv', 'points.json', 'report.xml']) expect(git(ROOT, 'check-ignore', name).trim()).toBe(name);
-});
-
-test('npm packs what is known, and no grades that lie beside it', () => {
-  const root = treeOf('packed');
-  const always = ['README.md', 'LICENSE', 'package.json', 'rumor.js', 'package-lock.json', '.npmrc', '.gitignore'];
-  const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  expect([...always, ...files.filter((name: string) => !name.startsWith('!'))].sort()).toEqual([...KNOWN].sort());
-  writeFileSync(join(root, 'package.json'), JSON.stringify({ name: 'a', version: '1.0.0', files }));
-  const told = execSync('npm pack --dry-run --offline --no-update-notifier --json', { cwd: root, encoding: 'utf8' });
-  expect([...told.matchAll(/"path": "(.*)"/g)].map(([, path]) => path).sort()).toEqual(OURS);
 });

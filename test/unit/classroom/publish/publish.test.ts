@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { join, posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { repositoryFiles } from '../../../../src/classroom/kit/repository-files.ts';
-import { courseWarnings } from '../../../../src/classroom/publish/check-handout-leaks.ts';
+import { courseWarnings } from '../../../../src/classroom/handout/check-handouts.ts';
+import { Handout } from '../../../../src/classroom/handout/handout.ts';
+import { limitsOf } from '../../../../src/classroom/handout/limits.ts';
 import { addressOf } from '../../../../src/classroom/publish/course.ts';
-import { isForStudents, untrackedMaterial } from '../../../../src/classroom/publish/edition-files.ts';
+import { isInEdition } from '../../../../src/classroom/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
@@ -49,30 +50,21 @@ test.each([
 });
 
 test('the edition contains every file that its code imports', () => {
-  const sources = repositoryFiles(ROOT).files.filter(
-    (name) => /^(src|web|test)\/.*\.ts$/.test(name) && isForStudents(name, 0),
-  );
+  const names = new Handout(ROOT, { ...limitsOf(ROOT), isCourse: true, released: 0 }).names.filter(isInEdition);
+  const sources = names.filter((name) => /^(src|web|test)\/.*\.ts$/.test(name));
   const imported = sources.flatMap((name) => {
     const imports = readText(ROOT, name).matchAll(/^import (?!type )[^']*'(\.[^'?]+)/gm);
     return [...imports].map(([, path]) => posix.join(name, '..', path!));
   });
   expect(imported).toContain('src/sim/simulate.ts');
-  expect(imported.filter((name) => !isForStudents(name, 0))).toEqual([]);
-});
-
-test('untracked course material is reported, and private files are not', () => {
-  const root = publishTwice(repository());
-  execFileSync('git', ['add', '.'], { cwd: root });
-  for (const name of ['steps/03-merge/helper.ts', 'grades.csv']) replaceFile(join(root, name), '');
-  expect(untrackedMaterial(root, 0)).toEqual(['steps/03-merge/helper.ts']);
+  expect(imported.filter((name) => !names.includes(name))).toEqual([]);
 });
 
 test.each([
-  ['{repository}\n', ['has all the solutions']],
+  ['{repository}\n', []],
   ['https://git.example.org/you/rumor.git\r\n', ['has all the solutions']],
   ['https://git.example.org/you/rumor class\n', ['has all the solutions']],
   ['git@git.example.org:you/rumor.git\n', ['has all the solutions']],
-  ['https://git.example.org/you/rumor-students\ncd {folder}\n', ['replace {folder}']],
   ['https://git.example.org/you/rumor-students\n', []],
 ])('a slide that clones %j gets the warnings %j', (slide, expected) => {
   const root = repository();
