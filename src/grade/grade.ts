@@ -13,6 +13,8 @@ import { findPossibleDuplicates } from './submissions/possible-duplicates.ts';
 export interface GradeOptions {
   readonly handed: readonly Handed[];
   readonly steps?: readonly Step[];
+  /** The last step whose solution the course has released. Without a course, feedback treats each as withheld. */
+  readonly released?: number | undefined;
   /** How many submissions are graded at a time. */
   readonly jobs: number;
   readonly store: Store;
@@ -23,8 +25,9 @@ export interface GradeOptions {
 }
 
 /** Grades a class, one after the other as they are read. One submission that goes wrong, in whatever way, never stops the rest. */
-export async function grade({ handed, steps = REQUIRED_STEPS, jobs, store, shard = { index: 1, of: 1 }, onReady, onProgress }: GradeOptions): Promise<Report> {
-  const bench = await openBench(steps, store, jobs);
+export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, store, shard = { index: 1, of: 1 }, onReady, onProgress }: GradeOptions): Promise<Report> {
+  const opened = await openBench(steps, store, jobs);
+  const bench = { ...opened, released: released ?? opened.released };
   onReady?.();
   const rows: Row[] = [];
   const passedOver: string[] = [];

@@ -79,6 +79,11 @@ export interface StepResult {
   readonly hadSolution?: true;
   /** The submission lacks an earlier step that this one needs, so only the `reference` run says anything about it. */
   readonly lacksEarlier?: true;
+  /**
+   * Which of the two runs contained a solution that students may not have; by default, `reference`. The `own` run does
+   * if an earlier step imports its solution.
+   */
+  readonly withheldIn?: 'none' | 'reference' | 'both';
   /** On their own earlier steps. */
   readonly own: Marked;
   /** On the reference solutions of the earlier steps. */

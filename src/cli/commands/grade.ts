@@ -19,6 +19,7 @@ import { renderJunit } from '../../grade/report/junit.ts';
 import { mostPoints, type Report, type Shard } from '../../grade/report/report.ts';
 import { renderTable } from '../../grade/report/table.ts';
 import { fill, describeFillResult, scaleGrade, type FillResult, type Grade, type GradebookRow } from '../../grade/gradebook/fill-gradebook.ts';
+import { BenchError } from '../../grade/scoring/judge.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { formatStepRanges, parseStepRanges } from '../../grade/step-ranges.ts';
@@ -30,6 +31,7 @@ import { expandStars } from '../arguments/shell-repairs.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 import { renderGradescope, renderGradescopeFailure } from '../../grade/report/gradescope.ts';
 import { readManifest } from '../../course/source/edition.ts';
+import { readCourse } from '../../classroom/publish/course.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
 
 export const grade: Command = {
@@ -95,7 +97,9 @@ async function withGradescopeFallback<T>(args: Arguments, run: () => Promise<T>)
   try {
     return await run();
   } catch (error) {
-    writeGradescope(args, () => renderGradescopeFailure((error as Error).message));
+    // That error describes a run of the reference solution, and students read this file.
+    const reason = error instanceof BenchError ? "the grader's check of its own tests failed" : (error as Error).message;
+    writeGradescope(args, () => renderGradescopeFailure(reason));
     throw error;
   }
 }
@@ -191,7 +195,7 @@ async function gradePeople(args: Arguments): Promise<Report> {
   try {
     if (!isNetworkClosed()) process.stderr.write('The sandbox cannot block network access on this machine, so code that escapes its VM context could use the network. Node 25 blocks it.\n');
     progress.say('checking the tests against the reference solutions');
-    return await gradeAll({ handed, steps, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
+    return await gradeAll({ handed, steps, released: readCourse(ROOT)?.released, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
   } finally {
     progress.end();
     process.off('SIGINT', stop);

@@ -7,6 +7,7 @@ import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
 import { countedRun, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
 import { describePoints, explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
 import { failureOf, mostPoints, submittedAt, type Report } from './report.ts';
+import { studentViewOf } from './student-view.ts';
 
 /** Every feedback file begins with this, which tells it from the instructor's own files. */
 export const FEEDBACK_TITLE = 'Rumor Has It: feedback for ';
@@ -63,7 +64,7 @@ export function notesOn({ notes = [] }: SubmissionResult, step?: StepResult): st
 
 /** Why a step earned its points. The notes come first, because they can say which code the rest is about. */
 export function stepFeedback(result: SubmissionResult, step: StepResult): string[] {
-  return [...notesOn(result, step), ...detailsOf(step)];
+  return [...notesOn(result, step), ...detailsOf(studentViewOf(step))];
 }
 
 function detailsOf(step: StepResult): string[] {

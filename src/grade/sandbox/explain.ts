@@ -10,6 +10,7 @@ import { classifyTodo } from '../../host/failure/failure.ts';
 import { classifySandboxError } from './classify-errors.ts';
 
 const MOST_MESSAGE = 2500;
+export const INFINITE_LOOP = explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' });
 
 /** Puts what a cell reported into the learner's words, with lines of the file as it was written. */
 export function explain(result: CellResult, modules: ReadonlyMap<string, Compiled>): RunResult {
@@ -34,7 +35,7 @@ function outcomeOf(
     passed,
     further,
     ...(skipped && { skipped, message: SKIPPED }),
-    ...(endless === undefined ? {} : { message: explanationText({ did: 'did not return, and was stopped', expected: 'to return immediately', because: 'it contains an infinite loop' }) }),
+    ...(endless === undefined ? {} : { message: INFINITE_LOOP }),
     ...(thrown === undefined ? {} : { ...classify(describeError(thrown)), ...placeOf(thrown.frames, modules) }),
   };
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 import { constants } from 'node:vm';
 import { UsageError } from '../../terminal/usage.ts';
+import { killWhenOrphaned } from './orphan-guard.ts';
 
 /** How much memory a cell may take: objects, and everything together. */
 const MEGABYTES_OF_HEAP = 256;
@@ -26,6 +27,7 @@ export function startCell(): ChildProcess {
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     '--no-addons',
+    ...(process.allowedNodeEnvironmentFlags.has('--no-experimental-sqlite') ? ['--no-experimental-sqlite'] : []),
     `--max-old-space-size=${MEGABYTES_OF_HEAP}`,
     '--max-semi-space-size=32',
     '--eval',
@@ -33,6 +35,7 @@ export function startCell(): ChildProcess {
   ];
   const [command, ...args] = [...(ownNetwork() ?? []), process.execPath, ...node];
   const child = spawn(command!, args, { cwd: tmpdir(), env: keptEnvironment(), stdio: ['pipe', 'pipe', 'pipe'], windowsHide: true });
+  killWhenOrphaned(child);
   running.add(child);
   child.once('exit', () => running.delete(child));
   return child;
@@ -45,14 +48,28 @@ export function endCells(): void {
   for (const child of running) child.kill('SIGKILL');
 }
 
-/** Reads the first line, which is the program, byte by byte, and leaves the rest to it. */
+/**
+ * Reads the program from standard input, after a line with its size, and runs it with `node:fs` and `node:vm` alone.
+ * The permission model covers `node:fs`, but not every other way to a file: `node:sqlite`, `node:trace_events`, V8's
+ * flags and Unix sockets can each write one, and `process` can signal other processes. Leaving out every other module
+ * also covers those that a later Node adds.
+ */
 const BOOTSTRAP = [
-  "const { readSync } = require('node:fs');",
+  '{',
+  "const modules = new Map(['node:fs', 'node:vm'].map((name) => [name, require(name)]));",
+  "const denied = (name) => Object.assign(new Error(name + ' is not available'), { code: 'ERR_ACCESS_DENIED' });",
+  'const load = (name) => { if (modules.has(name)) return modules.get(name); throw denied(name); };',
+  'const { env, exit } = process;',
+  "const globals = [...require('node:module').builtinModules, 'require', 'module'];",
+  "for (const name of globals) if (name !== 'console') delete globalThis[name];",
+  'globalThis.process = { env, exit };',
+  "const { readSync } = load('node:fs');",
   'const byte = Buffer.alloc(1), size = [];',
   'while (readSync(0, byte) === 1 && byte[0] !== 10) size.push(byte[0]);',
   'const program = Buffer.alloc(Number(Buffer.from(size)));',
-  'for (let at = 0; at < program.length;) at += readSync(0, program, at, program.length - at);',
-  "new (require('node:vm').Script)('(function (require) {' + program + '\\n})', { filename: 'cell.js' }).runInThisContext()(require);",
+  'for (let at = 0; at < program.length;) at += readSync(0, program, at, program.length - at) || exit(1);',
+  "new (load('node:vm').Script)('(function (require) {' + program + '\\n})', { filename: 'cell.js' }).runInThisContext()(load);",
+  '}',
 ].join(' ');
 
 function permissionFlag(): string {

@@ -2,9 +2,9 @@ import { randomBytes } from 'node:crypto';
 import type { ChildProcess } from 'node:child_process';
 import type { Opening, Report, Thrown, Unit } from './guest/protocol.ts';
 import type { Kit } from './bundle-tests.ts';
-import { hasSlept, hear, type Ending } from './run-unit.ts';
+import { hear, type Ending } from './run-unit.ts';
 import { MEGABYTES_IN_ALL, startCell } from './isolation.ts';
-import { BUDGET, LONGEST, PATIENCE } from './time-limits.ts';
+import { BUDGET, PATIENCE } from './time-limits.ts';
 import { describeError } from '../../host/failure/describe.ts';
 
 /** One test, as the cell reported it. */
@@ -67,7 +67,7 @@ export class Cell {
       protocol.begin();
       ending = await hear(this.#child, this.#secret, unit, (report) => protocol.believe(report), this.#patience);
       if (ending !== undefined) this.close();
-    } while (hasSlept(ending) || (ending?.why === 'endless' && protocol.skipEndless() && request.only === undefined));
+    } while (ending?.why === 'endless' && protocol.skipEndless() && request.only === undefined);
     return protocol.verdict(ending);
   }
 
@@ -80,8 +80,7 @@ export class Cell {
     const child = startCell();
     this.#secret = randomBytes(24).toString('hex');
     const { cell, realm, tests } = this.#kit;
-    // Later than whoever watches from here would end it, so that the cell does so only when nobody is left here.
-    const opening: Opening = { secret: this.#secret, longest: 2 * LONGEST, realm, tests };
+    const opening: Opening = { secret: this.#secret, realm, tests };
     // Whoever dies early closes the pipe; the end of the child is what counts, and is listened for.
     child.stdin!.on('error', () => {});
     child.stdin!.write(`${Buffer.byteLength(cell)}\n${cell}${JSON.stringify(opening)}\n`);

@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { OVERDUE, type Report, type Unit } from './guest/protocol.ts';
+import type { Report, Unit } from './guest/protocol.ts';
 import { watch, type Excess } from './time-limits.ts';
 import { reportsOutOfMemory, formatExit } from '../../host/failure/failure.ts';
 
@@ -9,12 +9,6 @@ const MOST_OUTPUT = 8 << 20;
 export interface Ending {
   readonly why: Excess | 'output' | 'forged' | 'died';
   readonly detail: string;
-  readonly exitCode?: number | null;
-}
-
-/** The machine slept in the middle of a test, and the cell took that for too long a time. */
-export function hasSlept(ending: Ending | undefined): boolean {
-  return ending?.why === 'died' && ending.exitCode === OVERDUE;
 }
 
 /** What a cell must say next, if it is to be believed. */
@@ -55,7 +49,7 @@ export function hear(child: ChildProcess, secret: string, unit: Unit, believe: B
       for (const line of lines) if (!onLine(line)) return;
     };
     const onError = (data: Buffer): void => void (errors = (errors + data.toString()).slice(0, 4000));
-    const onClose = (code: number | null, signal: string | null): void => finish({ why: 'died', detail: causeOfDeath(code, signal, errors), exitCode: code });
+    const onClose = (code: number | null, signal: string | null): void => finish({ why: 'died', detail: causeOfDeath(code, signal, errors) });
     const onFailure = (error: Error): void => finish({ why: 'died', detail: error.message });
     const watching = watch(child.pid ?? 0, (why) => finish({ why, detail: '' }), patience);
     child.stdout!.on('data', onData);

@@ -12,9 +12,6 @@ const BUSY = 20;
 /** Where the system does not say what a process uses, the clock must do. */
 const BUSY_WITHOUT_USAGE = 3;
 
-/** The longest that anything may take by the clock, where there is somebody to look at it. */
-export const LONGEST = BUSY * PATIENCE;
-
 const EVERY = process.platform === 'darwin' ? 250 : 50;
 /** After a longer time between two looks we were paused, by Ctrl-Z or a closed lid, and that is nobody's fault. */
 const LONGEST_GAP = 1000;

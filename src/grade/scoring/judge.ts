@@ -47,6 +47,8 @@ export interface Bench {
   readonly titles: Readonly<Record<string, readonly string[]>>;
   /** The required tests of each step that pass when the code answers nothing, by step folder. */
   readonly baselines: Readonly<Record<string, readonly string[]>>;
+  /** The last step whose solution students are known to have. */
+  readonly released: number;
   readonly store: Store;
   /** What is being run: the same code is waited for, and not run beside itself. */
   readonly running: Map<string, Promise<CellResult>>;
@@ -57,7 +59,7 @@ export interface Bench {
 }
 
 /** The grader itself cannot be trusted: what must pass does not, or what must fail does not. */
-class BenchError extends Refusal {
+export class BenchError extends Refusal {
   override readonly name = 'BenchError';
 }
 
@@ -88,6 +90,7 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
       published.filter(([folder]) => !edited.includes(folder)).map(([folder, { tests }]) => [folder, tests]),
     ),
     baselines: Object.fromEntries(published.map(([folder, { baseline }]) => [folder, baseline])),
+    released: readManifest(ROOT)?.released ?? 0,
     store,
     running: new Map(),
   };
@@ -300,7 +303,8 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
     });
   const complete = new Map([...bench.provided.modules, ...own]);
   // An earlier step that imports its solution is that solution, as after catching up.
-  const theirs = withReference(complete, bench.reference, filesBefore(step).filter((name) => importsSolution(name, own)));
+  const borrowed = filesBefore(step).filter((name) => importsSolution(name, own));
+  const theirs = withReference(complete, bench.reference, borrowed);
   const first = await scoreOn(theirs);
   const mixed = onReference(bench, step, complete);
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
@@ -315,12 +319,20 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
     step: step.number,
     folder: step.folder,
     state: refused === undefined ? 'graded' : 'refused',
+    withheldIn: runsWithWithheldCode(bench, step, borrowed),
     own: { ...shown, atLeast },
     reference: second,
   };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));
   const lacksEarlier = first.trouble !== undefined && missing.length > 0 && missing.every((name) => bench.reference.has(name));
   return lacksEarlier && refused === undefined ? { ...result, lacksEarlier } : result;
+}
+
+/** @param borrowed the earlier steps that the `own` run takes from the reference */
+function runsWithWithheldCode({ reference, released }: Bench, step: Step, borrowed: readonly string[]): StepResult['withheldIn'] {
+  const withheld = filesBefore(step).slice(released).filter((name) => reference.has(name));
+  if (withheld.length === 0) return 'none';
+  return borrowed.some((name) => withheld.includes(name)) ? 'both' : 'reference';
 }
 
 /** A student's step and helpers, on the reference solutions of the earlier steps. */

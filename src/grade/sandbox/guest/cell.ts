@@ -8,21 +8,19 @@
  */
 import fs from 'node:fs';
 import { constants, createContext, Script, type Context } from 'node:vm';
-import { stopAfter } from '../../../host/watchdog/stop-after.ts';
 import { lineReader } from './line-reader.ts';
 import { freezeBuiltIns } from './lockdown.ts';
-import { OVERDUE, type Opening, type Report, type Thrown, type Unit } from './protocol.ts';
+import type { Opening, Report, Thrown, Unit } from './protocol.ts';
 import type { Realm } from './realm.ts';
 
 // Taken before any of a stranger's code is there: whatever might find a way out of the realm cannot
 // put something else in their place.
 const { writeSync } = fs;
 const { parse, stringify } = JSON;
-const exit = process.exit.bind(process);
 const bytesOf = Buffer.from.bind(Buffer);
 
 const readLine = lineReader(0);
-const { secret, longest, realm: realmCode, tests } = parse(readLine()!) as Opening;
+const { secret, realm: realmCode, tests } = parse(readLine()!) as Opening;
 
 /**
  * Names that code in a realm finds as variables rather than as properties of the global object:
@@ -115,17 +113,7 @@ function compile(context: Context, source: string, filename: string): Parameters
   return new Script(text, { filename }).runInContext(context) as Parameters<Realm['load']>[0];
 }
 
-/**
- * What does not come back is ended from outside, together with this process. Where nobody is left outside to
- * do so, since the grader was killed, the process ends itself.
- */
 function attempt(body: () => string): { thrown: Thrown } | undefined {
-  let outcome: { thrown: Thrown } | undefined;
-  if (!stopAfter(longest, () => void (outcome = outcomeOf(body)))) exit(OVERDUE);
-  return outcome;
-}
-
-function outcomeOf(body: () => string): { thrown: Thrown } | undefined {
   try {
     const thrown = body();
     return thrown === '' ? undefined : { thrown: parse(thrown) as Thrown };

@@ -26,7 +26,7 @@ export function removeGlobals(): void {
   }
 }
 
-/** A step also runs on unreleased solutions, and its failure message goes back to the student. */
+/** A step also runs on unreleased solutions, whose source a submission must not be able to read. */
 export function hideFunctionSource(): void {
   Object.defineProperty(Function.prototype, 'toString', {
     value(this: { readonly name: string }): string {

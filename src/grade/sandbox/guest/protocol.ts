@@ -2,8 +2,6 @@
 export interface Opening {
   /** Comes before every line that the cell writes; whoever does not know it cannot report. */
   readonly secret: string;
-  /** How long the loading of code, and each test, may take by the clock, in milliseconds, before the cell ends itself. */
-  readonly longest: number;
   /** The compiled code of the realm: the body of a function that returns the `Realm`. */
   readonly realm: string;
   /** The compiled tests, by step folder. */
@@ -48,6 +46,3 @@ export type Report = { readonly unit: number } & (
     }
   | { readonly type: 'done'; readonly printed: string; readonly refusal?: string }
 );
-
-/** The exit code of a cell that has ended itself after `longest`. A grader that is still there was asleep with it. */
-export const OVERDUE = 75;

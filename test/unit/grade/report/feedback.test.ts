@@ -6,6 +6,9 @@ import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
 import { describeFillResult, fill } from '../../../../src/grade/gradebook/fill-gradebook.ts';
 import { describeUndelivered, writeFeedback } from '../../../../src/grade/report/deliver-feedback.ts';
 import { feedbackFiles, renderFeedback, type FeedbackFile } from '../../../../src/grade/report/feedback.ts';
+import { renderGradescope } from '../../../../src/grade/report/gradescope.ts';
+import { studentViewOf } from '../../../../src/grade/report/student-view.ts';
+import { INFINITE_LOOP } from '../../../../src/grade/sandbox/explain.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { textOf } from '../../../../src/terminal/line.ts';
@@ -52,8 +55,50 @@ test("each student gets their first failure, under the name that Moodle's upload
     /Step 01, .* of 10 points\n.*\n  First failure: .*\n +given .*\n +your code .*\n +expected /,
   );
   expect(read('Ann Ash_101')).not.toContain('Bob');
-  expect(read('Bob Birch_102')).toContain('got function selectPeers() { [native code] }');
+  expect(read('Bob Birch_102')).toContain('First failure: The message is left out');
   expect(parseCsv(readFileSync(sheet)).rows[1]![6]!.text).toMatch(/^Très.*\nAnn<pre>.*your code/);
+});
+
+const SELECT_PEERS = fileOf(STEPS[0]!);
+/** Node's own error message begins with the source of the function. */
+const QUOTING = `import { selectPeers } from '../${SELECT_PEERS}';
+export const push = () => Symbol.keyFor(selectPeers);
+export const createNode = push;`;
+
+async function feedbackOn(files: Record<string, string>, released = 0) {
+  const bench = { ...(await benchFor(2)), released };
+  const result = await judge(bench, { name: 'ann', path: 'ann', files: new Map(Object.entries(files)) });
+  const report = { steps: bench.steps, results: [result], twins: [] };
+  return { result, texts: [renderFeedback(result, report), renderGradescope(report)] };
+}
+
+test.each([
+  ['is missing', {}],
+  ['imports its solution', { [SELECT_PEERS]: `export * from '../../solutions/${SELECT_PEERS}';` }],
+])('feedback quotes no withheld solution if the earlier step %s', async (_, earlier) => {
+  const files = { ...earlier, [fileOf(STEPS[1]!)]: QUOTING };
+  const { result, texts } = await feedbackOn(files);
+  expect(result.steps[1]!.reference.tests[0]!.message).toContain('const hasSelf');
+  for (const text of texts) expect(text).toMatch(/^(?![^]*hasSelf)[^]*The message is left out/);
+  for (const text of (await feedbackOn(files, 1)).texts) expect(text).toContain('const hasSelf');
+});
+
+test("feedback keeps a message only if the student's own code alone produces it", () => {
+  const runWith = (text: string) => {
+    const tests = [text, 'both', INFINITE_LOOP].map((message) => ({
+      title: '',
+      passed: false,
+      further: false,
+      message,
+    }));
+    return mark({ tests, trouble: { message: text }, refusal: text }, { scored: [] });
+  };
+  const step = { step: 2, folder: '', state: 'graded', own: runWith('mine'), reference: runWith('secret') } as const;
+  const { own, reference } = studentViewOf(step);
+  expect(own).toEqual(step.own);
+  expect(JSON.stringify(reference)).not.toContain('secret');
+  expect(reference.tests.slice(1).map(({ message }) => message)).toEqual(['both', INFINITE_LOOP]);
+  expect(JSON.stringify(studentViewOf({ ...step, withheldIn: 'both' }))).not.toMatch(/mine|secret|"message":"both"/);
 });
 
 test.each(['utf8', 'latin1', 'utf16le'] as const)('comments in %s survive grading twice', (encoding) => {

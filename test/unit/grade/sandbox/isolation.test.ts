@@ -1,11 +1,13 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { OVERDUE, type Opening, type Unit } from '../../../../src/grade/sandbox/guest/protocol.ts';
-import { compileKit } from '../../../../src/grade/sandbox/bundle-tests.ts';
+import { temporaryFolder } from '../../support/code-folder.ts';
+import { isRunning } from '../../../../src/platform/process/is-running.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
-import { checkWalls, isNetworkClosed, startCell } from '../../../../src/grade/sandbox/isolation.ts';
+import { checkWalls, isNetworkClosed, startCell, usageOf } from '../../../../src/grade/sandbox/isolation.ts';
 
 /** On Windows, libuv gives these variables to every child. */
 const KEPT = process.platform !== 'win32' ? [] : `HOMEDRIVE HOMEPATH LOGONSERVER PATH SYSTEMDRIVE SYSTEMROOT TEMP
@@ -15,7 +17,7 @@ const KEPT = process.platform !== 'win32' ? [] : `HOMEDRIVE HOMEPATH LOGONSERVER
  * What a cell may do whose realm has been broken out of: this program is given `require` from the
  * start. Each line of its answer is what came of one attempt.
  */
-const BREAKOUT = (port: number, file: string): string => `
+const BREAKOUT = (port: number, file: string, folder: string): string => `
 const attempt = (name, body) => { try { console.log(name, 'DONE', String(body()).slice(0, 40)); } catch (error) { console.log(name, error.code); } };
 const fs = require('node:fs');
 attempt('read', () => fs.readFileSync(${JSON.stringify(file)}));
@@ -23,15 +25,23 @@ attempt('list', () => fs.readdirSync('.'));
 attempt('write', () => fs.writeFileSync('pwned', ''));
 attempt('spawn', () => require('node:child_process').spawnSync(process.execPath, ['--version']).stdout);
 attempt('worker', () => new (require('node:worker_threads').Worker)('0', { eval: true }));
+const inFolder = (name) => ${JSON.stringify(folder)} + '/' + name;
+attempt('sqlite', () => new (require('node:sqlite').DatabaseSync)(inFolder('a.db')).exec('create table t(a)'));
+attempt('trace', () => require('node:trace_events').createTracing({ categories: ['node'] }).enable());
+attempt('flags', () => require('node:v8').setFlagsFromString('--redirect-code-traces-to=' + inFolder('v8.txt')));
+attempt('socket', () => require('node:net').createServer().listen(inFolder('socket')));
+console.log('globals', ['require', 'module', 'v8', 'net', 'trace_events', 'sqlite'].filter((name) => name in globalThis).length);
+console.log('process', Object.keys(process).join());
 attempt('eval', () => eval('1'));
 console.log('environment', JSON.stringify(Object.keys(process.env).filter((name) => !${JSON.stringify(KEPT)}.includes(name.toUpperCase()))));
-require('node:net').connect(${port}, '127.0.0.1').on('connect', () => { console.log('network DONE'); process.exit(); }).on('error', () => { console.log('network refused'); process.exit(); });
+fetch('http://127.0.0.1:${port}').then(() => console.log('network DONE'), () => console.log('network refused')).then(() => process.exit());
 `;
 
 test('whoever breaks out of the realm finds no files, programs, threads or secrets, and on Linux no network', async () => {
-  const server = createServer((socket) => socket.destroy());
+  const server = createServer((socket) => socket.end('HTTP/1.1 204 No Content\r\n\r\n'));
+  const folder = temporaryFolder();
   await new Promise<void>((ready) => server.listen(0, '127.0.0.1', ready));
-  const program = BREAKOUT((server.address() as AddressInfo).port, join(ROOT, 'package.json'));
+  const program = BREAKOUT((server.address() as AddressInfo).port, join(ROOT, 'package.json'), folder);
   const child = startCell();
   child.stdin!.write(`${Buffer.byteLength(program)}\n${program}`);
   let printed = '';
@@ -40,27 +50,29 @@ test('whoever breaks out of the realm finds no files, programs, threads or secre
   server.close();
   const lines = printed.trimEnd().split('\n');
   expect(lines.slice(0, -1)).toEqual([
-    'read ERR_ACCESS_DENIED', 'list ERR_ACCESS_DENIED', 'write ERR_ACCESS_DENIED', 'spawn ERR_ACCESS_DENIED', 'worker ERR_ACCESS_DENIED', 'eval undefined', 'environment []',
+    'read ERR_ACCESS_DENIED', 'list ERR_ACCESS_DENIED', 'write ERR_ACCESS_DENIED', 'spawn ERR_ACCESS_DENIED', 'worker ERR_ACCESS_DENIED',
+    'sqlite ERR_ACCESS_DENIED', 'trace ERR_ACCESS_DENIED', 'flags ERR_ACCESS_DENIED', 'socket ERR_ACCESS_DENIED', 'globals 0', 'process env,exit', 'eval undefined', 'environment []',
   ]);
+  expect(readdirSync(folder)).toEqual([]);
   expect(lines.at(-1)).toBe(isNetworkClosed() ? 'network refused' : 'network DONE');
 });
 
-test('a loop ends itself when nobody is left to end it', async () => {
-  const { cell, realm, tests } = await compileKit(STEPS.slice(0, 1));
-  const { folder, file } = STEPS[0]!;
-  const opening: Opening = { secret: 'secret', longest: 200, realm, tests };
-  const unit: Unit = { id: 0, step: folder, modules: { [`${folder}/${file}`]: 'exports.selectPeers = () => { for (;;) { try { for (;;); } finally { continue; } } };' }, from: 0 };
-  const child = startCell();
+test('a looping cell ends with a grader that is killed', async () => {
+  const grader = `
+    import { startCell } from './src/grade/sandbox/isolation.ts';
+    const program = "require('node:fs').writeSync(1, 'looping'); for (;;);";
+    const cell = startCell();
+    cell.stdout.once('data', () => console.log(String(cell.pid)));
+    cell.stdin.write(program.length + '\\n' + program);`;
+  const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', grader], { cwd: ROOT });
   onTestFinished(() => void child.kill('SIGKILL'));
-  const ended = new Promise((resolve) => child.on('exit', resolve));
-  const began = new Promise<void>((resolve) => child.stdout!.on('data', (data: Buffer) => data.includes('"loaded"') && resolve()));
-  child.stdin!.write(`${Buffer.byteLength(cell)}\n${cell}${JSON.stringify(opening)}\n${JSON.stringify(unit)}\n`);
-  await began;
-  // What a grader leaves behind that was killed: pipes with nobody at the other end.
-  child.stdin!.destroy();
-  child.stdout!.destroy();
-  child.stderr!.destroy();
-  expect(await ended).toBe(OVERDUE);
+  const pid = Number(await once(child.stdout, 'data'));
+  // A process that has ended has no memory, even before its new parent has collected it.
+  const isAlive = (): boolean => isRunning(pid) && usageOf(pid)?.megabytes !== 0;
+  onTestFinished(() => void (isAlive() && process.kill(pid, 'SIGKILL')));
+  expect(isAlive()).toBe(true);
+  child.kill('SIGKILL');
+  await expect.poll(isAlive).toBe(false);
 });
 
 test('nobody is graded by a Node that lacks a wall', () => {
