@@ -26,7 +26,7 @@ import { hideControlsWhileIdle, releaseClickedControls } from './stage/pointer.t
 import { mendSpeakersPage } from './stage/speaker-page.ts';
 import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { RoomSlides } from './stage/room.ts';
-import { RoomLink } from './stage/room-link.ts';
+import { escapeRoomKey, RoomLink } from './stage/room-link.ts';
 import { RoomDisplay } from './stage/room-display.ts';
 import { SpeakerRemote } from './stage/speaker-remote.ts';
 import { showBoardInSpeakerView } from './stage/speaker-board.ts';
@@ -37,6 +37,7 @@ import { Windows } from './stage/windows.ts';
 const DIGIT_1 = 49;
 /** The keys of the answers a, b and c. */
 const ANSWERS = [65, 66, 67];
+escapeRoomKey();
 const query = new URLSearchParams(location.search);
 const path = pathIn(query);
 const onPaper = query.get('view') === 'print';

@@ -1,3 +1,4 @@
+import { Caller } from '../../src/classroom/live/channel/caller.ts';
 import type { DeckAnswer } from '../../src/classroom/live/projector-view.ts';
 import type { SlideState } from '../../src/classroom/live/slide-state.ts';
 
@@ -9,6 +10,8 @@ const TIMEOUT_MS = 10_000;
 /** One request may time out on a busy machine although the room is fine. */
 const FAILURES_UNTIL_LOST = 2;
 
+const PROJECTOR_ADDRESS = /^(http:\/\/[^/]+)\/wall#(.+)/;
+
 export interface RoomClient {
   /** Undefined to only look at the room. */
   slideState(): SlideState | undefined;
@@ -19,6 +22,7 @@ export interface RoomClient {
 /** The deck's connection to a room. It has one request in flight, so each answer belongs to a known slide state. */
 export class RoomLink {
   #address = '';
+  #room: Caller | undefined;
   #isChanged = false;
   #wake = (): void => {};
 
@@ -33,8 +37,7 @@ export class RoomLink {
       if (this.#address === '' || failures > 0) await this.findRoom();
       this.#isChanged = false;
       const sent = client.slideState();
-      const response = await this.send(sent === undefined ? { do: 'view' } : { do: 'slide', ...sent });
-      const answer = (await response?.json().catch(() => undefined)) as DeckAnswer | undefined;
+      const answer = await this.send<DeckAnswer>(sent === undefined ? { do: 'view' } : { do: 'slide', ...sent });
       failures = answer === undefined ? failures + 1 : 0;
       if (answer !== undefined || failures === FAILURES_UNTIL_LOST) client.receive(answer, sent);
       if (failures > 0 || !this.#isChanged) await this.#pause(failures < FAILURES_UNTIL_LOST ? REPEAT_MS : RETRY_MS);
@@ -48,16 +51,18 @@ export class RoomLink {
   }
 
   /** Resolves to undefined if no room answers. */
-  async send(command: object): Promise<Response | undefined> {
-    if (this.#address === '') return undefined;
-    const request = { method: 'POST', body: JSON.stringify(command), signal: AbortSignal.timeout(TIMEOUT_MS) };
-    return fetch(this.#address, request).catch(() => undefined);
+  async send<T extends object>(command: object): Promise<T | undefined> {
+    const answer = await this.#room?.call<T>(command, AbortSignal.timeout(TIMEOUT_MS));
+    return typeof answer === 'object' ? answer : undefined;
   }
 
   /** A room that restarts has the same address, so the last one is kept until there is another. */
   async findRoom(): Promise<void> {
     const page = new URLSearchParams(location.search).get('room') ?? (await askServer('/room'));
-    if (page.startsWith('http://')) this.#address = page.replace('/wall?', '/wall/do?');
+    const [, origin, key] = PROJECTOR_ADDRESS.exec(page) ?? [];
+    if (key === undefined || page === this.#address) return;
+    this.#address = page;
+    this.#room = new Caller(origin!, 'projector', key);
   }
 
   #pause(milliseconds: number): Promise<void> {
@@ -66,6 +71,12 @@ export class RoomLink {
       setTimeout(resolve, milliseconds);
     });
   }
+}
+
+/** The key of an address pasted after `?room=` has become the deck's own fragment, which Reveal would overwrite. */
+export function escapeRoomKey(): void {
+  if (!/[?&]room=[^&]*\/wall$/.test(location.search) || !/^#\w/.test(location.hash)) return;
+  history.replaceState(null, '', `${location.search}%23${location.hash.slice(1)}`);
 }
 
 /** An address of the room that is open in this folder, or an empty string. */

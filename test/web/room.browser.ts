@@ -1,9 +1,11 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
+import { Caller } from '../../src/classroom/live/channel/caller.ts';
+import type { DeckAnswer } from '../../src/classroom/live/projector-view.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -11,6 +13,7 @@ import { readRoomLink, writeRoomLink } from '../../src/learner/watch/room/help-r
 import { readRoomFile, writeRoomFile } from '../../src/learner/watch/room/news-file.ts';
 import { buildHtml } from '../../web/build/build.ts';
 import { Workshop } from '../journeys/workshop.ts';
+import type { Page } from '../slides/driver.ts';
 import { launch, releasedThrough, replaceCode } from './support.ts';
 
 function start({ root }: Workshop, ...args: string[]): ChildProcess {
@@ -27,6 +30,16 @@ async function openRoom(workshop: Workshop, ...args: string[]) {
   await expect.poll(() => output).toMatch(/Browser edition: \S+\n/);
   const pattern = /projector: (\S+)\nJoin with: node rumor room (.+)\n.*board: (\S+)\n.*edition: (\S+)/;
   return { child, addresses: pattern.exec(output)!.slice(1) };
+}
+
+async function viewOf(projectorUrl: string) {
+  const { origin, hash } = new URL(projectorUrl);
+  const answer = await new Caller(origin, 'projector', hash.slice(1)).call<DeckAnswer>({ do: 'view' });
+  return typeof answer === 'object' ? answer.view : undefined;
+}
+
+function answerFromRoom(deck: Page) {
+  return deck.waitForResponse((response) => response.url().endsWith('/projector') && response.ok());
 }
 
 async function freePort(): Promise<number> {
@@ -51,6 +64,7 @@ function solved(...numbers: number[]): Record<string, string> {
 test('a terminal learner, a browser learner and a phone get help, outlast a restart, and go home', async () => {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', await buildHtml(releasedThrough(0)));
+  rmSync(`${workshop.root}/web/package-lock.json`);
   const first = await openRoom(workshop, '--port', String((await freePort()) - 1));
   const [projectorUrl, join, boardUrl, pageUrl] = first.addresses as [string, string, string, string];
   start(workshop, ...join.split(' '), '--name', 'Tess');
@@ -123,7 +137,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   writeRoomFile(terminal(), 'vote', { question: readRoomFile(terminal(), 'news')!.question!.number, answer: 1, at: 1 });
   await projector.locator('#voted', { hasText: '1' }).waitFor();
   expect(await projector.textContent('#guesses')).not.toMatch(/\d/);
-  await Promise.all([projector.waitForResponse(/wall\/do/), projector.fill('#words', '<b>Cake</b>')]);
+  await projector.fill('#words', '<b>Cake</b>');
   await projector.keyboard.press('PageDown');
   await projector.locator('#guesses li', { hasText: 'about twice1' }).waitFor();
   for (const page of [learner, phone]) await page.getByText('You heard the rumor: "<b>Cake</b>"').waitFor();
@@ -150,6 +164,102 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
   await home.reload();
   await home.locator('#steps a.done[href="#1"]').waitFor({ state: 'attached' });
   expect(await home.locator('#dialog').isVisible()).toBe(false);
+});
+
+/** Passes connections on to a port, and keeps every byte, as a listener on the Wi-Fi would. */
+async function listenBefore(port: number) {
+  const streams: Buffer[][] = [];
+  const proxy = createServer((client) => {
+    const room = connect(port, '127.0.0.1');
+    for (const [from, to] of [
+      [client, room],
+      [room, client],
+    ] as const) {
+      const chunks: Buffer[] = [];
+      streams.push(chunks);
+      from
+        .on('data', (chunk: Buffer) => chunks.push(chunk))
+        .on('error', () => to.destroy())
+        .pipe(to);
+    }
+  }).listen(0, '127.0.0.1');
+  await once(proxy, 'listening');
+  onTestFinished(() => void proxy.close());
+  const recorded = () => streams.map((chunks) => Buffer.concat(chunks).toString('latin1')).join('\n');
+  return { port: (proxy.address() as AddressInfo).port, recorded };
+}
+
+test('a stranger gets only the join page, and a listener nothing to read or to repeat', async () => {
+  const workshop = Workshop.fresh();
+  const port = await freePort();
+  workshop.write('dist/workshop.html', '<!doctype html><h1>The whole edition</h1>');
+  rmSync(`${workshop.root}/web/package-lock.json`);
+  const { addresses } = await openRoom(workshop, '--port', String(port - 1));
+  const listener = await listenBefore(port);
+  const overheard = addresses.map((each) => each.replace(`:${port}/`, `:${listener.port}/`));
+  const [projectorUrl, join, boardUrl, pageUrl] = overheard as [string, string, string, string];
+  const [code, ticket, key] = [
+    join.split(' ')[1]!,
+    new URL(pageUrl).hash.slice(1),
+    new URL(projectorUrl).hash.slice(1),
+  ];
+  const { origin } = new URL(pageUrl);
+
+  const paths = ['/', '/workshop', '/wall', '/wall.js', `/workshop?${ticket}`];
+  const pages = await Promise.all(paths.map(async (path) => (await fetch(`http://127.0.0.1:${port}${path}`)).text()));
+  expect([...new Set(pages)]).toEqual([expect.stringContaining('The code on the slide')]);
+
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const open = async (url: string) => {
+    const page = await browser.newPage();
+    await page.goto(url);
+    return page;
+  };
+  const phone = await open(pageUrl.replace('/workshop', '/'));
+  await phone.fill('#name', 'Philippa');
+  await phone.click('#enter button');
+  await phone.click('#help');
+  const coder = await open(`${origin}/workshop#3`);
+  await coder.fill('#code', code.toUpperCase());
+  await coder.keyboard.press('Enter');
+  await coder.getByText('The whole edition').waitFor();
+  await coder.reload();
+  await coder.getByText('The whole edition').waitFor();
+  expect(coder.url()).toBe(`${origin}/workshop#3`);
+  start(workshop, `127.0.0.1:${listener.port - 1}`, code, '--name', 'Theodora');
+  await (await open(projectorUrl)).locator('.name.help', { hasText: 'Philippa' }).waitFor();
+  await (await open(boardUrl)).locator('#rows tr', { hasText: 'Theodora' }).waitFor();
+  await (await open(`${origin}/wall#guess`)).locator('#code').waitFor();
+
+  const traffic = listener.recorded();
+  const decoded = traffic.replace(/[\da-f]{100,}/g, (hex) => Buffer.from(hex, 'hex').toString('latin1'));
+  const secrets = ['Philippa', 'Theodora', 'The whole edition', '"help":', code, code.replaceAll('-', ''), ticket, key];
+  expect(secrets.filter((secret) => traffic.includes(secret) || decoded.includes(secret))).toEqual([]);
+
+  const requests = [...traffic.matchAll(/POST (\S+) HTTP.*\r\n(?:.+\r\n)+\r\n([\da-f]{32}\n[\da-f\n]+)/g)];
+  const services = new Set(requests.map(([, path]) => path!.split('/').at(-1)));
+  expect(services).toEqual(new Set(['seat', 'edition', 'join', 'progress', 'projector']));
+  for (const [, path, body] of requests) {
+    expect((await fetch(`http://127.0.0.1:${port}${path}`, { method: 'POST', body })).status).toBeGreaterThan(400);
+  }
+});
+
+test('a built deck takes the address of the projector view', async () => {
+  const workshop = Workshop.fresh();
+  expect(await workshop.run('slides', 'build')).toMatchObject({ code: 0 });
+  rmSync(`${workshop.root}/web/package-lock.json`);
+  workshop.write('dist/workshop.html', '');
+  const [projectorUrl, join] = (await openRoom(workshop, '--port', String((await freePort()) - 1))).addresses;
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const deck = await browser.newPage();
+  await deck.goto(`${pathToFileURL(`${workshop.root}/dist/slides/index.html`).href}?room=${projectorUrl}&path=90`);
+  await deck.locator('.reveal.ready').waitFor();
+  await deck.keyboard.press('PageDown');
+  await deck.reload();
+  await deck.locator('[data-invitation]').getByText(join!).waitFor();
+  expect(new URL(deck.url()).searchParams.get('path')).toBe('90');
 });
 
 /** Resolves once the room's slides are served. */
@@ -240,7 +350,9 @@ test('a phone has one vote in any number of tabs, which outlasts a crash but not
   await tabs[0].getByText('Reconnecting').waitFor();
   const resumed = await serveClass(workshop, '--host', '127.0.0.1');
   await tabs[0].getByText('You are in the class').waitFor();
-  await deck.waitForResponse(async (response) => (await response.text().catch(() => '')).includes('"counts":[0,1,0]'));
+  const projectorUrl = /projector: (\S+)/.exec(output)![1]!;
+  await expect.poll(async () => (await viewOf(projectorUrl))?.poll?.counts).toEqual([0, 1, 0]);
+  await answerFromRoom(deck);
   expect(await counts()).toEqual(['0', '1', '1']);
   expect(await deck.locator('section.present .beat.visible').count()).toBe(0);
   await deck.keyboard.press('PageUp');
@@ -297,10 +409,7 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
   // Neither the overview, nor another window, nor a reload ends the run.
   for (const key of ['o', 'ArrowRight', 'ArrowLeft', 'o']) await deck.keyboard.press(key, { delay: 400 });
   const other = await deck.context().browser()!.newPage();
-  await Promise.all([
-    other.waitForRequest((each) => each.postData()?.includes('"slide"') === true),
-    other.goto(new URL('/', deck.url()).href),
-  ]);
+  await Promise.all([answerFromRoom(other), other.goto(new URL('/', deck.url()).href)]);
   await other.close();
   await deck.reload();
   await room.getByText('→ Replay').waitFor();

@@ -70,13 +70,11 @@ export async function buildHtml(handout: Handout): Promise<string> {
     dataElement(LATE_WORKERS.intake, intake!),
     dataElement(LATE_WORKERS.language, language!),
   ];
+  const origin = `<meta name="handout" content="${stampOf(handout.limits)} ${handout.fingerprint()}">`;
   return handout
     .text('web/page/index.html')
     .replace(/^ +/gm, '')
-    .replace(
-      '<!-- style -->',
-      () => `<meta name="handout" content="${stampOf(handout.limits)}">${styleElement(handout, FIRST_STYLES)}`,
-    )
+    .replace('<!-- style -->', () => origin + styleElement(handout, FIRST_STYLES))
     .replace('<!-- script -->', () => scripts.join('\n'));
 }
 

@@ -3,10 +3,11 @@ import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { encodeSolved, validateName } from '../../src/classroom/live/badge.ts';
 import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
-import { pollSeat, SEAT_PATH } from '../../src/classroom/live/hosted-client.ts';
+import { NO_SEAT, pollSeat } from '../../src/classroom/live/hosted-client.ts';
 import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
 import { Device } from '../../src/classroom/live/page/device.ts';
 import { NewsPanel } from '../../src/classroom/live/page/news-panel.ts';
+import { currentTicket, followTicketLinks } from '../../src/classroom/live/page/ticket.ts';
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
 import type { Lesson } from '../protocol.ts';
@@ -35,13 +36,13 @@ export function setUpRoom(openLesson: () => Lesson | undefined): void {
   on('resultsChanged', (lesson, outcome, gap) => {
     if (lesson === openLesson()) track(lesson, outcome, gap);
   });
-  pollSeat(`${SEAT_PATH}${location.search}`, request, show);
+  followTicketLinks();
+  pollSeat({ ticket: currentTicket() }, request, show);
 }
 
-/** Before the learner joins, the request holds nothing about them, and only checks the ticket. */
 function request(): SeatRequest {
   const { seat, badge } = device;
-  if (badge.name === '') return { seat: '', badge };
+  if (badge.name === '') return NO_SEAT;
   const steps = lessons.filter(isSolved).map(({ number }) => number);
   return {
     seat,

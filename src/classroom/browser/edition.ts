@@ -9,12 +9,11 @@ import { npm } from '../../platform/process/run-npm.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { parseFields } from '../live/badge.ts';
-import type { Handout } from '../handout/handout.ts';
+import { Handout } from '../handout/handout.ts';
 import { isWithinLimits, limitsOf } from '../handout/limits.ts';
 
 export const EDITION_NAME = 'workshop.html';
 export const EDITION_FILE = join(ROOT, 'dist', EDITION_NAME);
-export const NOT_BUILT = 'The browser edition is not built yet: run node rumor web build on the hosting machine.';
 const WEB = join(ROOT, 'web');
 
 class BuildError extends Refusal {}
@@ -33,6 +32,11 @@ export async function buildEdition(handout: Handout, log: (message: string) => v
 export function builtEdition(): string | undefined {
   const html = readIfThere(EDITION_FILE);
   return html !== undefined && isWithinLimits(html, limitsOf(ROOT)) ? html : undefined;
+}
+
+/** Whether the last build was made from the files and limits that this copy has now. */
+export function isEditionCurrent(): boolean {
+  return builtEdition()?.includes(new Handout(ROOT).fingerprint()) === true;
 }
 
 async function installTools(log: (message: string) => void): Promise<void> {

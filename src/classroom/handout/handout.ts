@@ -19,7 +19,7 @@ import { ANY_REGISTRY } from '../kit/lock.ts';
 import { isBelow } from '../publish/course.ts';
 import { takeInventory, type Inventory } from './declared-files.ts';
 import { hintFinder, leakFinder, type LeakFinder } from './leaks.ts';
-import { limitsOf, type Limits } from './limits.ts';
+import { limitsOf, stampOf, type Limits } from './limits.ts';
 import { PACKAGE_RULES, withoutCourseRules } from './package-rules.ts';
 
 const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/([^/]+)/;
@@ -84,6 +84,12 @@ export class Handout {
 
   text(name: string): string {
     return decode(this.read(name));
+  }
+
+  /** Changes with the limits, and with any file in a folder. A kit rewrites only files at the top. */
+  fingerprint(): string {
+    const sums = this.names.filter((name) => name.includes('/')).map((name) => name + checksum(this.#contentOf(name)));
+    return checksum(Buffer.from([stampOf(this.limits), ...sums].join('\n')));
   }
 
   /** Throws unless each of the files that a bundler has read may go out. Packages are not the instructor's. */

@@ -4,10 +4,10 @@
  */
 import type { StepStatus } from '../../course/content/step-status.ts';
 import type { Badge } from './badge.ts';
+import { Caller, poll } from './channel/caller.ts';
 import type { News } from './notice.ts';
 import type { PeerCounts } from './member-messages.ts';
 
-export const SEAT_PATH = '/phone/talk';
 const POLL_INTERVAL_MS = 1_000;
 const TIMEOUT_MS = 4_000;
 
@@ -20,6 +20,9 @@ export interface SeatRequest {
   readonly progress?: { readonly status?: StepStatus };
 }
 
+/** Holds nothing about the learner, and only checks the ticket. */
+export const NO_SEAT: SeatRequest = { seat: '', badge: { name: '' } };
+
 export interface SeatView extends PeerCounts, News {
   /** Whether the room serves the browser edition. Only a page without a name is told. */
   readonly hasEdition?: boolean;
@@ -31,31 +34,23 @@ export interface SeatView extends PeerCounts, News {
 
 export type SeatAnswer = SeatView | 'refused' | 'unreachable';
 
-/** Polls `url` until the returned function is called. */
-export function pollSeat(url: string, request: () => SeatRequest, onAnswer: (answer: SeatAnswer) => void): () => void {
-  let isStopped = false;
-  async function poll(): Promise<void> {
-    if (isStopped) return;
-    const answer = await ask(url, request());
-    if (isStopped) return;
-    setTimeout(() => void poll(), POLL_INTERVAL_MS);
-    onAnswer(answer);
-  }
-  void poll();
-  return () => {
-    isStopped = true;
-  };
+/** A piece of the browser edition's HTML. */
+export interface EditionPart {
+  /** Identifies the whole file. Absent until it is built. */
+  readonly build?: string;
+  readonly text: string;
+  readonly isLast: boolean;
 }
 
-async function ask(url: string, request: SeatRequest): Promise<SeatAnswer> {
-  try {
-    const signal = AbortSignal.timeout(TIMEOUT_MS);
-    const response = await fetch(url, { method: 'POST', body: JSON.stringify(request), signal });
-    if (response.status === 403) return 'refused';
-    return (await response.json()) as SeatView;
-  } catch {
-    return 'unreachable';
-  }
+/** Polls the room until the returned function is called. */
+export function pollSeat(
+  { origin = '', ticket }: { readonly origin?: string; readonly ticket: string },
+  request: () => SeatRequest,
+  onAnswer: (answer: SeatAnswer) => void,
+): () => void {
+  const room = new Caller(origin, 'seat', ticket);
+  const ask = () => room.call<SeatView>(request(), AbortSignal.timeout(TIMEOUT_MS));
+  return poll(ask, POLL_INTERVAL_MS, (answer) => onAnswer(answer === 'incompatible' ? 'unreachable' : answer));
 }
 
 export function randomSeat(): string {

@@ -7,20 +7,19 @@ import { parseStatus } from '../../course/content/step-status.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { machineClock } from '../../wire/transport.ts';
 import type { NameOf } from './acts/act.ts';
-import { parseFields, parseBadge, type Badge } from './badge.ts';
+import { parseBadge, type Badge } from './badge.ts';
 import type { ProgressBoard } from './board/board.ts';
-import { MAX_REPORT_BYTES, reportLimiter } from './board/reporting.ts';
+import { reportLimiter } from './board/reporting.ts';
+import type { Handler } from './channel/endpoint.ts';
 import type { SeatView } from './hosted-client.ts';
 import { RUMOR_KEY } from './notice.ts';
 import { startParticipant, type RunningParticipant, type StartParticipantOptions } from './start-participant.ts';
 import { countPeers } from './member-messages.ts';
-import { hasTicket } from './session.ts';
 import { simulateLaptop, type SimulatedLaptop } from './simulated-class.ts';
 import type { Transports } from './transports.ts';
-import type { Route } from './web-server.ts';
 
-export const MAX_SEATS = 200;
-export const SEAT_KEY = /^[\da-f]{24}$/;
+const MAX_SEATS = 200;
+const SEAT_KEY = /^[\da-f]{24}$/;
 /** A node whose owner is silent for this long pauses until the next request, so that it looks like a failed node. */
 const PAUSE_AFTER_MS = 3_000;
 const FREE_AFTER_MS = 10 * 60_000;
@@ -30,7 +29,6 @@ const FIRST_ID = 2 ** 31;
 const NOT_JOINED: SeatView = { others: 0, suspect: 0, dead: 0, isWallGone: false };
 
 export interface SeatsOptions extends Pick<StartParticipantOptions, 'code' | 'secret' | 'seeds' | 'clock'> {
-  readonly ticket: string;
   readonly nameOf: NameOf;
   readonly board: ProgressBoard;
   readonly hasEdition?: () => boolean;
@@ -45,12 +43,12 @@ interface Seat {
 }
 
 /** The ID follows from the key, so that a restarted room does not show the same learner twice. */
-export function seatId(key: string): NodeId {
+function seatId(key: string): NodeId {
   return FIRST_ID + createHash('sha256').update(key).digest().readUInt32BE();
 }
 
-export function openSeats(options: SeatsOptions): { route: Route; close(): Promise<void> } {
-  const { ticket, board, nameOf, hasEdition, openTransports, clock = machineClock, ...setup } = options;
+export function openSeats(options: SeatsOptions): { handle: Handler; close(): Promise<void> } {
+  const { board, nameOf, hasEdition, openTransports, clock = machineClock, ...setup } = options;
   const seats = new Map<string, Seat>();
   const allows = reportLimiter(() => clock.now());
 
@@ -108,28 +106,19 @@ export function openSeats(options: SeatsOptions): { route: Route; close(): Promi
   }
   let cancelSweep = clock.after(SWEEP_INTERVAL_MS, sweep);
 
-  const route: Route = {
-    maxBytes: MAX_REPORT_BYTES,
-    post(query, text) {
-      const fields = parseFields(text);
-      const { seat, progress } = fields;
-      const badge = parseBadge(fields.badge);
-      if (!hasTicket(query, ticket)) return false;
-      // A page checks its ticket before it asks for a name.
-      if (seat === '') return { status: 200, json: { ...NOT_JOINED, hasEdition: hasEdition?.() } };
-      if (typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined) return false;
-      if (!allows(seat)) return { status: 429 };
-      const report = { learner: seat, name: badge.name, help: badge.help === true };
-      if (progress) board.receive({ ...report, status: parseStatus((progress as { status?: unknown }).status) });
-      else if (fields.isPhone === true) board.receiveFromPhone(report);
-      return {
-        status: 200,
-        json: { ...visit(seat, badge, fields.isPhone === true), isHelpCleared: board.isHelpCleared(seat) },
-      };
-    },
+  const handle: Handler = (fields) => {
+    const { seat, progress } = fields;
+    const badge = parseBadge(fields.badge);
+    // A page checks its ticket before it asks for a name.
+    if (seat === '') return { ...NOT_JOINED, hasEdition: hasEdition?.() };
+    if (typeof seat !== 'string' || !SEAT_KEY.test(seat) || badge === undefined || !allows(seat)) return undefined;
+    const report = { learner: seat, name: badge.name, help: badge.help === true };
+    if (progress) board.receive({ ...report, status: parseStatus((progress as { status?: unknown }).status) });
+    else if (fields.isPhone === true) board.receiveFromPhone(report);
+    return { ...visit(seat, badge, fields.isPhone === true), isHelpCleared: board.isHelpCleared(seat) };
   };
   return {
-    route,
+    handle,
     async close() {
       cancelSweep();
       const members = [...seats.values()].flatMap(({ member }) => member ?? []);

@@ -11,7 +11,6 @@ const ADDRESS = /^([\w.-]{1,253})(?::(\d{1,5}))?$/;
 const IPV4_ADDRESS = /(?<![\w.])(\d+(?:\.\d+){3}(?::\d+)?)(?!\.?\d)/;
 /** A host name follows our command, a label or a scheme, or else comes first. */
 const NAMED_ADDRESS = /^(?:.*node rumor room|.*:\s)?\s*(?:https?:\/\/)?([\w.-]+(?::\d+)?)(?=[\s/])/i;
-const GENERATED_SECRET = /^([a-z\d]{4})[- ]?([a-z\d]{4})[- ]?([a-z\d]{4})$/;
 
 /** What learners type to join. It is the arguments of `room`, so that every release can use it. */
 export function joinCode(address: string, secret: string): string {
@@ -29,11 +28,14 @@ export function parseAddress(address: string): { host: string; port: number } | 
   return isValid ? { host, port: Number(port) } : undefined;
 }
 
+/** Where the pages and services of the room at this address are. */
+export function originOf({ host, port }: { readonly host: string; readonly port: number }): string {
+  return `http://${host}:${port + HTTP_PORT_OFFSET}`;
+}
+
 export interface JoinCode {
   /** Where the room may be, the likeliest first. A typed port may be that of the room, or of its pages. */
   readonly addresses: readonly string[];
-  /** For a room that cannot be asked: the secret as it was typed, and then with Caps Lock and hyphens put right. */
-  readonly secrets: readonly string[];
 }
 
 /** Reads a code, also within a command, a URL or a sentence. Returns undefined without an address and further text. */
@@ -50,13 +52,11 @@ export function parseJoinCode(text: string): JoinCode | undefined {
       .replace(/https?:\/\/$/i, '')
       .trim();
   if (argument === '') return undefined;
-  const typed = argument.replace(/^(["'])(.*)\1$/, '$2').replaceAll(`'"'"'`, "'");
-  const corrected = GENERATED_SECRET.exec(typed.toLowerCase())?.slice(1).join('-') ?? typed;
   const { host, port } = address;
   const ports = port === PORT || port === 1 ? [port] : [port, port - HTTP_PORT_OFFSET];
   if (port === PORT + HTTP_PORT_OFFSET) ports.reverse();
   const addresses = ports.map((each) => (each === PORT ? host : `${host}:${each}`));
-  return { addresses, secrets: [...new Set([typed, corrected])] };
+  return { addresses };
 }
 
 /** Warns about anything that may keep learners from joining. The projector shows the first address. */

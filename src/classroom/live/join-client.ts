@@ -1,29 +1,17 @@
-/**
- * Checks a typed code with the room, for watch mode and for browsers. Only hashes are sent, so the secret never travels
- * in plain HTTP.
- */
+/** Reads the code that a learner types, and derives the ticket from it, in watch mode and in browsers. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 
-export const JOIN_PATH = '/join';
-/** The path of a link that has a ticket, and so needs no code. */
-export const BROWSER_LINK = /\/(workshop)?\?[\w-]+/;
+export const EDITION_PATH = '/workshop';
+export const PROJECTOR_PATH = '/wall';
+/** 64 bits, so that guessing a ticket is no easier than guessing a generated code. */
+const TICKET_LENGTH = 16;
+const LINK_WITH_TICKET = new RegExp(`#([\\da-f]{${TICKET_LENGTH}})\\b`);
 const MAX_WORDS = 60;
 /** A generated secret may be typed as three words. */
 const MAX_WORDS_PER_SECRET = 3;
 const ADDRESS = /(?:https?:\/\/)?\b\d{1,3}(?:\.\d{1,3}){3}(?::\d{1,5})?/gi;
 const PUNCTUATION_AROUND = /^[^\p{L}\p{N}]+|[^\p{L}\p{N}]+$/gu;
-
-/** The room's answer to a correct code. */
-export interface Admission {
-  /** What a browser sends instead of the secret. */
-  readonly ticket: string;
-  /** The exact secret, encrypted with its loose spelling. */
-  readonly secret: string;
-  /** Which of the hashes was right. */
-  readonly index: number;
-  readonly hasEdition: boolean;
-}
 
 /** Ignores what is lost in copying from a slide: letter case, hyphens, spaces and quotes. */
 export function looseSpelling(secret: string): string {
@@ -46,10 +34,12 @@ export function candidatesIn(text: string): string[] {
   return [...new Set(spellings)].filter((spelling) => spelling !== '');
 }
 
-export function proofOf(spelling: string): string {
-  return bytesToHex(sha256(utf8ToBytes(`rumor has it: join ${spelling}`))).slice(0, 32);
+/** The credential of phones and browsers. It does not reveal the secret, which the laptops' traffic needs. */
+export function ticketFor(secret: string): string {
+  return bytesToHex(sha256(utf8ToBytes(`rumor has it: ticket ${looseSpelling(secret)}`))).slice(0, TICKET_LENGTH);
 }
 
-export function joinRequest(candidates: readonly string[]): string {
-  return JSON.stringify({ proofs: candidates.map(proofOf) });
+/** The ticket of a link for phones and browsers. */
+export function ticketIn(text: string): string | undefined {
+  return LINK_WITH_TICKET.exec(text)?.[1];
 }

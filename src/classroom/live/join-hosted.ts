@@ -2,17 +2,16 @@ import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import type { RoomConnection, JoinOptions } from './join-room.ts';
 import type { Badge } from './badge.ts';
-import { pollSeat, SEAT_PATH } from './hosted-client.ts';
-import { HTTP_PORT_OFFSET } from './invitation.ts';
-import { ticketFor } from './session.ts';
+import { pollSeat } from './hosted-client.ts';
+import { originOf } from './invitation.ts';
+import { ticketFor } from './join-client.ts';
 
 /** Joins from a copy that lacks the solutions for a whole node. The instructor's machine runs the node instead. */
 export function joinHosted({ name, code, secret, projector, onNews, onPeerCounts }: JoinOptions): RoomConnection {
   const seat = createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex').slice(0, 24);
-  const url = `http://${projector.host}:${projector.port + HTTP_PORT_OFFSET}${SEAT_PATH}?${ticketFor(secret)}`;
   let badge: Badge = { name };
   const stop = pollSeat(
-    url,
+    { origin: originOf(projector), ticket: ticketFor(secret) },
     () => ({ seat, badge }),
     (answer) => {
       if (typeof answer === 'string') return onPeerCounts({ others: 0, suspect: 0, dead: 0, isWallGone: true });

@@ -8,34 +8,34 @@ import { addressesOf, isHere } from '../../wire/own-addresses.ts';
 import { openRelay } from '../../wire/relay.ts';
 import { builtEdition } from '../browser/edition.ts';
 import { joinRoute } from './admission.ts';
-import { JOIN_PATH } from './join-client.ts';
+import { endpoint } from './channel/endpoint.ts';
+import { editionRoute } from './edition-route.ts';
+import { EDITION_PATH, PROJECTOR_PATH, ticketFor } from './join-client.ts';
 import { SavedPolls } from './saved-polls.ts';
 import type { SlideState } from './slide-state.ts';
 import type { Summary } from './summary.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
 import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
-import { buildPages } from './pages.ts';
-import { SEAT_PATH } from './hosted-client.ts';
+import { buildJoinPage, buildProjectorPage } from './pages.ts';
 import { openSeats } from './hosted-seats.ts';
-import { openGateway } from './phone-gateway.ts';
-import { saveSession, ticketFor, type Session } from './session.ts';
+import { saveSession, type Session } from './session.ts';
 import type { Invitation } from './projector-view.ts';
 import { openProjector, type Projector } from './projector.ts';
-import { projectorRoutes } from './projector-controls.ts';
+import { projectorControls } from './projector-controls.ts';
 import { openTransports, PROJECTOR_RELAY_NAME, type Transports } from './transports.ts';
 import { startWebServer } from './web-server.ts';
 import { ProgressBoard } from './board/board.ts';
 import { rehearseProgress } from './board/rehearsal.ts';
-import { REPORT_PATH, reportRoute } from './board/reporting.ts';
+import { reportRoute } from './board/reporting.ts';
 import { serveBoard } from './board/server.ts';
 
 /** If learners cannot connect, the instructor may switch to a hotspot, and the invitation must show the new address. */
 const ADDRESS_POLL_INTERVAL_MS = 2_000;
 /** A crash loses at most this much of the summary. */
 const SUMMARY_INTERVAL_MS = 2_000;
-const OUTDATED_DECK =
-  'A deck from an earlier version has connected, so its invitation or its polls will be wrong. Open the slides ' +
-  'that this room serves, or run node rumor slides build and reload the deck.';
+const OTHER_VERSION =
+  'A laptop, page or deck from another version of the workshop has tried to connect, and cannot. Have learners ' +
+  'update their copy or reload the page, and use the slides that this room serves.';
 
 export interface RoomOptions {
   readonly host: string;
@@ -53,9 +53,7 @@ export interface Room {
   readonly page: string;
   /** The instructor's private progress board. */
   readonly boardPage: string;
-  /** Whether learners can get the browser edition here. It is built in another process, or by hand. */
-  readonly hasEdition: () => boolean;
-  /** Warnings about the invitation and the deck, for the instructor. */
+  /** Warnings about the invitation and the clients, for the instructor. */
   readonly advice: () => readonly string[];
   /** Ends the class. */
   summarize(): Pick<Summary, 'text' | 'file'>;
@@ -66,7 +64,7 @@ export interface Room {
 export async function openRoom({ host, session, summary, alone, open }: RoomOptions): Promise<Room> {
   const { port, secret, nodeId: projectorId, projectorKey: key } = session;
   const code = await loadClusterCode(join(ROOT, 'solutions', fileOf(STEPS.at(-1)!)));
-  const pages = await buildPages();
+  const [joinPage, projectorPage] = await Promise.all([buildJoinPage(), buildProjectorPage()]);
   const relay = await openRelay({ host, port });
   const closers = [() => relay.close()];
   const close = async (): Promise<void> => void (await Promise.all(closers.map((each) => each())));
@@ -78,7 +76,7 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
     let ownAddresses = addressesOf(host, relay.port);
     let hasNetwork = !ownAddresses.every((address) => isHere(address));
     let isReached = false;
-    let isDeckOutdated = false;
+    let hasSeenOtherVersion = false;
     let hasEdition = builtEdition() !== undefined;
     const invitations = (): Invitation => {
       if (!open) return {};
@@ -89,8 +87,8 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
         code: joinCode(address, secret),
         join: joinCommand(address, secret),
         browser,
-        phone: `http://${browser}/?${ticket}`,
-        workshop: `http://${browser}/workshop?${ticket}`,
+        phone: `http://${browser}/#${ticket}`,
+        workshop: `http://${browser}${EDITION_PATH}#${ticket}`,
         hasEdition,
         reach: isReached ? 'reached' : unreached,
       };
@@ -152,7 +150,6 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
     const phones = openSeats({
       code,
       secret,
-      ticket,
       seeds,
       board,
       nameOf: projector.nameOf,
@@ -160,19 +157,21 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
       openTransports: transportsFor,
     });
     closers.push(() => phones.close());
-    const { node } = projector.participant;
-    const gateway = openGateway({ secret, ticket, seeds, node, openTransports: transportsFor });
-    closers.push(() => gateway.close());
-    const routes = {
-      ...projectorRoutes(projector, key, { onSlide, onOutdatedDeck: () => (isDeckOutdated = true) }),
-      [JOIN_PATH]: joinRoute(secret, () => hasEdition),
-      [SEAT_PATH]: (query: URLSearchParams) => (query.has('seat') ? gateway.route : phones.route),
-      [REPORT_PATH]: reportRoute(board, secret),
-    };
-    const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, pages, routes, () => (isReached = true));
+    const web = await startWebServer(host, relay.port + HTTP_PORT_OFFSET, {
+      pages: new Map(['/', EDITION_PATH, PROJECTOR_PATH].map((path) => [path, joinPage])),
+      routes: [
+        joinRoute(secret),
+        reportRoute(board, secret),
+        editionRoute(ticket, builtEdition),
+        endpoint('seat', ticket, phones.handle),
+        endpoint('projector', key, projectorControls(projector, projectorPage, onSlide)),
+      ],
+      onVisitor: () => (isReached = true),
+      onUnknownRequest: () => (hasSeenOtherVersion = true),
+    });
     closers.push(() => web.close());
     const boardServer = await serveBoard(board, session.boardKey, session.boardPort);
-    const page = `http://${relayAddress.host}:${web.port}/wall?${key}`;
+    const page = `http://${relayAddress.host}:${web.port}${PROJECTOR_PATH}#${key}`;
     saved = { ...session, boardPort: boardServer.port, pid: process.pid, page, boardPage: boardServer.url };
     saveSession(saved);
     updateSummary();
@@ -195,12 +194,11 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
     closers.push(async () => starvationMonitor.stop(), ...simulated.map((participant) => () => participant.leave()));
     const advice = (): string[] => [
       ...(open ? connectionAdvice(addressesOf(host, relay.port), secret) : []),
-      ...(isDeckOutdated ? [OUTDATED_DECK] : []),
+      ...(hasSeenOtherVersion ? [OTHER_VERSION] : []),
     ];
     return {
       projector,
       advice,
-      hasEdition: () => hasEdition,
       boardPage: boardServer.url,
       page,
       summarize() {

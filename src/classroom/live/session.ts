@@ -1,5 +1,4 @@
 /** What a room keeps across a restart, so that its addresses, its keys and its node ID stay the same. */
-import { createHmac } from 'node:crypto';
 import { join } from 'node:path';
 import { makeSecret } from '../../cluster/invitation.ts';
 import { drawFirst } from '../../cluster/numbering.ts';
@@ -9,7 +8,6 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { isRunning } from '../../platform/process/is-running.ts';
 import { parseFields } from './badge.ts';
 import { PORT } from './invitation.ts';
-import { looseSpelling } from './join-client.ts';
 
 const SESSION_NAME = '.workshop/room.json';
 const VERSION = 1;
@@ -89,14 +87,4 @@ export function importSession(root: string, from: string): boolean {
   const isNewer = Number(parseFields(old).savedAt) > Number(parseFields(here).savedAt ?? 0);
   if (isNewer) replaceFile(join(root, SESSION_NAME), old);
   return isNewer;
-}
-
-/** The invitation in the addresses for phones and browsers. It lets them join without revealing the secret. */
-export function ticketFor(secret: string): string {
-  const digest = createHmac('sha256', secret).update('room ticket').digest();
-  return makeSecret(digest);
-}
-
-export function hasTicket(query: URLSearchParams, ticket: string): boolean {
-  return [...query.keys()].some((key) => looseSpelling(key) === looseSpelling(ticket));
 }

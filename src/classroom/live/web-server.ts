@@ -1,58 +1,40 @@
-import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { SocketError, whyNotListening } from '../../wire/udp.ts';
-import type { Page } from './pages.ts';
 
-/** Changes when the server restarts, which tells laptops to join again. */
-export const INSTANCE_HEADER = 'x-room-instance';
-/** Larger than any request that our pages send. */
-const MAX_BODY_BYTES = 1 << 17;
-/** Events are dropped for a client that falls this far behind. */
-const MAX_BUFFERED_BYTES = 1 << 20;
+/** Larger than any request of our clients. The largest tries each phrase of a pasted message as the code. */
+const MAX_BODY_BYTES = 1 << 19;
 /** A placeholder: requests carry only a path, but `URL` needs an origin. */
 const BASE_URL = 'http://wall';
-/** Keeps routers and browsers from closing an idle stream. */
-const KEEPALIVE_INTERVAL_MS = 15_000;
 
-interface Reply {
+export interface Reply {
   readonly status: number;
-  readonly json?: object;
-  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: string | Uint8Array;
 }
 
-/** Pages receive server-sent events and send POST requests, neither of which needs a dependency. */
 export interface Route {
-  /** Starts an event stream. Returns a cleanup function to call on disconnect, or undefined to deny access. */
-  open?(query: URLSearchParams, send: (text: string) => void): (() => void) | undefined;
-  /** Handles a POST request. Returns false to deny access. */
-  post?(query: URLSearchParams, text: string): boolean | Reply;
-  /** The largest body that `post` accepts. */
-  readonly maxBytes?: number;
+  readonly path: string;
+  post(body: string): Reply;
 }
 
-/** By path. A path that serves several protocols chooses one from the query. */
-type Routes = Readonly<Record<string, Route | ((query: URLSearchParams) => Route)>>;
+export interface Site {
+  /** The HTML documents that anyone can fetch, by path. */
+  readonly pages: ReadonlyMap<string, string>;
+  readonly routes?: readonly Route[];
+  /** Called for each connection from another machine. */
+  readonly onVisitor?: () => void;
+  /** Called for a POST request that no route takes. */
+  readonly onUnknownRequest?: () => void;
+}
 
 export interface WebServer {
   readonly port: number;
   close(): Promise<void>;
 }
 
-/** `onVisitor` is called for each connection from another machine. */
-export async function startWebServer(
-  host: string,
-  port: number,
-  pages: ReadonlyMap<string, Page>,
-  routes: Routes,
-  onVisitor?: () => void,
-): Promise<WebServer> {
-  const instance = randomUUID();
-  const server = createServer((request, response) => {
-    response.setHeader(INSTANCE_HEADER, instance);
-    void handleRequest(request, response, pages, routes);
-  });
+export async function startWebServer(host: string, port: number, site: Site): Promise<WebServer> {
+  const server = createServer((request, response) => void handleRequest(request, response, site));
   server.on('connection', ({ remoteAddress, localAddress }) => {
-    if (remoteAddress !== undefined && remoteAddress !== localAddress) onVisitor?.();
+    if (remoteAddress !== undefined && remoteAddress !== localAddress) site.onVisitor?.();
   });
   await new Promise<void>((resolve, reject) => {
     server.once('error', (error) =>
@@ -69,64 +51,43 @@ export async function startWebServer(
   };
 }
 
-async function handleRequest(
-  request: IncomingMessage,
-  response: ServerResponse,
-  pages: ReadonlyMap<string, Page>,
-  routes: Routes,
-): Promise<void> {
+async function handleRequest(request: IncomingMessage, response: ServerResponse, site: Site): Promise<void> {
   const { url = '/', method } = request;
-  const end = (status: number, type = 'text/plain', text = ''): void =>
-    void response
-      .writeHead(status, { 'content-type': type, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' })
-      .end(text);
-  if (!URL.canParse(url, BASE_URL)) return end(400);
-  const { pathname, search, searchParams } = new URL(url, BASE_URL);
-  const page = pages.get(pathname);
-  if (method === 'GET' && page !== undefined) return end(200, page.type, page.text);
-  const entry = Object.hasOwn(routes, pathname) ? routes[pathname] : undefined;
-  const route = typeof entry === 'function' ? entry(searchParams) : entry;
-  if (method === 'GET' && route?.open !== undefined) {
-    const sendHeaders = (): void => {
-      if (response.headersSent) return;
-      response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' }).flushHeaders();
-    };
-    const close = route.open(searchParams, (text) => {
-      sendHeaders();
-      if (response.writableLength <= MAX_BUFFERED_BYTES) response.write(`data: ${text}\n\n`);
-    });
-    if (close === undefined) return end(403);
-    sendHeaders();
-    const timer = setInterval(() => response.write(':\n\n'), KEEPALIVE_INTERVAL_MS);
-    response.once('close', () => {
-      clearInterval(timer);
-      close();
-    });
-    return;
+  const { pages, routes = [] } = site;
+  function end({ status, body }: Reply, type = 'text/plain'): void {
+    const headers = { 'content-type': type, 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' };
+    response.writeHead(status, headers).end(body);
   }
-  if (method === 'GET' && route === undefined && pages.has('/')) {
+  if (!URL.canParse(url, BASE_URL)) return end({ status: 400 });
+  const { pathname } = new URL(url, BASE_URL);
+  if (method === 'GET' && pages.has(pathname)) {
+    return end({ status: 200, body: pages.get(pathname)! }, 'text/html; charset=utf-8');
+  }
+  if (method === 'GET' && pages.has('/')) {
     // A mistyped address leads to the page that was meant, or else to the first.
     const meant = pathname.toLowerCase().replace(/\/$/, '');
-    response.setHeader('location', (pages.has(meant) ? meant : '/') + search);
-    return end(302);
+    response.setHeader('location', pages.has(meant) ? meant : '/');
+    return end({ status: 302 });
   }
-  if (method !== 'POST' || route?.post === undefined) return end(404, 'text/plain', 'Not found.');
-  const text = await readBody(request, route.maxBytes ?? MAX_BODY_BYTES);
-  if (text === undefined) return end(413);
-  const reply = route.post(searchParams, text);
-  if (typeof reply === 'boolean') return end(reply ? 204 : 403);
-  for (const [name, value] of Object.entries(reply.headers ?? {})) response.setHeader(name, value);
-  end(reply.status, 'application/json', JSON.stringify(reply.json));
+  const route = method === 'POST' ? routes.find(({ path }) => path === pathname) : undefined;
+  if (route === undefined) {
+    if (method === 'POST') site.onUnknownRequest?.();
+    return end({ status: 404, body: 'Not found.' });
+  }
+  const body = await readBody(request);
+  // The deck has another origin, or is a file. A reply is of no use without the key.
+  response.setHeader('access-control-allow-origin', '*');
+  end(body === undefined ? { status: 413 } : route.post(body), 'application/octet-stream');
 }
 
 /** Returns undefined if the body is too large or the request is aborted. */
-async function readBody(request: IncomingMessage, maxBytes: number): Promise<string | undefined> {
+async function readBody(request: IncomingMessage): Promise<string | undefined> {
   const chunks: Buffer[] = [];
   let length = 0;
   try {
     for await (const chunk of request as AsyncIterable<Buffer>) {
       length += chunk.length;
-      if (length > maxBytes) return undefined;
+      if (length > MAX_BODY_BYTES) return undefined;
       chunks.push(chunk);
     }
   } catch {

@@ -40,7 +40,7 @@ export const start: Command = {
         poll: args.on('poll'),
         open: !args.on('no-open'),
         editor: editorIn(args),
-        askToJoin: async () => (await import('../room/prompts.ts')).askToJoin(resolve(ROOT, code)),
+        askToJoin: async () => (await import('../room/prompts.ts')).askToJoin(),
       });
     }
     if (code === 'steps') process.stderr.write(checkRepository(ROOT));

@@ -44,9 +44,8 @@ async function build(file: string): Promise<void> {
 
 async function serve(port: number): Promise<void> {
   if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; choose another`);
-  const text = await buildPage().catch(useLastBuild);
-  const pages = new Map([['/', { type: 'text/html; charset=utf-8', text }]]);
-  const server = await startWebServer('127.0.0.1', port, pages, {}).catch((error: unknown) => {
+  const pages = new Map([['/', await buildPage().catch(useLastBuild)]]);
+  const server = await startWebServer('127.0.0.1', port, { pages }).catch((error: unknown) => {
     throw error instanceof SocketError ? new UsageError(`cannot listen on port ${port}; choose another --port`) : error;
   });
   print(`Open http://127.0.0.1:${port}/ in a browser.`);

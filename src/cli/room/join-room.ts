@@ -8,9 +8,9 @@ import { joinHosted } from '../../classroom/live/join-hosted.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
 import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
 import { FAULT_DURATION_MS } from '../../classroom/live/notice.ts';
-import { checkCode } from '../../classroom/live/admission.ts';
+import { checkCode, describeIncompatibleRoom } from '../../classroom/live/admission.ts';
 import { parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
-import { BROWSER_LINK } from '../../classroom/live/join-client.ts';
+import { ticketIn } from '../../classroom/live/join-client.ts';
 import type { PeerCounts } from '../../classroom/live/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../terminal/printable.ts';
@@ -82,13 +82,14 @@ async function findRoom(words: readonly string[]): Promise<{ address: string; se
   const code = parseJoinCode(typed);
   const check = code && (await checkCode(code.addresses, typed));
   if (check?.result === 'accepted') return check;
-  if (BROWSER_LINK.test(typed) && given === undefined) {
+  if (ticketIn(typed) !== undefined && given === undefined) {
     throw new UsageError(`that link is for a browser; here, use the code on the projector: ${EXAMPLE}`);
   }
   if (check?.result === 'refused')
     throw new UsageError('the second part of the code is wrong; compare it with the slide');
+  if (check?.result === 'incompatible') throw new UsageError(describeIncompatibleRoom(check.address));
   // The room may open later.
-  if (given !== undefined) return check?.result === 'unchecked' ? { ...given, address: check.address } : given;
+  if (given !== undefined) return given;
   if (check !== undefined && parseAddress(first) === undefined) {
     throw new UsageError(`cannot check the code at ${check.address}; type only its two parts: ${EXAMPLE}`);
   }

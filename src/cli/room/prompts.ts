@@ -1,18 +1,15 @@
 /** The questions that an instructor answers to open a room, and a learner to join one. */
 import { createInterface } from 'node:readline/promises';
-import { checkCode } from '../../classroom/live/admission.ts';
+import { checkCode, describeIncompatibleRoom } from '../../classroom/live/admission.ts';
 import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
-import type { ProgressReport } from '../../classroom/live/board/board.ts';
-import { sendReport } from '../../classroom/live/board/reporting.ts';
 import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
-import { HTTP_PORT_OFFSET, parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
-import { BROWSER_LINK } from '../../classroom/live/join-client.ts';
+import { parseJoinCode } from '../../classroom/live/invitation.ts';
+import { ticketIn } from '../../classroom/live/join-client.ts';
 import type { ClassChoice } from '../../classroom/live/summary.ts';
 import type { Membership } from '../../learner/watch/room/membership.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { userName } from '../arguments/user-name.ts';
-import { learnerId } from './share-progress.ts';
 
 const EXAMPLE = 'A code looks like this: 192.168.1.5 k7f3-9qmx-2wtb';
 const WRONG_CODE = 'The second part of the code is wrong. The up arrow brings it back to edit.';
@@ -47,12 +44,11 @@ export async function askName(): Promise<string | undefined> {
   }
 }
 
-/** Asks until a room accepts the code, or the learner cancels. `folder` is the absolute path of their steps. */
-export async function askToJoin(folder: string): Promise<Membership | undefined> {
+/** Asks until a room accepts the code, or the learner cancels. */
+export async function askToJoin(): Promise<Membership | undefined> {
   say(`\n${SHARING_NOTICE.join(' ')}`);
   const history: string[] = [];
   let typed: string | undefined;
-  let name: string | undefined;
   let unreachable: string | undefined;
   while ((typed = await ask('Code on the slide (esc cancels): ', history))) {
     const code = parseJoinCode(typed);
@@ -69,27 +65,14 @@ export async function askToJoin(folder: string): Promise<Membership | undefined>
       unreachable = address;
       continue;
     }
-    if (result !== 'refused') {
-      name ??= await askName();
-      if (name === undefined) return undefined;
-      const report = { learner: learnerId(folder, name), name, help: false };
-      const secret = check.result === 'accepted' ? check.secret : await findSecret(address, code.secrets, report);
-      if (secret !== undefined) return { address, secret, name };
+    if (check.result === 'accepted') {
+      const name = await askName();
+      return name === undefined ? undefined : { address, secret: check.secret, name };
     }
-    say(BROWSER_LINK.test(typed) ? FOR_BROWSERS : WRONG_CODE);
+    if (result === 'incompatible') say(describeIncompatibleRoom(address));
+    else say(ticketIn(typed) === undefined ? WRONG_CODE : FOR_BROWSERS);
   }
   return undefined;
-}
-
-/** A room of an earlier release confirms a secret only by accepting a report. */
-async function findSecret(
-  address: string,
-  secrets: readonly string[],
-  report: ProgressReport,
-): Promise<string | undefined> {
-  const { host, port } = parseAddress(address)!;
-  const results = await Promise.all(secrets.map((each) => sendReport(host, port + HTTP_PORT_OFFSET, each, report)));
-  return secrets[results.indexOf('accepted')];
 }
 
 /** Undefined after Escape, Ctrl-C or Ctrl-D. Readline adds the answer to `history`. */

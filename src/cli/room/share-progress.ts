@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
 import { encodeSolved } from '../../classroom/live/badge.ts';
 import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room.ts';
-import { REPORT_INTERVAL, sendReport, type ReportResult } from '../../classroom/live/board/reporting.ts';
-import { HTTP_PORT_OFFSET } from '../../classroom/live/invitation.ts';
+import { REPORT_INTERVAL, type ReportReceipt } from '../../classroom/live/board/reporting.ts';
+import { Caller } from '../../classroom/live/channel/caller.ts';
+import { originOf } from '../../classroom/live/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
 import { readRoomLink, writeRoomLink } from '../../learner/watch/room/help-request.ts';
 import { writeRoomFile } from '../../learner/watch/room/news-file.ts';
@@ -16,6 +17,8 @@ export const WHAT_IS_SHARED = [
   ...SHARING_NOTICE,
 ];
 
+type ReportResult = 'accepted' | 'refused' | 'unreachable';
+
 interface Sharing extends Pick<JoinOptions, 'name' | 'code' | 'secret' | 'projector'> {
   readonly attending: RoomConnection;
   say(sentence: string): void;
@@ -27,13 +30,14 @@ interface SharedProgress {
 }
 
 /** Identifies the learner on the board, across restarts. */
-export function learnerId(code: string, name: string): string {
+function learnerId(code: string, name: string): string {
   return createHash('sha256').update([hostname(), code, name].join('\0')).digest('hex');
 }
 
 /** Forwards watch mode's status and help requests to the instructor's board. */
 export function shareProgress({ name, code, secret, projector, attending, say }: Sharing): SharedProgress {
   const learner = learnerId(code, name);
+  const room = new Caller(originOf(projector), 'progress', secret);
   let announced = '';
   let instance: string | undefined;
   let wantsHelp = false;
@@ -56,7 +60,7 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
     else setHelp(true, 'You asked the instructor for help. Press h again to cancel.');
   }
 
-  function onAccepted(current: string, isHelpCleared: boolean): void {
+  function onAccepted({ instance: current, isHelpCleared }: ReportReceipt): void {
     if (instance !== undefined && instance !== current) attending.rejoin();
     instance = current;
     if (isHelpCleared && wantsHelp) setHelp(false, 'The instructor cleared your help request.');
@@ -64,7 +68,12 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
 
   function report(): void {
     const progress = { learner, name, help: wantsHelp, status: readStatus(ROOT, code) };
-    void sendReport(projector.host, projector.port + HTTP_PORT_OFFSET, secret, progress, onAccepted).then(noteResult);
+    // The next report replaces a lost one.
+    void room.call<ReportReceipt>(progress).then((answer) => {
+      if (typeof answer === 'string') return noteResult(answer === 'refused' ? answer : 'unreachable');
+      onAccepted(answer);
+      noteResult('accepted');
+    });
   }
 
   function noteResult(result: ReportResult): void {

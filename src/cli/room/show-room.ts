@@ -23,6 +23,7 @@ const DEMONSTRATION_KEYS =
 const REFRESH_MS = 1_000;
 
 const BUILDING = 'Building the browser edition for learners without Node.js. The slide offers it once it is ready.';
+const REBUILDING = 'The workshop has changed since the browser edition was built, so it is being built again.';
 
 export interface ShowOptions {
   /** Says whether the class is new. */
@@ -46,7 +47,7 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
   if (!hasKeys) addressesOf(room, true).forEach(print);
   let printed = new Set(advice());
   printed.forEach(print);
-  if (buildFailure !== undefined) print(BUILDING);
+  if (buildFailure !== undefined) print(builtEdition() === undefined ? BUILDING : REBUILDING);
   void buildFailure?.then((reason) => {
     if (isOpen) describeBuild(reason).forEach(print);
   });
@@ -83,6 +84,7 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
 
 function describeBuild(failure: string | undefined): string[] {
   if (failure === undefined) return ['The browser edition is ready.'];
+  if (builtEdition() !== undefined) return [`Learners get the earlier build of the browser edition: ${failure}`];
   return [
     `There is no browser edition, so learners without Node.js can only vote: ${failure}`,
     'To add it while the room is open, run node rumor web build, or copy a built workshop.html into dist.',

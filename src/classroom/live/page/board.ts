@@ -2,7 +2,7 @@
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
 import { detailsOf, needText, summaryOf } from '../board/board-text.ts';
 import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
-import { followEvents } from './events.ts';
+import { Caller, poll, type CallFailure } from '../channel/caller.ts';
 
 const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
   'asked for help': 'urgent',
@@ -12,6 +12,8 @@ const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
   finished: 'finished',
   offline: 'offline',
 };
+const REFRESH_INTERVAL_MS = 1_000;
+const room = new Caller('', 'board', location.hash.slice(1));
 const summary = document.getElementById('summary')!;
 let shownRequests = '';
 
@@ -32,11 +34,12 @@ function renderRequests(requests: BoardView['requests']): void {
 }
 
 function clearHelp(learner: string): void {
-  fetch(`/board/clear-help${location.search}`, { method: 'POST', body: learner }).catch(showClosed);
+  void room.call<BoardView>({ clearHelp: learner }).then(show);
 }
 
-function showClosed(): void {
-  setText(summary, 'The room is not responding, so this board is out of date. It resumes when the room is back.');
+function show(answer: BoardView | CallFailure): void {
+  if (typeof answer === 'object') render(answer);
+  else setText(summary, 'The room is not responding, so this board is out of date. It resumes when the room is back.');
 }
 
 function renderRow(row: BoardRow): HTMLElement {
@@ -60,4 +63,4 @@ function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
 // In the speaker view, a click must leave the clicker's keys with the deck.
 if (parent !== window) addEventListener('mousedown', (event) => event.preventDefault());
 document.body.classList.toggle('framed', parent !== window);
-followEvents('/board/events', (data) => render(JSON.parse(data) as BoardView), showClosed);
+poll(() => room.call<BoardView>({}), REFRESH_INTERVAL_MS, show);

@@ -1,6 +1,12 @@
-/** Exchanges the code on the slide for a ticket, and opens the page that suits the device. */
 import { setText } from '../../../canvas/draw/controls.ts';
-import { BROWSER_LINK, candidatesIn, JOIN_PATH, joinRequest, type Admission } from '../join-client.ts';
+import { Caller } from '../channel/caller.ts';
+import { NO_SEAT, type SeatView } from '../hosted-client.ts';
+import { candidatesIn, ticketFor, ticketIn } from '../join-client.ts';
+
+interface Admission {
+  readonly ticket: string;
+  readonly hasEdition: boolean;
+}
 
 const form = document.getElementById('admission')!;
 const field = document.getElementById('code') as HTMLInputElement;
@@ -12,18 +18,26 @@ export function showCodeForm(isNeeded: boolean): void {
   if (isNeeded && wasHidden) field.focus();
 }
 
-async function submit(): Promise<void> {
-  const response = await fetch(JOIN_PATH, { method: 'POST', body: joinRequest(candidatesIn(field.value)) });
-  const [link] = BROWSER_LINK.exec(field.value) ?? [];
-  if (!response.ok && link !== undefined) return location.assign(link);
-  if (!response.ok) return setText(problem, 'That code is wrong. Compare it with the slide.');
-  const { ticket, hasEdition } = (await response.json()) as Admission;
-  const isForCoding = hasEdition && !matchMedia('(pointer: coarse)').matches;
-  location.assign(`${isForCoding ? '/workshop' : '/'}?${ticket}`);
+/** Resolves once the room has accepted a code or a link from the form. */
+export function admission(): Promise<Admission> {
+  return new Promise((resolve) => {
+    form.onsubmit = (event) => {
+      event.preventDefault();
+      void check(field.value).then((admitted) => admitted && resolve(admitted));
+    };
+  });
 }
 
-form.addEventListener('submit', (event) => {
-  event.preventDefault();
+async function check(typed: string): Promise<Admission | undefined> {
   setText(problem, '');
-  submit().catch(() => setText(problem, 'The room is not responding. Try again in a moment.'));
-});
+  const linked = ticketIn(typed);
+  const room = new Caller('', 'seat', ...(linked === undefined ? candidatesIn(typed).map(ticketFor) : [linked]));
+  const answer = await room.call<SeatView>(NO_SEAT);
+  if (typeof answer === 'object') return { ticket: room.accepted!, hasEdition: answer.hasEdition === true };
+  const isWrong = answer === 'refused';
+  setText(
+    problem,
+    isWrong ? 'That code is wrong. Compare it with the slide.' : 'The room is not responding. Try again in a moment.',
+  );
+  return undefined;
+}

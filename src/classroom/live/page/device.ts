@@ -1,5 +1,6 @@
 import type { Badge } from '../badge.ts';
 import { randomSeat } from '../hosted-client.ts';
+import { currentTicket } from './ticket.ts';
 
 export interface DeviceStorage {
   load<T>(key: string, fallback: T): T;
@@ -32,5 +33,5 @@ export class Device {
 
 /** Consent to join applies to one invitation. */
 function keyOf(field: string): string {
-  return `room-${field}:${location.search}`;
+  return `room-${field}:${currentTicket()}`;
 }

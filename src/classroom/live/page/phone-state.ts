@@ -1,5 +1,5 @@
 /** What a phone tells the room, and what its page shows after each answer. */
-import type { SeatAnswer, SeatRequest } from '../hosted-client.ts';
+import { NO_SEAT, type SeatAnswer, type SeatRequest } from '../hosted-client.ts';
 
 /** The part of a `Device` that needs no browser. */
 interface StoredSeat extends Pick<SeatRequest, 'seat' | 'badge'> {
@@ -30,10 +30,9 @@ export class PhoneState {
     return this.asksForName && this.#hasEdition;
   }
 
-  /** Before the learner has a name, the request holds nothing about them, and only checks the ticket. */
   request(): SeatRequest {
     const { seat, badge } = this.#device;
-    return badge.name === '' ? { seat: '', badge } : { seat, badge, isPhone: true };
+    return badge.name === '' ? NO_SEAT : { seat, badge, isPhone: true };
   }
 
   receive(answer: SeatAnswer): void {

@@ -1,19 +1,28 @@
 /** The projector view, for teaching without the slides. */
 import { button, el, setText } from '../../../canvas/draw/controls.ts';
+import { Caller, poll, type CallFailure } from '../channel/caller.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
 import { ACT_KEYS, effectOf, type Focus } from '../projector-keys.ts';
-import type { View } from '../projector-view.ts';
+import type { DeckAnswer, View } from '../projector-view.ts';
 import { ClassPicture } from './class-picture.ts';
-import { followEvents } from './events.ts';
 import { barsOf, panelOf, totalsOf, type AnswerBar } from './projector-panel.ts';
 
+const REFRESH_INTERVAL_MS = 150;
+
+const room = new Caller('', 'projector', location.hash.slice(1));
 const byId = (id: string): HTMLElement => document.getElementById(id)!;
 const picture = new ClassPicture(byId('ring'), (id) => sendCommand({ do: 'choose', id }));
 const words = byId('words') as HTMLInputElement;
 let view: View | undefined;
+let lastQr = '';
 
-const sendCommand = (command: object): void =>
-  void fetch(`/wall/do${location.search}`, { method: 'POST', body: JSON.stringify(command) }).catch(() => {});
+let commands: Promise<unknown> = Promise.resolve();
+
+/** One at a time, so that the rumor's words arrive before the key press that starts it. */
+function sendCommand(command: object): void {
+  commands = commands.then(() => room.call(command));
+}
+
 const acts = Object.entries(ACT_KEYS).map(([act, [key, label]]) => {
   const control = button(`${label} (${key})`, () => sendCommand({ do: 'act', act }));
   return [act, control] as const;
@@ -35,13 +44,13 @@ function showTotals(shown: View): void {
 }
 
 function showPanel(shown: View): void {
-  const { act, poll, phone } = shown;
+  const { act, phone } = shown;
   const panel = panelOf(shown);
   for (const [id, text] of Object.entries(panel.texts)) setText(byId(id), text);
   for (const [id, isShown] of Object.entries(panel.shown)) byId(id).hidden = !isShown;
   for (const [name, control] of acts) control.setAttribute('aria-pressed', String(name === act));
   stopButton.hidden = act === undefined;
-  byId('guesses').replaceChildren(...(poll ? barsOf(poll).map(drawBar) : []));
+  byId('guesses').replaceChildren(...(shown.poll ? barsOf(shown.poll).map(drawBar) : []));
   document.body.classList.toggle('replaying', panel.isReplaying);
   byId('qr').title = phone ?? '';
 }
@@ -60,16 +69,14 @@ addEventListener('keydown', (event) => {
   if (command !== undefined) sendCommand(command);
   if (field !== 'blur' && (command ?? field) !== undefined) event.preventDefault();
 });
-// The deck of 0.2.0 loads this page in a hidden frame, and expects messages that it no longer sends.
-if (parent !== window) sendCommand({ do: 'framed' });
-followEvents('/wall/events', receive, showClosed);
+poll(() => room.call<DeckAnswer>({ do: 'view' }), REFRESH_INTERVAL_MS, receive);
 
-function receive(data: string): void {
-  const payload = JSON.parse(data) as View & { readonly qr?: string };
-  if (payload.qr !== undefined) byId('qr').innerHTML = payload.qr;
-  else view = payload;
+function receive(answer: DeckAnswer | CallFailure): void {
+  if (typeof answer === 'string') return showClosed();
+  if (answer.qr !== lastQr) byId('qr').innerHTML = lastQr = answer.qr;
+  if (JSON.stringify(answer.view) === JSON.stringify(view)) return;
+  view = answer.view;
   document.body.classList.remove('closed');
-  if (view === undefined) return;
   showPanel(view);
   showTotals(view);
   picture.show(view);

@@ -2,9 +2,10 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ProgressBoard, type ProgressReport } from '../../../../src/classroom/live/board/board.ts';
 import { rehearseProgress } from '../../../../src/classroom/live/board/rehearsal.ts';
-import { REPORT_PATH, reportRoute, sendReport } from '../../../../src/classroom/live/board/reporting.ts';
+import { reportLimiter, reportRoute } from '../../../../src/classroom/live/board/reporting.ts';
 import { serveBoard } from '../../../../src/classroom/live/board/server.ts';
 import { NOTICE_KEY } from '../../../../src/classroom/live/notice.ts';
+import { Caller } from '../../../../src/classroom/live/channel/caller.ts';
 import { startWebServer } from '../../../../src/classroom/live/web-server.ts';
 import type { StepStatus } from '../../../../src/course/content/step-status.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
@@ -97,25 +98,33 @@ test('a rehearsal has learners with every need, and the badge of one who finishe
   }
 });
 
-test('reports need the secret, cannot be read back, and fail quietly once the room is gone', async () => {
+test('reports need the secret, and the reply says nothing about the class', async () => {
   const board = new ProgressBoard(() => 0);
-  const web = await startWebServer('127.0.0.1', 0, new Map(), { [REPORT_PATH]: reportRoute(board, 'secret') });
+  const web = await startWebServer('127.0.0.1', 0, { pages: new Map(), routes: [reportRoute(board, 'secret')] });
   onTestFinished(web.close);
-  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe('accepted');
-  expect(await sendReport('127.0.0.1', web.port, 'wrong', report('Eve'))).toBe('refused');
+  const send = (secret: string, body: object) =>
+    new Caller(`http://127.0.0.1:${web.port}`, 'progress', secret).call(body);
+  expect(await send('secret', report('Ann'))).toEqual({ instance: expect.any(String), isHelpCleared: false });
+  expect(await send('wrong', report('Eve'))).toBe('refused');
+  expect(await send('secret', { ...report('Eve'), learner: 'x'.repeat(101) })).toBe('unreachable');
   expect(board.view().rows).toEqual([{ name: 'Ann', need: 'working', status: report('Ann').status }]);
-  expect((await fetch(`http://127.0.0.1:${web.port}${REPORT_PATH}`)).status).toBe(404);
-  await web.close();
-  expect(await sendReport('127.0.0.1', web.port, 'secret', report('Ann'))).toBe('unreachable');
+});
+
+test('reports are limited to five a second for each learner', () => {
+  let now = 0;
+  const allows = reportLimiter(() => now);
+  expect(Array.from({ length: 9 }, () => allows('ann')).filter(Boolean)).toHaveLength(5);
+  expect(allows('bob')).toBe(true);
+  now = 1_000;
+  expect(allows('ann')).toBe(true);
 });
 
 test("the board's data needs the key in its URL", async () => {
   const { url, close } = await serveBoard(new ProgressBoard(() => 0));
   onTestFinished(close);
-  const { origin, search } = new URL(url);
-  expect((await fetch(`${origin}/board/events`)).status).toBe(403);
-  expect((await fetch(`${origin}/board/clear-help`, { method: 'POST', body: 'Ann' })).status).toBe(403);
-  expect((await fetch(`${origin}/board/events${search}`)).status).toBe(200);
+  const { origin, hash } = new URL(url);
+  expect(await new Caller(origin, 'board', '').call({})).toBe('refused');
+  expect(await new Caller(origin, 'board', hash.slice(1)).call({})).toMatchObject({ rows: [] });
 });
 
 test('a cleared request stays cleared until the learner asks again', () => {

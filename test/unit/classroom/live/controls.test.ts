@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { projectorRoutes } from '../../../../src/classroom/live/projector-controls.ts';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { projectorControls } from '../../../../src/classroom/live/projector-controls.ts';
 import { effectOf } from '../../../../src/classroom/live/projector-keys.ts';
 import { SavedPolls } from '../../../../src/classroom/live/saved-polls.ts';
 import { canAsk, parseSlideState } from '../../../../src/classroom/live/slide-state.ts';
@@ -76,44 +76,23 @@ describe("the projector's routes", () => {
     const names = ['setRumor', 'act', 'press', 'select', 'moveSelection', 'toggleName', 'showSlide'];
     const view = { say: 'Hello' };
     const projector = { ...Object.fromEntries(names.map((name) => [name, spy(name)])), view: () => view };
-    const routes = projectorRoutes(projector as never, 'key', {
-      onSlide: spy('onSlide'),
-      onOutdatedDeck: spy('onOutdatedDeck'),
-    });
-    const post = (fields: object, key = 'key') =>
-      routes['/wall/do']!.post!(new URLSearchParams(key), JSON.stringify(fields));
-    return { calls, view, routes, post };
+    return { calls, view, handle: projectorControls(projector as never, '<p>The view</p>', spy('onSlide')) };
   }
 
   test.each([
-    [{ do: 'words', words: 'Cake' }, [['setRumor', 'Cake']], 204],
-    [{ do: 'act', act: 'lid' }, [['act', 'lid']], 204],
-    [{ do: 'press', step: -1, act: 'cut' }, [['press', -1, 'cut']], 204],
-    [{ do: 'step', step: 9 }, [['moveSelection', 1]], 204],
-    [{ do: 'choose', id: 4 }, [['select', 4]], 204],
-    [{ do: 'hide', id: 4 }, [['select', 4], ['toggleName']], 204],
-    [{ do: 'framed' }, [['onOutdatedDeck']], 204],
-    [{ do: 'view' }, [], 200],
-    [{ do: 'poll' }, [['showSlide'], ['onSlide']], 204],
-    [{ do: 'slide', classId: 1, timetable: [] }, [['showSlide'], ['onSlide']], 200],
-    [{ do: 'slide', timetable: [] }, [['onOutdatedDeck'], ['showSlide'], ['onSlide']], 200],
-  ])('carry out %j, but only with the key', (fields, expected, status) => {
-    const { calls, post } = open();
-    expect(post(fields, 'guess')).toBe(false);
-    expect(post(fields)).toMatchObject({ status });
+    [{ do: 'words', words: 'Cake' }, [['setRumor', 'Cake']], []],
+    [{ do: 'act', act: 'lid' }, [['act', 'lid']], []],
+    [{ do: 'press', step: -1, act: 'cut' }, [['press', -1, 'cut']], []],
+    [{ do: 'step', step: 9 }, [['moveSelection', 1]], []],
+    [{ do: 'choose', id: 4 }, [['select', 4]], []],
+    [{ do: 'hide', id: 4 }, [['select', 4], ['toggleName']], []],
+    [{ do: 'page' }, [], ['html']],
+    [{ do: 'view' }, [], ['view', 'isLeading', 'qr']],
+    [{ do: 'slide', classId: 1, timetable: [] }, [['showSlide'], ['onSlide']], ['view', 'isLeading', 'qr']],
+  ])('carry out %j', (fields, expected, replyKeys) => {
+    const { calls, handle } = open();
+    expect(Object.keys(handle(fields)!)).toEqual(replyKeys);
     expect(calls).toEqual(expected);
-  });
-
-  test('send the QR code once, and the view when it changes', () => {
-    vi.useFakeTimers();
-    onTestFinished(() => void vi.useRealTimers());
-    const { routes, view } = open();
-    const sent: string[] = [];
-    routes['/wall/events']!.open!(new URLSearchParams('key'), (text) => sent.push(JSON.parse(text).say ?? 'QR'));
-    vi.advanceTimersByTime(500);
-    view.say = 'Goodbye';
-    vi.advanceTimersByTime(500);
-    expect(sent).toEqual(['QR', 'Hello', 'Goodbye']);
   });
 });
 

@@ -14,13 +14,10 @@ function openRoom() {
     opened.push(id);
     return { transport: network.open(`at-${opened.length}`), addresses: [`at-${opened.length}`] };
   }
-  const setup = { code: CODE, secret: 'secret', ticket: 'ticket', seeds: [], nameOf: String };
-  const { route } = openSeats({ ...setup, clock, board, openTransports });
+  const setup = { code: CODE, secret: 'secret', seeds: [], nameOf: String };
+  const { handle } = openSeats({ ...setup, clock, board, openTransports });
   async function post(fields: object): Promise<void> {
-    route.post!(
-      new URLSearchParams('ticket'),
-      JSON.stringify({ seat: 'a'.repeat(24), badge: { name: 'Ann' }, ...fields }),
-    );
+    handle({ seat: 'a'.repeat(24), badge: { name: 'Ann' }, ...fields });
     await setImmediate();
   }
   return { clock, board, opened, post };

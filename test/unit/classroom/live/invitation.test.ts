@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { checkCode, joinRoute } from '../../../../src/classroom/live/admission.ts';
 import { connectionAdvice, joinCode, joinCommand, parseJoinCode } from '../../../../src/classroom/live/invitation.ts';
-import { looseSpelling, proofOf } from '../../../../src/classroom/live/join-client.ts';
+import { ticketFor, ticketIn } from '../../../../src/classroom/live/join-client.ts';
 import { startWebServer } from '../../../../src/classroom/live/web-server.ts';
 import { openRelay } from '../../../../src/wire/relay.ts';
 
@@ -10,24 +10,18 @@ test('the join command quotes the secret as one shell argument', () => {
   expect(lines).toEqual(['a-b', '"blue horse"', "'Pa$$word'"].map((word) => `node rumor room wall ${word}`));
 });
 
-/** Opens a room's web server, and returns what it makes of typed text, and every request that it saw. */
+/** Opens a room's web server, and returns what it makes of typed text. */
 async function openRoom(secret: string) {
-  const route = joinRoute(secret, () => false);
-  const traffic: unknown[] = [];
-  const post: typeof route.post = (query, body) => {
-    traffic.push(body, route.post!(query, body));
-    return route.post!(query, body);
-  };
-  const web = await startWebServer('127.0.0.1', 0, new Map(), { '/join': { post } });
+  const web = await startWebServer('127.0.0.1', 0, { pages: new Map(), routes: [joinRoute(secret)] });
   onTestFinished(() => web.close());
   const check = (text: string) => checkCode(parseJoinCode(text)!.addresses, text);
-  return { address: `127.0.0.1:${web.port - 1}`, pages: `127.0.0.1:${web.port}`, check, traffic };
+  return { address: `127.0.0.1:${web.port - 1}`, pages: `127.0.0.1:${web.port}`, check };
 }
 
 test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
   'the secret %s survives its code',
   async (secret) => {
-    const { address, pages, check, traffic } = await openRoom(secret);
+    const { address, pages, check } = await openRoom(secret);
     const code = joinCode(address, secret);
     for (const text of [
       code,
@@ -45,8 +39,6 @@ test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
       expect(await check(text), text).toEqual({ result: 'accepted', address, secret });
     }
     expect(await check(`${address} k7f3-9qmx-2wtc`)).toEqual({ result: 'refused', address });
-    expect(looseSpelling(JSON.stringify(traffic))).not.toContain(looseSpelling(secret));
-    expect(parseJoinCode(code)!.secrets).toContain(secret);
   },
 );
 
@@ -64,15 +56,28 @@ test.each([
   expect(parseJoinCode(text)?.addresses[0]).toBe(address);
 });
 
-test('a room of an earlier release cannot check a code, and gets its usual spelling', async () => {
-  const web = await startWebServer('127.0.0.1', 0, new Map(), {});
-  onTestFinished(() => web.close());
-  expect((await checkCode([`127.0.0.1:${web.port - 1}`], 'a')).result).toBe('unchecked');
-  expect(parseJoinCode('10.0.0.1  K7F39QMX 2WTB')!.secrets).toContain('k7f3-9qmx-2wtb');
+test('a room with another protocol is told apart from a wrong code and from no room', async () => {
+  const web = await startWebServer('127.0.0.1', 0, { pages: new Map() });
+  const check = async () => (await checkCode([`127.0.0.1:${web.port - 1}`], 'a')).result;
+  expect(await check()).toBe('incompatible');
+  await web.close();
+  expect(await check()).toBe('unreachable');
 });
 
-test('the proof of a code is the one that every release sends', () => {
-  expect(proofOf('café')).toBe('4dca385101c52657e18dc837c47d7414');
+test('the longest pasted message is still checked', async () => {
+  const { address, check } = await openRoom('k7f3-9qmx-2wtb');
+  const words = Array.from({ length: 57 }, (_, index) => `(word${index})`).join(' ');
+  expect(await check(`${address} ${words} k7f3-9qmx-2wtb ${words}`)).toMatchObject({ result: 'accepted' });
+});
+
+test('every spelling of a code gives the same ticket, which a link has in its fragment', () => {
+  const ticket = ticketFor('k7f3-9qmx-2wtb');
+  expect([ticketFor('K7F3 9QMX2WTB'), ticketFor('k7f3-9qmx-2wtc')].map((each) => each === ticket)).toEqual([
+    true,
+    false,
+  ]);
+  const links = [`http://wall:7947/workshop#${ticket}`, `http://wall:7947/?${ticket}`, 'http://wall:7947/workshop#3'];
+  expect(links.map(ticketIn)).toEqual([ticket, undefined, undefined]);
 });
 
 test('warns the instructor about anything that may keep learners from joining', () => {

@@ -53,10 +53,9 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
       return projector.view();
     });
   const board = new ProgressBoard(() => clock.now());
-  const { route } = openSeats({
+  const { handle } = openSeats({
     ...setup,
     seeds: ['at-100'],
-    ticket: 'ticket',
     board,
     nameOf: projector.nameOf,
     openTransports,
@@ -64,7 +63,7 @@ export async function openVirtualProjector(count: number): Promise<VirtualProjec
   async function poll(name: string): Promise<void> {
     vi.setSystemTime(1_000_000 + clock.now());
     const seat = Buffer.from(name).toString('hex').padEnd(24, '0');
-    route.post!(new URLSearchParams('ticket'), JSON.stringify({ seat, badge: { name } }));
+    handle({ seat, badge: { name } });
     // A new seat's node starts once its sockets have opened.
     await setImmediate();
   }
