@@ -9,13 +9,13 @@ import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { buildDeck } from '../../src/classroom/deck/build.ts';
-import { OUT } from '../../src/classroom/deck/vite-config.ts';
+import { outputFolder } from '../../src/classroom/deck/vite-config.ts';
 import { openBrowser, openDeck, settled } from './open.ts';
 
 const [width = 1280, height = 720, from = 1, to = Infinity] = process.argv.slice(2, 6).map(Number);
 const minutes = process.argv[6] ?? 'half';
 const A_SHEET = 9;
-const folder = join(OUT, 'shots');
+const folder = join(outputFolder(undefined), 'shots');
 await mkdir(folder, { recursive: true });
 const browser = await openBrowser();
 try {

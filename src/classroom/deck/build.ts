@@ -19,7 +19,7 @@ import { outputFolder, ROOT, viteConfig } from './vite-config.ts';
  * @param handout undefined for the instructor's own deck, which has everything
  */
 export async function buildDeck(handout: Handout | undefined): Promise<string> {
-  const listed = await checkSections(ROOT);
+  const listed = await checkSections(ROOT, (message) => warnUnlessLeftOut(handout, message));
   const content = handout === undefined ? wholeDeck(ROOT) : handoutDeck(handout, listed);
   // Vite would bury a refusal in its own error.
   for (const section of content.sections()) content.text(section);
@@ -50,6 +50,12 @@ export async function buildDeck(handout: Handout | undefined): Promise<string> {
   const stamp = handout === undefined ? '' : `<!-- ${stampOf(handout.limits)} -->\n`;
   replaceFile(path, inline(page, script.code, String(styles.source)) + stamp);
   return path;
+}
+
+/** A warning starts with the file that it is about. */
+function warnUnlessLeftOut(handout: Handout | undefined, message: string): void {
+  const section = /^slides\/content\/[^/]+?\.md(?= )/.exec(message)?.[0];
+  if (section === undefined || handout?.has(section) !== false) process.stderr.write(`${message}\n`);
 }
 
 /** Puts script and styles into the page. Functions as replacements: a `$` in them means nothing. */
