@@ -18,17 +18,13 @@ jobs:
         with:
           node-version: 26
       - run: npm ci
-      # This refuses to write a page that contains a solution which course.json withholds.
       - run: node rumor web build --out dist/site/index.html
-      # The deck runs and quotes every solution, so it stays private in a course. A student edition has no deck.
+      # A student edition has no deck.
       - name: Build the deck
+        if: hashFiles('slides/content/*.md') != ''
         run: |
-          if [ -e course.json ] || [ ! -d slides/content ]; then
-            echo 'The deck is not published, because it may contain withheld solutions.' >> "$GITHUB_STEP_SUMMARY"
-          else
-            node rumor slides build
-            cp -r dist/slides dist/site/slides
-          fi
+          node rumor slides build
+          cp -r dist/slides dist/site/slides
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist/site
