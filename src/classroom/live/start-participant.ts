@@ -12,7 +12,7 @@ import { createParticipant, type Participant, type ParticipantOptions } from './
 import type { Transports } from './transports.ts';
 
 /** Separates the room from other clusters that use the same secret. It is part of the wire format. */
-export const LABEL = 'the class on the wall';
+const LABEL = 'the class on the wall';
 
 /** Time for the last datagrams to be sent before the sockets close. */
 const FLUSH_DELAY_MS = 100;
