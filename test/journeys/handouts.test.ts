@@ -48,6 +48,9 @@ function plantMarkers(): Workshop {
   workshop.git('add', '--force', '--', '.', ':(exclude)node_modules', ':(exclude)web/node_modules');
   workshop.git('commit', '-m', 'Prepare the course');
 
+  for (const file of ['web/.secrets.js', 'src/config.local.js', 'test/unit/grades.json', 'test/class/ann/push.ts']) {
+    workshop.write(file, marker('stray'));
+  }
   workshop.write('docs/draft.md', `${marker('untracked')}\n`);
   workshop.write('incidents/draft/README.md', `# ${marker('untracked')}\n`);
   for (const file of ['.npmrc', 'web/.npmrc'])

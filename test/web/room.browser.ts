@@ -227,6 +227,12 @@ test('a stranger gets only the join page, and a listener nothing to read or to r
   await coder.reload();
   await coder.getByText('The whole edition').waitFor();
   expect(coder.url()).toBe(`${origin}/workshop#3`);
+  await coder.goto('about:blank');
+  await coder.goto(`${origin}/workshop#${'0'.repeat(16)}`);
+  await coder.getByText('The whole edition').waitFor();
+  workshop.write('course.json', '{');
+  await coder.reload();
+  await coder.getByText('not built yet').waitFor();
   start(workshop, `127.0.0.1:${listener.port - 1}`, code, '--name', 'Theodora');
   await (await open(projectorUrl)).locator('.name.help', { hasText: 'Philippa' }).waitFor();
   await (await open(boardUrl)).locator('#rows tr', { hasText: 'Theodora' }).waitFor();

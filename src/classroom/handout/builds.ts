@@ -4,9 +4,10 @@ import { join } from 'node:path';
 import { isFile } from '../../course/source/imported-files.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { COURSE_FILE } from '../publish/course.ts';
 import { writeEdition } from '../publish/write-edition.ts';
-import { isWithinLimits, stampOf, type Limits } from './limits.ts';
-import { PACKAGE_FOLDER } from './package-rules.ts';
+import { isWithinLimits, limitsOf, stampOf, type Limits } from './limits.ts';
+import { addCourseRules, PACKAGE_FOLDER, PACKAGE_RULES } from './package-rules.ts';
 
 export interface Build {
   readonly path: string;
@@ -39,6 +40,16 @@ export function withdrawBuilds(root: string, limits: Limits): string[] {
     removeFolder(join(root, path));
     return `Removed ${path}, which may contain what you now keep back. To build it again, run node rumor ${command}`;
   });
+}
+
+/** `course.json` may have been edited, or pulled. Applies it to what npm would pack, and to the earlier builds. */
+export function enforceCourse(root: string): string[] {
+  const limits = limitsOf(root);
+  if (!limits.isCourse) return [];
+  const rules = addCourseRules(root)
+    ? [`Updated ${PACKAGE_RULES}, so that npm pack follows ${COURSE_FILE}. Commit it.`]
+    : [];
+  return [...rules, ...withdrawBuilds(root, limits)];
 }
 
 /** Leaves the student edition where `npm pack` takes it from. */

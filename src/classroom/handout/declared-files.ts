@@ -1,7 +1,7 @@
 /** Finds the files that belong to the workshop, or that an instructor has added to it on purpose. */
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { mistakesFile, workedAnswerFile } from '../../course/content/variants.ts';
-import { EDITION_FOLDER, knownStarters, RELEASE_LIST } from '../../course/source/edition.ts';
+import { EDITION_FOLDER, knownStarters, readManifest, RELEASE_LIST } from '../../course/source/edition.ts';
 import { EXAMPLES_FILE } from '../../course/source/own-test-files.ts';
 import { filesAt, KNOWN, trackedFiles } from '../kit/repository-files.ts';
 import { isBelow } from '../publish/course.ts';
@@ -25,11 +25,12 @@ export interface Inventory {
 }
 
 export function takeInventory(root: string, include: readonly string[]): Inventory {
+  const edition = readManifest(root) === undefined ? [] : [EDITION_FOLDER];
   // A starter is generated, so it need not be on disk.
   const starters = ALL_STEPS.filter((step) => knownStarters(root, step).length > 0).map(
     (step) => `steps/${fileOf(step)}`,
   );
-  const present = [...new Set([...filesAt(root, [...KNOWN, EDITION_FOLDER, ...include]), ...starters])].sort();
+  const present = [...new Set([...filesAt(root, [...KNOWN, ...edition, ...include]), ...starters])].sort();
   const received = new Map([...releaseFiles(root), ...editionChecksums(root)]);
   const tracked = trackedFiles(root);
   const stepFiles = new Set(ALL_STEPS.flatMap(filesOfStep));
@@ -41,7 +42,7 @@ export function takeInventory(root: string, include: readonly string[]): Invento
       return tracked === undefined || tracked.has(name) || checksumOf(root, name) === received.get(name);
     }
     if (SETTINGS_FILE.test(name)) return false;
-    if (isBelow(name, include) || name.startsWith(`${EDITION_FOLDER}/`)) return true;
+    if (isBelow(name, [...include, ...edition])) return true;
     return tracked === undefined ? SECTION_OR_INCIDENT.test(name) : tracked.has(name);
   }
   return {

@@ -72,6 +72,18 @@ function exclusions(root: string, requested: readonly string[]): string[] {
   return all;
 }
 
+/** npm packs such a file whatever its rules say. */
+const ALWAYS_PACKED = /^(readme|licen[cs]e|copying)(\..*[^~$])?$/i;
+
+export function refuseAlwaysPacked(handout: Handout): void {
+  const name = filesIn(handout.root, '.').find((each) => ALWAYS_PACKED.test(each) && !handout.has(each));
+  if (name === undefined) return;
+  throw new UsageError(
+    `nothing was written, because npm pack would hand out ${printableName(name)} for its name alone. ` +
+      'Rename that file to keep it, or pass it to --include',
+  );
+}
+
 /** A path that would not go out is rejected, because the handout would lack it. */
 function inclusions(root: string, requested: readonly string[], exclude: readonly string[]): string[] {
   const course = readCourse(root);

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { loadClusterCode } from '../../cluster/code.ts';
 import { ROOT } from '../../platform/fs/root.ts';
+import { Refusal } from '../../platform/refusal.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { Want } from '../../host/watchdog/cpu-starvation.ts';
@@ -53,6 +54,7 @@ export interface Room {
   readonly page: string;
   /** The instructor's private progress board. */
   readonly boardPage: string;
+  readonly hasEdition: () => boolean;
   /** Warnings about the invitation and the clients, for the instructor. */
   readonly advice: () => readonly string[];
   /** Ends the class. */
@@ -77,7 +79,19 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
     let hasNetwork = !ownAddresses.every((address) => isHere(address));
     let isReached = false;
     let hasSeenOtherVersion = false;
-    let hasEdition = builtEdition() !== undefined;
+    let editionProblem: string | undefined;
+    // A mistake in course.json must not end the class.
+    const readEdition = (): string | undefined => {
+      try {
+        editionProblem = undefined;
+        return builtEdition();
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error;
+        editionProblem = `Learners cannot load the browser edition: ${error.message}`;
+        return undefined;
+      }
+    };
+    let hasEdition = readEdition() !== undefined;
     const invitations = (): Invitation => {
       if (!open) return {};
       const [address = ''] = ownAddresses;
@@ -114,7 +128,7 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
       // While the machine is switching networks, keep the last known address.
       hasNetwork = !now.every((address) => isHere(address));
       if (hasNetwork) ownAddresses = now;
-      hasEdition ||= builtEdition() !== undefined;
+      hasEdition ||= readEdition() !== undefined;
     }, ADDRESS_POLL_INTERVAL_MS);
     closers.push(async () => clearInterval(addressTimer));
     const seeds = [transports.transport.address.replace('0.0.0.0', '127.0.0.1')];
@@ -162,7 +176,7 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
       routes: [
         joinRoute(secret),
         reportRoute(board, secret),
-        editionRoute(ticket, builtEdition),
+        editionRoute(ticket, readEdition),
         endpoint('seat', ticket, phones.handle),
         endpoint('projector', key, projectorControls(projector, projectorPage, onSlide)),
       ],
@@ -194,11 +208,13 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
     closers.push(async () => starvationMonitor.stop(), ...simulated.map((participant) => () => participant.leave()));
     const advice = (): string[] => [
       ...(open ? connectionAdvice(addressesOf(host, relay.port), secret) : []),
+      ...(editionProblem === undefined ? [] : [editionProblem]),
       ...(hasSeenOtherVersion ? [OTHER_VERSION] : []),
     ];
     return {
       projector,
       advice,
+      hasEdition: () => readEdition() !== undefined,
       boardPage: boardServer.url,
       page,
       summarize() {

@@ -72,7 +72,8 @@ async function handleRequest(request: IncomingMessage, response: ServerResponse,
   const route = method === 'POST' ? routes.find(({ path }) => path === pathname) : undefined;
   if (route === undefined) {
     if (method === 'POST') site.onUnknownRequest?.();
-    return end({ status: 404, body: 'Not found.' });
+    // A client that does not encrypt must be refused, or it would go on to send its learner's name.
+    return end({ status: /^\/v\d+\//.test(pathname) ? 404 : 403 });
   }
   const body = await readBody(request);
   // The deck has another origin, or is a file. A reply is of no use without the key.

@@ -5,7 +5,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { readCourse, saveCourse } from '../../classroom/publish/course.ts';
 import { editionFiles } from '../../classroom/publish/edition-files.ts';
-import { withdrawBuilds } from '../../classroom/handout/builds.ts';
+import { enforceCourse } from '../../classroom/handout/builds.ts';
 import { Handout } from '../../classroom/handout/handout.ts';
 import { limitsOf } from '../../classroom/handout/limits.ts';
 import { handoutNotes } from '../../classroom/handout/notes.ts';
@@ -27,11 +27,8 @@ export const kit: Command = {
     const paths = chosenPaths(ROOT, args.texts('exclude'), args.texts('include'));
     const handout = new Handout(ROOT, { ...limitsOf(ROOT), ...paths });
     const warnings = course ? [...describeStarterGains(ROOT, course), ...checkStaleExclusions(handout, course.folder)] : [];
-    if (course !== undefined && Object.keys(PATH_FLAGS).some((flag) => args.texts(flag).length > 0)) {
-      saveCourse(ROOT, { ...course, ...paths });
-      warnings.push(...withdrawBuilds(ROOT, handout.limits));
-    }
-    for (const note of [...handoutNotes(handout), ...warnings]) say(note);
+    if (course !== undefined && Object.keys(PATH_FLAGS).some((flag) => args.texts(flag).length > 0)) saveCourse(ROOT, { ...course, ...paths });
+    for (const note of [...handoutNotes(handout), ...warnings, ...enforceCourse(ROOT)]) say(note);
     if (course !== undefined) say('packing the student edition, without the unreleased solutions');
     const edition = course && (await editionFiles(handout, course.folder));
     const page = await buildEdition(handout, say);

@@ -4,7 +4,12 @@ import { Handout } from '../../classroom/handout/handout.ts';
 import { limitsOf } from '../../classroom/handout/limits.ts';
 import { handoutNotes } from '../../classroom/handout/notes.ts';
 import { hasCourseRules, PACKAGE_RULES } from '../../classroom/handout/package-rules.ts';
-import { checkStaleExclusions, chosenPaths, PATH_FLAGS } from '../../classroom/handout/path-flags.ts';
+import {
+  checkStaleExclusions,
+  chosenPaths,
+  PATH_FLAGS,
+  refuseAlwaysPacked,
+} from '../../classroom/handout/path-flags.ts';
 import { COURSE_FILE, readCourse, saveCourse, describeRelease } from '../../classroom/publish/course.ts';
 import { parseHintLimit, stillReleased } from '../../classroom/publish/course.ts';
 import { describeChangedTests } from '../../classroom/publish/changed-tests.ts';
@@ -59,6 +64,7 @@ export const publish: Command = {
     const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;
     const course = { released, folder, hints, ...chosenPaths(ROOT, args.texts('exclude'), args.texts('include')) };
     const handout = new Handout(ROOT, limitsOf(ROOT, course));
+    refuseAlwaysPacked(handout);
     const staleExclusions = checkStaleExclusions(handout, folder);
     const gains = describeStarterGains(ROOT, course);
 

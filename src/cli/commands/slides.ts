@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { findBrokenSimulations } from '../../classroom/deck/broken-simulations.ts';
+import { enforceCourse } from '../../classroom/handout/builds.ts';
 import { Handout } from '../../classroom/handout/handout.ts';
 import { describeUndeclared } from '../../classroom/handout/notes.ts';
 import { describeRelease } from '../../classroom/publish/course.ts';
@@ -42,6 +43,7 @@ async function run({ positionals, text, wholeNumber, on }: Arguments): Promise<n
   if (on('private') && what === 'serve') throw new UsageError('--private applies only to slides build and slides pdf; the served deck always has everything');
   for (const sentence of findBrokenSimulations(ROOT)) process.stderr.write(`${sentence}\n`);
   if (what === 'serve') return serveUntilStopped(port);
+  enforceCourse(ROOT).forEach(say);
   const handout = on('private') ? undefined : new Handout(ROOT);
   return what === 'build' ? build(handout) : print(handout, path ?? 'half');
 }

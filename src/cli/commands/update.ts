@@ -27,7 +27,7 @@ import { inspectRepository } from '../../learner/git/repository-state.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../classroom/publish/course.ts';
-import { addCourseRules, PACKAGE_RULES } from '../../classroom/handout/package-rules.ts';
+import { enforceCourse } from '../../classroom/handout/builds.ts';
 import { changesLeftIn, isShipped } from '../../classroom/publish/release-files.ts';
 import { printableName } from '../../terminal/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
@@ -68,7 +68,7 @@ export const update: Command = {
     const pulled = updateWithGit(args.on('pull'), report);
     const isUnclear = pulled.isUnclear || process.env[CONTINUED_VARIABLE] === UNCLEAR;
     if (pulled.hasMoved) return continueInNewRelease(from, isUnclear);
-    if (existsSync(join(ROOT, COURSE_FILE)) && addCourseRules(ROOT)) report([`Updated ${PACKAGE_RULES}, so that npm pack follows ${COURSE_FILE}. Commit it.`]);
+    report(enforceCourse(ROOT));
     const backUp = (names: readonly string[]): string[] => backUpReplaced(ROOT, names);
     // Helpers come first, because the merged steps are tested with them.
     report([...deliverHelpers(ROOT, backUp), ...followRenumbering(ROOT)]);

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { buildEdition, builtEdition, EDITION_FILE } from '../../classroom/browser/edition.ts';
+import { enforceCourse } from '../../classroom/handout/builds.ts';
 import { Handout } from '../../classroom/handout/handout.ts';
 import { describeUndeclared } from '../../classroom/handout/notes.ts';
 import { validateCourse } from '../../classroom/publish/validate-course.ts';
@@ -56,6 +57,7 @@ async function serve(port: number): Promise<void> {
 
 async function buildPage(): Promise<string> {
   validateCourse(ROOT);
+  enforceCourse(ROOT).forEach(print);
   const handout = new Handout(ROOT);
   const html = await buildEdition(handout, print);
   describeUndeclared(handout, (name) => name.startsWith('incidents/')).forEach(print);

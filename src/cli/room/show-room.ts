@@ -1,4 +1,3 @@
-import { builtEdition } from '../../classroom/browser/edition.ts';
 import type { ActName } from '../../classroom/live/acts/acts.ts';
 import type { Room } from '../../classroom/live/open-room.ts';
 import type { View } from '../../classroom/live/projector-view.ts';
@@ -47,9 +46,9 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
   if (!hasKeys) addressesOf(room, true).forEach(print);
   let printed = new Set(advice());
   printed.forEach(print);
-  if (buildFailure !== undefined) print(builtEdition() === undefined ? BUILDING : REBUILDING);
+  if (buildFailure !== undefined) print(room.hasEdition() ? REBUILDING : BUILDING);
   void buildFailure?.then((reason) => {
-    if (isOpen) describeBuild(reason).forEach(print);
+    if (isOpen) describeBuild(reason, room.hasEdition()).forEach(print);
   });
   void deckUrl.then((url) => {
     if (url !== undefined) print(`Open the slides: ${url}  (press S there for your notes)`);
@@ -82,9 +81,9 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
   ['', ...text.split('\n'), '', whereKept].forEach(print);
 }
 
-function describeBuild(failure: string | undefined): string[] {
+function describeBuild(failure: string | undefined, hasEdition: boolean): string[] {
   if (failure === undefined) return ['The browser edition is ready.'];
-  if (builtEdition() !== undefined) return [`Learners get the earlier build of the browser edition: ${failure}`];
+  if (hasEdition) return [`Learners get the earlier build of the browser edition: ${failure}`];
   return [
     `There is no browser edition, so learners without Node.js can only vote: ${failure}`,
     'To add it while the room is open, run node rumor web build, or copy a built workshop.html into dist.',
@@ -92,9 +91,9 @@ function describeBuild(failure: string | undefined): string[] {
 }
 
 /** A script gets a link to the browser edition that needs no code. */
-function addressesOf({ projector, page, boardPage }: Room, isForScript = false): string[] {
+function addressesOf({ projector, page, boardPage, hasEdition }: Room, isForScript = false): string[] {
   const { join, browser, workshop = new URL('/workshop', page).href } = projector.view();
-  const setup = builtEdition() === undefined ? ' (not built yet)' : '';
+  const setup = hasEdition() ? '' : ' (not built yet)';
   return [
     `Without the slides, open this on the projector: ${page}`,
     ...(join === undefined ? [] : [`Join with: ${join}`]),

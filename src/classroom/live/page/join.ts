@@ -4,7 +4,7 @@ import { EDITION_PATH, PROJECTOR_PATH, ticketIn } from '../join-client.ts';
 import { loadEdition } from './load-edition.ts';
 import { showPhone } from './phone.ts';
 import { appendToPage } from './replace-page.ts';
-import { followTicketLinks, keepTicket } from './ticket.ts';
+import { followTicketLinks, keepLinkedTicket } from './ticket.ts';
 
 /** Returns whether the key in the address was accepted. */
 async function loadProjectorView(): Promise<boolean> {
@@ -17,7 +17,7 @@ async function loadProjectorView(): Promise<boolean> {
 }
 
 const linkedTicket = ticketIn(location.href);
-if (linkedTicket !== undefined) keepTicket(linkedTicket);
+if (linkedTicket !== undefined) await keepLinkedTicket(linkedTicket);
 followTicketLinks();
 if (location.pathname === EDITION_PATH) {
   if (linkedTicket !== undefined)

@@ -2,6 +2,8 @@
  * A link has the ticket in its fragment, which a browser never sends. The browser edition needs the fragment for its
  * own addresses, so the ticket is then kept in storage.
  */
+import { Caller } from '../channel/caller.ts';
+import { NO_SEAT } from '../hosted-client.ts';
 import { ticketIn } from '../join-client.ts';
 
 const STORAGE_KEY = 'rumor-has-it:room-ticket';
@@ -28,12 +30,17 @@ export function keepTicket(ticket: string): void {
   }
 }
 
+/** A link from an earlier class, as behind the Back button, must not replace a ticket that the room still accepts. */
+export async function keepLinkedTicket(linked: string): Promise<void> {
+  const stored = currentTicket();
+  const isRival = stored !== '' && stored !== linked;
+  if (!isRival || typeof (await new Caller('', 'seat', stored).call(NO_SEAT)) === 'string') keepTicket(linked);
+}
+
 /** A link that differs from the open page only in its fragment does not load the page again by itself. */
 export function followTicketLinks(): void {
   addEventListener('hashchange', ({ newURL }) => {
     const ticket = ticketIn(newURL);
-    if (ticket === undefined) return;
-    keepTicket(ticket);
-    location.reload();
+    if (ticket !== undefined) void keepLinkedTicket(ticket).then(() => location.reload());
   });
 }

@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { handoutDeck } from '../../../../src/classroom/deck/deck-content.ts';
-import { withdrawBuilds } from '../../../../src/classroom/handout/builds.ts';
+import { enforceCourse, withdrawBuilds } from '../../../../src/classroom/handout/builds.ts';
 import { problemsOfHandouts } from '../../../../src/classroom/handout/check-handouts.ts';
 import { Handout } from '../../../../src/classroom/handout/handout.ts';
 import { isWithinLimits, stampOf, type Limits } from '../../../../src/classroom/handout/limits.ts';
 import { handoutNotes } from '../../../../src/classroom/handout/notes.ts';
 import { addCourseRules } from '../../../../src/classroom/handout/package-rules.ts';
-import { checkStaleExclusions, chosenPaths } from '../../../../src/classroom/handout/path-flags.ts';
+import { checkStaleExclusions, chosenPaths, refuseAlwaysPacked } from '../../../../src/classroom/handout/path-flags.ts';
 import { ANY_REGISTRY } from '../../../../src/classroom/kit/lock.ts';
 import { readCourse, saveCourse } from '../../../../src/classroom/publish/course.ts';
 import { writeEdition } from '../../../../src/classroom/publish/write-edition.ts';
@@ -53,7 +53,7 @@ describe('which files go out', () => {
   const SETTINGS = ['web/.env', 'docs/.env.local', 'src/production.env', 'docs/.aws/credentials', '.vscode/mcp.json'];
 
   test('in a clone: the release, and what git tracks, but no settings and nothing beside the workshop', () => {
-    const tracked = ['docs/syllabus.md', 'exams/final.md', 'grades.csv', ...SETTINGS];
+    const tracked = ['docs/syllabus.md', 'exams/final.md', 'edition/exam.md', 'grades.csv', ...SETTINGS];
     const root = copyOf(empty('README.md'), empty(...tracked, 'docs/draft.md', 'incidents/07-exam/README.md'));
     track(root, 'README.md', ...tracked);
     const handout = new Handout(root, NO_COURSE);
@@ -223,6 +223,12 @@ describe('--exclude and --include', () => {
     expect(() => chosenPaths(root, [], [])).toThrow('course.json: students need docs/glossary.md');
   });
 
+  test('a file that npm packs for its name must be one that goes out', () => {
+    const root = copyOf(empty('README.md', 'LICENSE'), empty('README.instructor.md', 'README.md~'));
+    expect(() => refuseAlwaysPacked(new Handout(root, COURSE))).toThrow('would hand out README.instructor.md');
+    expect(() => refuseAlwaysPacked(new Handout(root, { ...COURSE, include: ['README.instructor.md'] }))).not.toThrow();
+  });
+
   test('an exclusion that matches nothing is a warning, and an error if a new file would go out', () => {
     const root = copyOf({}, empty('docs/final.md', 'docs/notes.md'));
     const folder = write(temporaryFolder(), empty('docs/notes.md'));
@@ -255,6 +261,17 @@ describe('earlier builds', () => {
     expect(withdrawBuilds(root, limits)).toHaveLength(2);
     const paths = [...Object.keys(builds), 'dist/private-slides/index.html'];
     expect(paths.map((path) => existsSync(join(root, path)))).toEqual([true, false, false, true]);
+  });
+
+  test('a course file that was edited by hand is applied to the package', () => {
+    const course = '{ "version": 1, "released": 2, "folder": "../students" }';
+    const stamp = stampOf({ ...COURSE, released: 5 });
+    const root = write(temporaryFolder(), { 'course.json': course, 'dist/package/a': '', 'dist/package.txt': stamp });
+    expect(enforceCourse(root).map((sentence) => sentence.split(',')[0])).toEqual([
+      'Updated .npmignore',
+      'Removed dist/package',
+    ]);
+    expect(enforceCourse(root)).toEqual([]);
   });
 
   test('check finds what an edit of the course or of the edition has outdated', () => {

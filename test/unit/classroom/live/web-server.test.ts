@@ -18,9 +18,10 @@ test('invalid requests get an error status and do not stop the server', async ()
   };
   expect(await status('GET', '//')).toBe('400');
   expect(await status('GET', '/__proto__')).toBe('302');
-  expect(await status('POST', '/__proto__')).toBe('404');
+  expect(await status('POST', '/join')).toBe('403');
+  expect(await status('POST', '/v9/join')).toBe('404');
   expect(await status('POST', '/do', 'x'.repeat(600_000))).toBe('413');
   expect(await status('POST', '/do', '{')).toBe('204');
   expect(await status('GET', '/')).toBe('200');
-  expect(onUnknownRequest).toHaveBeenCalledOnce();
+  expect(onUnknownRequest).toHaveBeenCalledTimes(2);
 });
