@@ -1,4 +1,4 @@
-import { COUNT, MILLISECONDS, PER_SECOND, PROBABILITY, readFlagNumber, readNumber, type Quantity } from '../platform/text/read-number.ts';
+import { COUNT, MILLISECONDS, PER_SECOND, PROBABILITY, readNumber, type Quantity } from '../platform/text/read-number.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
 
 /** What values a knob takes, and how they are written in a flag. */
@@ -15,7 +15,7 @@ export interface Kind<T> {
 export function whole(least: number, most: number, quantity = COUNT): Kind<number> {
   return {
     check: (field, value) => wholeNumber(field, value, least, most),
-    read: (text) => readFlagNumber(text, quantity),
+    read: (text) => readNumber(text, quantity),
     write: String,
     quantity,
   };
@@ -23,7 +23,7 @@ export function whole(least: number, most: number, quantity = COUNT): Kind<numbe
 
 export const fraction: Kind<number> = {
   check: probability,
-  read: (text) => readFlagNumber(text, PROBABILITY),
+  read: (text) => readNumber(text, PROBABILITY),
   write: String,
   quantity: PROBABILITY,
 };
@@ -45,7 +45,7 @@ export function span(least: number, most: number): Kind<number | readonly [least
       // A unit after the range, as in 1-2s, applies to both ends.
       const [, from, to, unit = ''] = /^(\d[\d.,]*)[-–](\d[\d.,]*)\s*([a-z]*)$/i.exec(text) ?? [];
       // 20,200 is more likely a range than 20 seconds.
-      if (from === undefined) return /^\d+[, ]\d+\s*(ms)?$/.test(text) ? NaN : readFlagNumber(text, MILLISECONDS);
+      if (from === undefined) return /^\d+[, ]\d+\s*(ms)?$/.test(text) ? NaN : readNumber(text, MILLISECONDS);
       const ends = [from, to].map((end) => readNumber(`${end}${unit}`, MILLISECONDS));
       return ends.some(Number.isNaN) ? NaN : ends;
     },
@@ -85,7 +85,7 @@ export function schedule(most: number): Kind<Schedule> {
     read(text) {
       const isSchedule = /^[\d.]+(@\d+)?(,[\d.]+@\d+)*$/.test(text) && text.includes('@');
       // Here, 1,5 may be a decimal number, or a schedule that lacks its round.
-      if (!isSchedule) return text.includes(',') ? NaN : readFlagNumber(text, RATE);
+      if (!isSchedule) return text.includes(',') ? NaN : readNumber(text, RATE);
       return text.split(',').map((change) => {
         const [value, at = 1] = change.split('@').map(Number);
         return { at, value };
@@ -106,7 +106,7 @@ export function limit(least: number, quantity = COUNT): Kind<number> {
       if (value === Infinity || (Number.isSafeInteger(value) && (value as number) >= least)) return;
       refuse(field, value, `an integer of at least ${least}, or ${UNLIMITED}`);
     },
-    read: (text) => (text === UNLIMITED ? Infinity : readFlagNumber(text, quantity)),
+    read: (text) => (text === UNLIMITED ? Infinity : readNumber(text, quantity)),
     quantity,
     write: (value) => (value === Infinity ? UNLIMITED : String(value)),
   };

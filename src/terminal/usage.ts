@@ -1,6 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { Refusal } from '../platform/refusal.ts';
-import { COUNT, describeDoubt, describeRefusal, readFlagNumber, readNumber, type Quantity } from '../platform/text/read-number.ts';
+import { COUNT, describeRefusal, readNumber, type Quantity } from '../platform/text/read-number.ts';
 
 /** Something was asked for that does not exist or makes no sense. The message is one clear sentence. */
 export class UsageError extends Refusal {
@@ -27,6 +27,8 @@ export interface Command {
   readonly flags: Flags;
   /** Lines at the end of the help. */
   readonly examples?: readonly string[];
+  /** Its arguments can be named by a number, such as a student's ID. */
+  readonly hasNumberedArguments?: true;
   /** The arguments that have no effect. The default is every positional one, if `usage` shows none. */
   unused?(args: Arguments): readonly string[];
   /** Answers with the exit code. `commands` are all there are, this one among them. */
@@ -37,7 +39,7 @@ export interface Command {
 export type Commands = Readonly<Record<string, () => Promise<Command>>>;
 
 /** What must be known of a command to read its command line. */
-export type Grammar = Pick<Command, 'name' | 'flags'>;
+export type Grammar = Pick<Command, 'name' | 'flags' | 'hasNumberedArguments'>;
 
 /** What stood on the command line. */
 export interface Arguments {
@@ -64,6 +66,7 @@ export function parse(command: Grammar, argv: readonly string[], onWarning?: (wa
     options[name] = { type, ...(short === undefined ? {} : { short }), ...(multiple === undefined ? {} : { multiple }) };
   }
   const { values, positionals, tokens } = parseStrictly(command, argv, options);
+  if (!command.hasNumberedArguments) refuseSplitNumbers(tokens);
   const given = tokens.filter((token) => token.kind === 'option');
   const overridden = given.filter(({ name, value }) => typeof values[name] === 'string' && values[name] !== value);
   const warned = new Set<string>();
@@ -91,12 +94,10 @@ export function parse(command: Grammar, argv: readonly string[], onWarning?: (wa
     decimal(flag, quantity, isAllowed) {
       const text = values[flag] as string | undefined;
       if (text === undefined) return undefined;
-      const value = readFlagNumber(text, quantity);
+      const value = readNumber(text, quantity);
       if (!Number.isFinite(value) || !isAllowed(value)) {
         throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
       }
-      const doubt = describeDoubt(text, quantity);
-      if (doubt !== undefined) warn(`--${flag} ${text} ${doubt}`);
       return value;
     },
     warn,
@@ -110,6 +111,17 @@ export function describeUnused(command: Command, args: Arguments): string | unde
   if (unused.length === 0) return undefined;
   const names = unused.map((word) => JSON.stringify(word)).join(', ');
   return `Warning: ${command.name} ignores ${names}; see node rumor ${command.name} --help`;
+}
+
+/** A shell splits an unquoted 1 500 in two, and the second part would be taken for another argument. */
+function refuseSplitNumbers(tokens: readonly { readonly kind: string; readonly rawName?: string; readonly value?: string | undefined }[]): void {
+  for (const [index, { kind, rawName, value = '' }] of tokens.entries()) {
+    if (kind !== 'option' || !/^[1-9]\d{0,2}$/.test(value)) continue;
+    const following = tokens.slice(index + 1);
+    const end = following.findIndex((next) => next.kind !== 'positional' || !/^\d{3}([.,]\d+)?$/.test(next.value!));
+    const groups = [value, ...following.slice(0, end === -1 ? undefined : end).map((next) => next.value)];
+    if (groups.length > 1) throw new UsageError(`${rawName} ${groups.join(' ')}: write the number without spaces, as in ${rawName} ${groups.join('')}`);
+  }
 }
 
 /** For a flag that can be repeated, 100,200 may be two values or one. */

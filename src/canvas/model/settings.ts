@@ -1,5 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { FAULT_FLAGS } from '../../course/scenario/fault-flags.ts';
+import { COUNT, describeRefusal } from '../../platform/text/read-number.ts';
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { DEFAULTS, defineScenario, withDefaultVersions, DEFAULT_KEY, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import type { ViewName } from '../../recording/recording.ts';
@@ -85,13 +86,13 @@ function readKnobs(element: Attributes): Knobs {
   const knobs = KNOB_NAMES.map((name) => {
     const { flag, kind } = knobRow(name);
     const text = element.getAttribute(flag);
-    return [name, text === null ? DEFAULTS[name] : numeric(flag, text, kind.read(text))];
+    return [name, text === null ? DEFAULTS[name] : numeric(flag, text, kind.read(text), kind.quantity)];
   });
   return Object.fromEntries(knobs) as unknown as Knobs;
 }
 
-function numeric<T>(name: string, text: string, value: T): T {
-  if (Number.isNaN(value)) throw new Error(`<gossip-sim ${name}="${text}">: expected a number`);
+function numeric<T>(name: string, text: string, value: T, quantity = COUNT): T {
+  if (Number.isNaN(value)) throw new Error(`<gossip-sim ${name}="${text}">: ${describeRefusal(text, quantity)}`);
   return value;
 }
 

@@ -37,6 +37,7 @@ export const check: Command = {
   name: 'check',
   summary: "Test a step or a learner's work. Without an argument, check the course material before class.",
   usage: '[<step> | <file, zip or folder>] [flags]',
+  hasNumberedArguments: true,
   flags: {
     steps: { type: 'string', value: 'LIST', help: 'steps to test, such as 1-5 (default: the step of a single file, or else the required steps)' },
     tests: { type: 'boolean', help: 'list every test, and whether it counts toward the points' },

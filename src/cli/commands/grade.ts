@@ -38,6 +38,7 @@ export const grade: Command = {
   name: 'grade',
   summary: 'Grade submissions: folders, archives or an LMS export.',
   usage: '<submission> … [flags]',
+  hasNumberedArguments: true,
   flags: {
     steps: { type: 'string', value: 'LIST', help: `steps to grade, such as 1-5 (default: ${formatStepRanges(REQUIRED_STEPS)}, the required steps)` },
     into: { type: 'string', value: 'FILE', help: 'write the scores into a gradebook exported from Moodle or Canvas' },

@@ -20,6 +20,7 @@ export const handIn: Command = {
   name: 'hand-in',
   summary: 'Preview your grade and create a zip file to submit.',
   usage: '[<your name>] [flags]',
+  hasNumberedArguments: true,
   flags: {
     steps: { type: 'string', value: 'LIST', help: 'preview only the steps that are due, such as 3-4; the zip still has all your work' },
     tests: { type: 'boolean', help: 'list every test, and whether it counts toward your points' },

@@ -6,7 +6,7 @@ import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts'
 import { defineScenario, hasSteadyWrites, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { jsonIn } from '../source/read-json.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { COUNT, describeDoubt, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
+import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
@@ -34,7 +34,7 @@ export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
   const changes: { -readonly [K in keyof Scenario]?: unknown } = {};
   for (const name of KNOB_NAMES) {
     const text = args.text(knobRow(name).flag);
-    if (text !== undefined) changes[name] = knobIn(name, text, args);
+    if (text !== undefined) changes[name] = knobIn(name, text);
   }
   const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
   const nodes = (changes.nodes ?? base.nodes) as number;
@@ -83,21 +83,18 @@ function checkRounds(args: Arguments, rounds: number): void {
   }
 }
 
-function knobIn(name: keyof Knobs, text: string, args: Arguments): unknown {
+function knobIn(name: keyof Knobs, text: string): unknown {
   const { flag, kind } = knobRow(name);
   const { quantity = COUNT } = kind;
   const value = kind.read(text);
   if (Number.isNaN(value)) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
-  const doubt = describeDoubt(text, quantity);
   try {
     kind.check(name, value);
   } catch (error) {
-    if (doubt !== undefined) throw new UsageError(`--${flag} ${text}: ${describeRefusal(text, quantity)}`);
     // A value that is out of range is often in another unit.
     if (!(error instanceof ScenarioError) || quantity === COUNT || quantity === ROUNDS) throw error;
     throw new ScenarioError(`${error.message} (${quantity.expected})`);
   }
-  if (doubt !== undefined) args.warn(`--${flag} ${text} ${doubt}`);
   return value;
 }
 

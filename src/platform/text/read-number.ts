@@ -55,17 +55,6 @@ export function readNumber(text: string, quantity: Quantity): number {
   return readings.length === 1 ? readings[0]! : NaN;
 }
 
-/** A prompt can ask again, but a flag may be in a script or a link. There, 50.000 has always meant 50. */
-export function readFlagNumber(text: string, quantity: Quantity): number {
-  return text.trim() === '' || Number.isNaN(Number(text)) ? readNumber(text, quantity) : Number(text);
-}
-
-/** Undefined unless `readFlagNumber` has chosen one of two readings. */
-export function describeDoubt(text: string, quantity: Quantity): string | undefined {
-  const [fraction, thousands] = readingsOf(text, quantity);
-  return thousands === undefined ? undefined : `is read as ${fraction}; if you meant ${thousands}, write that.`;
-}
-
 export function describeRefusal(text: string, quantity: Quantity): string {
   const [fraction, thousands] = readingsOf(text, quantity);
   const doubt = thousands === undefined ? '' : `this could mean ${fraction} or ${thousands}; `;

@@ -61,7 +61,7 @@ const NUMBER_FLAGS: Readonly<Record<string, string>> = {
 /** Texts for the flags of a simulation, besides the spellings of a number. */
 const SCENARIO_TEXTS: Readonly<Record<string, readonly string[]>> = {
   loss: ['0', '0.1', '.1', '0.100', '0,1', '1e-1'],
-  latency: ['50.000', '20-200', '20–200', '20-200ms', '1-2s'],
+  latency: ['20-200', '20–200', '20-200ms', '1-2s'],
   'write-rate': ['0', '1.5', '5@10', '1,5@10', '1.5,0@10', '1,5@10,1@26'],
   bandwidth: ['unlimited', 'Infinity'],
   budget: ['unlimited', 'Infinity'],

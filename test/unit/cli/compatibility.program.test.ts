@@ -20,6 +20,11 @@ import { commandsAndFlags, exportedNames, keysIn, membersIn, scripts, slideAttri
 const RECORD = 'test/release/public-interface.txt';
 const recorded = (): string[] => readFileSync(join(ROOT, RECORD), 'utf8').split(/\r?\n/).filter(Boolean);
 
+/** Numbers such as 5.000 and 7.500 have two readings, and are refused. CHANGELOG.md has the upgrade step. */
+const withoutWithdrawn = (entry: string): string =>
+  entry.replace(',["50","50.000"]', '').replaceAll(/,"[57]\.[05]00"/g, '');
+const promised = (): string[] => recorded().map(withoutWithdrawn);
+
 const keysOf = ({ stdout }: Finished): string[] => keysIn(JSON.parse(stdout));
 const runJson = async (command: string): Promise<string[]> =>
   keysOf(await rumorHere([...command.split(' '), '--json']));
@@ -43,7 +48,7 @@ function submissions(): string {
 const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
   command: commandsAndFlags,
   value: acceptedValues,
-  form: () => acceptedForms(recorded().flatMap((entry) => /^form: (.*)/.exec(entry)?.[1] ?? [])),
+  form: () => acceptedForms(promised().flatMap((entry) => /^form: (.*)/.exec(entry)?.[1] ?? [])),
   script: scripts,
   export: exportedNames,
   member: () => [
@@ -94,7 +99,7 @@ const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
 test.each(Object.keys(SECTIONS))('every recorded entry still exists: %s', async (section) => {
   const current = new Set((await SECTIONS[section]!()).map((entry) => `${section}: ${entry}`));
   expect(current.size).toBeGreaterThan(0);
-  expect(recorded().filter((entry) => entry.startsWith(`${section}: `) && !current.has(entry))).toEqual([]);
+  expect(promised().filter((entry) => entry.startsWith(`${section}: `) && !current.has(entry))).toEqual([]);
   if (process.env.RECORD_INTERFACE === undefined) return;
   writeFileSync(join(ROOT, RECORD), `${[...new Set([...recorded(), ...current])].sort().join('\n')}\n`);
 });

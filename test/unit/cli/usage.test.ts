@@ -27,6 +27,8 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '2', '--latency', '20,200'], '--latency 20,200: expected a number of milliseconds, such as 50, or a range'],
     [['play', '5', '--ping-timeout', '0.3'], 'from 1 to 999 (a number of milliseconds, such as 300)'],
     [['play', '4', '--value-bytes', '1.500'], '--value-bytes 1.500: this could mean 1.5 or 1500; expected a number of bytes'],
+    [['play', '2', '--nodes', '10.000'], '--nodes 10.000: this could mean 10 or 10000; expected a number'],
+    [['incident', '6', '--answer', '1', '500'], '--answer 1 500: write the number without spaces, as in --answer 1500'],
     [['play', '2', '--nodes', 'many'], '--nodes many: expected a number'],
     [['play', '2', '--nodes', 'NaN'], '--nodes NaN: expected a number'],
     [['play', '2', '--nodes', ''], '--nodes : expected a number'],

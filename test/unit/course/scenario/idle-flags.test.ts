@@ -16,7 +16,6 @@ test.each([
 });
 
 test.each([
-  ['--latency 50.000', { latency: 50 }, ['Warning: --latency 50.000 is read as 50; if you meant 50000, write that.']],
   ['--latency 50.0 --loss 0.100', { latency: 50, loss: 0.1 }, []],
   [
     '--write-rate 1,5@10 --rounds 9',

@@ -8,7 +8,6 @@ import {
   PROBABILITY,
   SECONDS,
   describeRefusal,
-  readFlagNumber,
   readNumber,
 } from '../../../../src/platform/text/read-number.ts';
 
@@ -52,11 +51,13 @@ test.each([
   expect(describeRefusal(text, quantity)).toContain(`could mean ${readings};`);
 });
 
-test('in a flag, what JavaScript reads as a number keeps its value', () => {
+test('what JavaScript reads as a number keeps its value, or is refused with both readings', () => {
   const text = fc.string({ unit: fc.constantFrom(...'00112589..e+-x '.split('')), minLength: 1, maxLength: 6 });
   const keepsValue = fc.property(text, (typed) => {
     fc.pre(typed.trim() !== '' && !Number.isNaN(Number(typed)));
-    expect(readFlagNumber(typed, COUNT)).toBe(Number(typed));
+    const value = readNumber(typed, COUNT);
+    if (Number.isNaN(value)) expect(describeRefusal(typed, COUNT)).toContain(`could mean ${Number(typed)} or `);
+    else expect(value).toBe(Number(typed));
   });
   fc.assert(keepsValue, { seed: 1, numRuns: 2_000, examples: [['50.000'], ['1.500e3']] });
 });
