@@ -132,7 +132,7 @@ export class Agent {
     if (this.#departure !== undefined) throw new Error(`${key}: cannot write after leave()`);
     this.#store.set(key, value);
     this.#notifier.discard(key);
-    this.#eager.add(key);
+    this.#eager.addWrite(key);
   }
 
   async leave(): Promise<void> {

@@ -23,6 +23,8 @@ export class EagerPush {
   readonly #keys = new Set<string>();
   #tokens = BURST_BATCHES;
   #isScheduled = false;
+  /** The local writes since the last look, or undefined after a whole gap without one. */
+  #recentWrites: number | undefined;
 
   constructor(context: Context, timers: Timers) {
     this.#context = context;
@@ -32,6 +34,26 @@ export class EagerPush {
   add(key: string): void {
     this.#keys.add(key);
     this.#schedule(0);
+  }
+
+  /** Sends an isolated write before it returns, in case the process exits next. Further writes join a batch. */
+  addWrite(key: string): void {
+    if (this.#recentWrites !== undefined) {
+      this.#recentWrites++;
+      return this.add(key);
+    }
+    this.#watchWrites();
+    this.#keys.add(key);
+    this.#flush();
+    this.#context.outbox.flush();
+  }
+
+  #watchWrites(): void {
+    this.#recentWrites = 0;
+    this.#timers.after(this.#context.config.round * SUSTAINED_GAP, () => {
+      if (this.#recentWrites === 0) this.#recentWrites = undefined;
+      else this.#watchWrites();
+    });
   }
 
   #schedule(delay: number): void {

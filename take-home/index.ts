@@ -31,7 +31,10 @@ export interface Gossip extends EventEmitter<Events> {
   members(): Peer[];
   /** Reads the local replica, which may be stale. */
   get(key: string): string | undefined;
-  /** Takes effect locally at once, and on other members shortly after. An empty string deletes the key. */
+  /**
+   * Takes effect locally at once, and on other members shortly after. An empty string deletes the key.
+   * An isolated write is sent before this returns, but only `leave` confirms that a peer has it.
+   */
   set(key: string, value: string): void;
   delete(key: string): void;
   /** The keys on the local replica that start with `prefix`, in no particular order. */

@@ -24,7 +24,7 @@ export class Outbox {
 
   /** Sends as soon as the current event has been handled, ahead of any bulk transfer. */
   send(to: Destination, packet: Packet): void {
-    if (this.#batches.size === 0) queueMicrotask(() => this.#flush());
+    if (this.#batches.size === 0) queueMicrotask(() => this.flush());
     const batch = this.#batches.get(to) ?? [];
     batch.push(packet);
     this.#batches.set(to, batch);
@@ -42,13 +42,14 @@ export class Outbox {
     return (this.#backlogs.get(to)?.length ?? 0) > 0;
   }
 
-  close(): void {
-    this.#timers.stop();
-  }
-
-  #flush(): void {
+  /** Sends the batches now. */
+  flush(): void {
     for (const [to, batch] of this.#batches) this.#transmit(to, batch);
     this.#batches.clear();
+  }
+
+  close(): void {
+    this.#timers.stop();
   }
 
   #sendBurst(to: Destination): void {

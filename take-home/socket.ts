@@ -1,7 +1,8 @@
 /** A UDP socket that reopens itself after an error. */
-import { createSocket, type Socket } from 'node:dgram';
+import { createSocket, type Socket, type SocketOptions } from 'node:dgram';
+import { lookup } from 'node:dns';
 import { once } from 'node:events';
-import { isIPv4, isIPv6 } from 'node:net';
+import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { advertisedHost, formatAddress, listensOn, listInterfaces, parseAddress } from './address.ts';
 import type { Endpoint, Interfaces } from './address.ts';
 import { Timers } from './timers.ts';
@@ -75,10 +76,13 @@ export class UdpSocket {
   }
 
   async #bind(port: number): Promise<this> {
-    const socket = createSocket({ type: isIPv6(this.host) ? 'udp6' : 'udp4', signal: this.#closing.signal });
+    const type = isIPv6(this.host) ? 'udp6' : 'udp4';
+    const socket = createSocket({ type, lookup: lookUpAtOnce, signal: this.#closing.signal });
     try {
+      const listening = once(socket, 'listening');
       // Without `exclusive`, the workers of node:cluster would share one port.
-      await once(socket.bind({ port, address: this.host, exclusive: true }), 'listening');
+      socket.bind({ port, address: this.host, exclusive: true });
+      await listening;
       this.#port = socket.address().port;
     } catch (error) {
       ignoreErrors(() => socket.close());
@@ -106,6 +110,12 @@ export class UdpSocket {
     });
   }
 }
+
+/** Node's own lookup answers in a later tick, even for an IP address. A process that exits first never sends. */
+const lookUpAtOnce: SocketOptions['lookup'] = (host, options, callback) => {
+  if (isIP(host) === 0) lookup(host, options, callback);
+  else callback(null, host, isIP(host));
+};
 
 function ignoreErrors(call: () => void): void {
   try {

@@ -159,6 +159,18 @@ test('the exported library joins node rumor cluster', async () => {
   await until(() => anna.members().some(({ name, state }) => name === '1' && state === 'left'));
 });
 
+test('a script that joins, sets one key and exits at once does not lose the write', async () => {
+  const secret = randomUUID();
+  const anna = await start('anna', [], secret);
+  const options = JSON.stringify({ name: 'script', secret, seeds: [anna.address], host: '127.0.0.1', port: 0 });
+  const script = `import { join } from './dist/index.js';
+    (await join(${options})).set('color', 'red');
+    process.exit();`;
+  spawn(process.execPath, ['--input-type=module', '--eval', script], { cwd: folder });
+  await until(() => anna.get('color') !== undefined);
+  expect(anna.get('color')).toBe('red');
+});
+
 test("the demo's counts agree after a crash and a restart, on a counter that stores empty values", async () => {
   writeFileSync(join(folder, 'steps', fileOf(APPLICATIONS_STEP)), styledSolution(ROOT, APPLICATIONS_STEP, 'unusual')!);
   await npm(['run', 'prepare'], folder);
