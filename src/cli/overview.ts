@@ -17,7 +17,7 @@ const GROUPS: readonly Group[] = [
       ['lab, incident', 'compare with published results; diagnose a real failure'],
       ['list', 'show your progress on all steps'],
       ['hint 3', 'show the next hint for step 3'],
-      ['catch-up 4 --keep', 'skip to step 4: back up and replace earlier steps that fail'],
+      ['catch-up 4', 'skip to step 4: back up and replace earlier steps that fail'],
       ['reset 2', 'back up step 2 and restore its starter'],
       ['undo', 'restore the files that catch-up, reset or update replaced'],
     ],

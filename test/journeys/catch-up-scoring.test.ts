@@ -35,8 +35,10 @@ test.runIf(HAS_TERMINAL)('catching up keeps passing steps, and a zip and a Git c
   await watch.ended;
   expect(workshop.read(`steps/${fileOf(third)}`)).toBe(own);
 
-  // Non-interactive catch-up replaces even passing steps, but the replaced attempts still earn points.
   await workshop.run('catch-up', '4');
+  expect(workshop.read(`steps/${fileOf(third)}`)).toBe(own);
+  // The attempts that --all replaces still earn points.
+  await workshop.run('catch-up', '4', '--all');
   expect(workshop.read(`steps/${fileOf(third)}`)).toBe(solutionOf(ROOT, third));
   await workshop.run('hand-in', 'ann');
   const points = await pointsFor(workshop, 'ann.zip');

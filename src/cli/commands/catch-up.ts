@@ -13,20 +13,18 @@ export const catchUp: Command = {
   summary: 'Skip ahead to a step, using solutions for the earlier steps you do not keep.',
   usage: '<step> [flags]',
   flags: {
-    keep: { type: 'boolean', help: 'keep your steps that pass their tests (the default in a terminal)' },
-    all: { type: 'boolean', help: 'replace every earlier step (the default in a script)' },
+    keep: { type: 'boolean', help: 'keep your steps that pass their tests (the default)' },
+    all: { type: 'boolean', help: 'replace every earlier step, even one that passes' },
   },
   examples: [
-    'node rumor catch-up 4 --keep    replaces those of steps 01 to 03 that fail, after a backup',
+    'node rumor catch-up 4           replaces those of steps 01 to 03 that fail, after a backup',
     'node rumor catch-up 4 --all     backs up steps 01 to 03 and replaces them with the solutions',
   ],
   async run(args) {
     const step = onlyStep(args.positionals, ALL_STEPS);
     if (args.on('keep') && args.on('all')) throw new UsageError('--keep and --all cannot be used together');
-    const isInteractive = process.stdin.isTTY && process.stdout.isTTY;
-    const keeps = args.on('keep') || (isInteractive && !args.on('all'));
     const basis = readBasis(ROOT, prerequisitesOf(step));
-    const kept = keeps ? await findPassing(step) : [];
+    const kept = args.on('all') ? [] : await findPassing(step);
     const change = putSolutions(ROOT, step, new Date(), kept, basis);
     for (const sentence of describeKept(kept)) process.stdout.write(`${sentence}\n`);
     const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l and ${step.number})`;
@@ -40,7 +38,7 @@ export const catchUp: Command = {
   },
 };
 
-/** The test runner is slow to load, and a scripted catch-up does not need it. */
+/** The test runner is slow to load, and --all does not need it. */
 async function findPassing(step: Step): Promise<Step[]> {
   const { passingStepsBefore } = await import('../../learner/progress/passing-steps.ts');
   return passingStepsBefore(ROOT, step);
