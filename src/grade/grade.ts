@@ -8,7 +8,7 @@ import type { Report, Shard } from './report/report.ts';
 import { noteFields, type SubmissionResult } from './result.ts';
 import type { Store } from './scoring/result-cache.ts';
 import { findTwins } from './scoring/same-files.ts';
-import { findPossibleDuplicates } from './submissions/possible-duplicates.ts';
+import { describePossibleDuplicates, findPossibleDuplicates } from './submissions/possible-duplicates.ts';
 
 export interface GradeOptions {
   readonly handed: readonly Handed[];
@@ -38,7 +38,7 @@ export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, st
     if (index % shard.of !== shard.index - 1) return void (rows[index] = { ...found, place });
     const submission = found.read();
     const result = await judgeAnyway(bench, submission);
-    rows[index] = { ...result, place, graded: result };
+    rows[index] = { ...result, learner: found.learner, place, graded: result };
     onProgress?.(++done, Math.ceil(of / shard.of), result);
   });
   const named = withOwnNames(inOrder(rows));
@@ -46,14 +46,14 @@ export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, st
   const results = named.flatMap(({ name, graded }, row) => {
     if (graded === undefined) return [];
     const doubt = doubts.get(name);
-    const notes = [...(doubt === undefined ? [] : [{ text: doubt }]), ...(graded.notes ?? [])];
-    return [{ ...graded, name, ...noteFields(notes), row }];
+    const notes = [...(doubt === undefined ? [] : [{ text: describePossibleDuplicates(doubt) }]), ...(graded.notes ?? [])];
+    return [{ ...graded, name, ...noteFields(notes), possibleDuplicates: doubt?.filter((other) => other !== name), row }];
   });
   return { steps, results, passedOver: passedOver.sort(), twins: findTwins(steps, results, bench.solutions), ...(shard.of === 1 ? {} : { shard }) };
 }
 
 /** Somebody's name, where they stand, and what they got, if they were graded here. */
-interface Row extends Pick<Submission, 'name' | 'path' | 'id' | 'system'> {
+interface Row extends Pick<Found, 'name' | 'path' | 'id' | 'system' | 'learner'> {
   /** Which of the things that were handed over it comes from. */
   readonly place: number;
   readonly graded?: SubmissionResult;

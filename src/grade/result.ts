@@ -124,6 +124,8 @@ export interface SubmissionResult {
    */
   readonly total: number | null;
   readonly seconds: number;
+  /** The names of other rows that may belong to the same learner. */
+  readonly possibleDuplicates?: readonly string[] | undefined;
   /** Which row of the whole class it is, from 0 on. */
   readonly row?: number;
   /** What their files say, without comments and white space, as a few letters by step folder: for who handed in the same. */
@@ -189,4 +191,9 @@ export function isDoneHere(run: RunResult): boolean {
 
 export function sum(points: readonly number[]): number {
   return Math.round(10 * points.reduce((a, b) => a + b, 0)) / 10;
+}
+
+/** Whether the total is only "at least" that many points. */
+export function isLowerBound({ steps }: Pick<SubmissionResult, 'steps'>): boolean {
+  return steps.some((step) => countedRun(step).atLeast);
 }

@@ -7,7 +7,9 @@ import type { Files, IntakeApi, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
 import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDialog } from './dom.ts';
-import { currentFiles, isPreviewed, lessonAt, otherFiles, unreadableSteps, workOn, type Work } from './store.ts';
+import { stepsAheadOf } from './plan-import.ts';
+import { currentFiles, isCaughtUp, isPreviewed, lessonAt, otherFiles, unreadableSteps, workOn } from './store.ts';
+import type { Snapshot, Work } from './store.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';
@@ -26,7 +28,7 @@ export function download(): void {
   const form = el('form', { class: 'row' }, label, el('button', { class: 'primary' }, 'Save zip'));
   form.onsubmit = (event) => {
     event.preventDefault();
-    saveFile(`${name.value.trim() || 'steps'}.zip`, exportZip());
+    saveFile(`${name.value.trim() || 'steps'}.zip`, exportZip(name.value.trim()));
     closeDialog();
   };
   const unreadable = unreadableSteps().map(
@@ -69,7 +71,8 @@ async function preview(
       cell.className = isDoneHere(score.run) ? 'good' : 'bad';
     }
     const isChanged = lastPassing(lesson).source !== workOn(lesson).source;
-    if (isChanged && !isDone((await testStep(lesson)).outcome)) warnings.append(regression(lesson, basis));
+    const isLost = isChanged && (isCaughtUp(lesson) || !isDone((await testStep(lesson)).outcome));
+    if (isLost && score.points !== POINTS) warnings.append(regression(lesson, basis));
   }
   const points = [...scores.values()].flatMap((score) => score.points ?? []);
   const bound = points.length < scores.size || [...scores.values()].some(({ run }) => run?.atLeast) ? 'at least ' : '';
@@ -82,7 +85,7 @@ async function preview(
 
 function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
   if (waitsFor !== undefined) return `waiting: cannot be scored here until step ${labelOf(waitsFor.number)} passes`;
-  if (workOn(lesson).caughtUp) return `» caught up: ${run === undefined ? 'no points' : 'your attempt counts'}`;
+  if (isCaughtUp(lesson)) return `» caught up: ${run === undefined ? 'no points' : 'your attempt counts'}`;
   if (run === undefined) return 'not started';
   if (isDoneHere(run)) return '✓ passes';
   if (run.trouble !== undefined && run.gaps === undefined) return '✗ the tests cannot run';
@@ -94,7 +97,8 @@ function regression(lesson: Lesson, basis: Files): HTMLElement {
   const restore = button('Restore the passing version', () => {
     if (applyChanges('undo', basis, { [lesson.path]: lastPassing(lesson) })) download();
   });
-  return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but fails now. `, restore);
+  const now = isCaughtUp(lesson) ? 'is caught up' : 'fails';
+  return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but ${now} now. `, restore);
 }
 
 type Imported = Awaited<ReturnType<IntakeApi['read']>>;
@@ -105,8 +109,8 @@ export function importFiles(files: readonly File[]): Promise<void> {
   const basis = currentFiles();
   return waitInDialog(
     { name: 'Import', text: `Reading ${names}…` },
-    () => readUploads(files, names),
-    (found) => applyImport(found, basis),
+    async () => planImport(await readUploads(files, names), basis),
+    (plan) => applyImport(plan, basis),
   );
 }
 
@@ -122,7 +126,15 @@ async function readUploads(files: readonly File[], names: string): Promise<Impor
   }
 }
 
-function applyImport(found: Imported, basis: Files): void {
+interface ImportPlan {
+  readonly steps: Snapshot;
+  readonly others: Snapshot;
+  /** The steps that are further along in this browser. */
+  readonly kept: readonly Lesson[];
+  readonly notes: readonly string[];
+}
+
+async function planImport(found: Imported, basis: Files): Promise<ImportPlan> {
   const steps: Record<string, Work> = {};
   const others: Record<string, Work> = {};
   for (const [path, file] of Object.entries(found.files)) {
@@ -131,11 +143,34 @@ function applyImport(found: Imported, basis: Files): void {
     // Without a record, the grader treats the reference solution as caught up too.
     group[path] = { caughtUp: file.source === lesson?.solution, ...file };
   }
-  if (!applyChanges('import', basis, steps, { ...otherFiles(), ...others })) return;
-  const imported = Object.keys(steps).map((path) => lessonAt(path)!.file);
-  const notes = found.notes.map(asSentence);
-  if (Object.keys(others).length > 0) {
-    notes.push(`These files cannot be edited here, but Download includes them: ${Object.keys(others).join(', ')}.`);
+  return { steps, others, kept: await stepsAheadOf({ ...steps, ...others }, basis), notes: found.notes };
+}
+
+function applyImport(plan: ImportPlan, basis: Files): void {
+  const { others, kept } = plan;
+  const steps = Object.entries(plan.steps).filter(([path, work]) => {
+    const lesson = lessonAt(path)!;
+    return !kept.includes(lesson) && !isSameWork(work, workOn(lesson));
+  });
+  const newOthers = Object.keys(others).filter((path) => others[path]!.source !== basis[path]);
+  const imported = [...steps.map(([path]) => path), ...newOthers].map((path) => path.split('/').at(-1));
+  const allOthers = { ...otherFiles(), ...others };
+  if (imported.length > 0 && !applyChanges('import', basis, Object.fromEntries(steps), allOthers)) return;
+  const notes: (string | HTMLElement)[] = plan.notes.map(asSentence);
+  if (newOthers.length > 0) {
+    notes.push(`These files cannot be edited here, but Download includes them: ${newOthers.join(', ')}.`);
   }
+  if (kept.length > 0) {
+    const now = currentFiles();
+    const takeAll = button('Replace with the imported code', () => applyImport({ ...plan, kept: [] }, now));
+    const names = kept.map(({ file }) => file).join(', ');
+    notes.unshift(`Kept ${names}, because your code in this browser is further along.`, el('p', {}, takeAll));
+  }
+  if (imported.length === 0 && kept.length === 0) notes.unshift('This browser already has that work.');
+  if (imported.length === 0) return showDialog('Nothing was imported', ...notes);
   showDialog('Import complete', `Imported ${imported.join(', ')}. Undo restores your previous code.`, ...notes);
+}
+
+function isSameWork(a: Work, b: Work): boolean {
+  return a.source === b.source && a.caughtUp === b.caughtUp && a.attempt === b.attempt;
 }

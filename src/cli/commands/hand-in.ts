@@ -3,6 +3,9 @@ import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts'
 import { ROOT } from '../../platform/fs/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
 import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { takeIn, type Submission } from '../../grade/submissions/take-in.ts';
+import { copyId } from '../../learner/progress/copy-id.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
@@ -35,21 +38,31 @@ export const handIn: Command = {
     const warning = checkRepository(ROOT);
     announceRenumbering(ROOT);
     syncHistory(ROOT);
-    const packed = packSteps(ROOT, catchUpHistory(ROOT));
-    const earlier = writeWithBackup(resolve(file), packed.bytes);
+    const learner = { name: file.slice(0, -'.zip'.length), copy: copyId(ROOT), time: new Date().toISOString() };
+    const packed = packSteps(ROOT, catchUpHistory(ROOT), learner);
+    const earlier = saveArchive(resolve(file), packed);
+    // The preview reads the zip, as the instructor's grader will.
+    const [submission] = takeIn(resolve(file));
     // The tests are not submitted, so nothing that is wrong with them may keep the learner from handing in.
-    await tellHowFar(packed, args.on('tests'), due).catch((error: Error) => {
+    await tellHowFar(submission!, args.on('tests'), due).catch((error: Error) => {
       process.stdout.write(`Your points cannot be previewed: ${error.message}\n`);
     });
-    const lines = [...told(packed), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
+    const lines = [...told(packed, submission!), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     process.stderr.write(warning);
     return 0;
   },
 };
 
+/** Returns the backup of an earlier zip with other work in it. */
+function saveArchive(file: string, { bytes, isRepeatOf }: HandIn): string | undefined {
+  if (!isRepeatOf(file)) return writeWithBackup(file, bytes);
+  replaceFile(file, bytes);
+  return undefined;
+}
+
 /** If the solutions were deleted by hand, the tests run as in the loop. */
-async function tellHowFar({ submission }: HandIn, showTests: boolean, due?: readonly Step[]): Promise<void> {
+async function tellHowFar(submission: Submission, showTests: boolean, due?: readonly Step[]): Promise<void> {
   if (canPreviewScore(due?.at(-1))) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
     for (const line of await previewScore(submission, store, showTests, due)) process.stdout.write(`${line}\n`);
@@ -62,17 +75,17 @@ async function tellHowFar({ submission }: HandIn, showTests: boolean, due?: read
 
 const MOST_NAMES = 8;
 
-function told({ bytes, files, left, missing, submission }: HandIn): string[] {
+function told({ bytes, files, left, missing }: HandIn, submission: Submission): string[] {
   return [
     '',
     `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
-    `  steps/${RECORD_FILE} (the version, released solutions, and your attempts before any catch-up)`,
+    `  steps/${RECORD_FILE} (your name, a random ID, the time, and your attempts before any catch-up)`,
     ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
     ...[...(submission.unread ?? [])].map(([name, why]) => `Included, but the grader cannot score it: steps/${printableName(name)} ${why}`),
     ...missing.map((name) => `Not included: steps/${name} is missing`),
-    ...left.slice(0, MOST_NAMES).map((name) => `Not included: steps/${printableName(name)} (not part of any step)`),
-    ...(left.length > MOST_NAMES ? [`Not included: ${left.length - MOST_NAMES} more such files`] : []),
-    'Not included: anything outside steps/. The grader uses its own copy of the tests.',
+    ...[...left].slice(0, MOST_NAMES).map(([name, why]) => `Not included: steps/${printableName(name)} (${why})`),
+    ...(left.size > MOST_NAMES ? [`Not included: ${left.size - MOST_NAMES} more such files`] : []),
+    'Not included: tests, and other files outside steps/. The grader uses its own tests.',
   ];
 }

@@ -14,6 +14,17 @@ export interface StepRecord {
 /** Keyed by step file, such as `02-push/push.ts`. A step with no entry has no known history. */
 export type SubmissionRecord = ReadonlyMap<string, StepRecord>;
 
+/** Who packed a submission. Versions before 0.5.0 neither write nor read it. */
+export interface Learner {
+  readonly name: string;
+  /** A random ID of the learner's folder or browser. */
+  readonly copy: string;
+  /** When it was packed, in ISO 8601 and UTC. */
+  readonly time: string;
+}
+
+const MAX_NAME_LENGTH = 60;
+
 interface RecordOptions {
   /** A tracked record is updated by every command that replaces step files, so it already reflects all backups. */
   readonly tracked?: true;
@@ -21,6 +32,7 @@ interface RecordOptions {
   readonly solutions?: readonly string[] | undefined;
   /** The version of the workshop that packed the submission. Version 0.1.0 neither writes nor reads it. */
   readonly release?: string;
+  readonly learner?: Learner | undefined;
 }
 
 export function serializeRecord(record: SubmissionRecord, options: RecordOptions = {}): string {
@@ -46,6 +58,13 @@ export function solutionsIn(text: string): string[] | undefined {
   if (parseRecord(text) === undefined) return undefined;
   const { solutions } = JSON.parse(text) as { solutions?: unknown };
   return Array.isArray(solutions) ? solutions.filter((file) => typeof file === 'string') : undefined;
+}
+
+export function learnerIn(text: string): Learner | undefined {
+  if (parseRecord(text) === undefined) return undefined;
+  const { name, copy, time } = Object((JSON.parse(text) as { learner?: unknown }).learner) as Record<string, unknown>;
+  const isValid = typeof name === 'string' && typeof copy === 'string' && typeof time === 'string' && copy !== '';
+  return isValid ? { name: name.trim().slice(0, MAX_NAME_LENGTH), copy, time } : undefined;
 }
 
 /** The workshop's version, from the text of a record or of the workshop's package.json. */

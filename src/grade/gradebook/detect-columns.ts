@@ -213,6 +213,19 @@ function findNameColumn(rows: readonly (readonly Cell[])[], identityEnd: number)
   return [FULL_NAME, PARTICIPANT, ACCOUNT, LEARNER_ID].flatMap((title) => columnsTitled(rows, title))[0] ?? 0;
 }
 
+/** The columns that `--column` may mean. */
+export function columnsNamed(header: readonly string[], prefix: string): number[] {
+  const all = [...header.keys()];
+  const query = withPlainSpaces(prefix).toLowerCase();
+  const exact = all.filter((column) => header[column]!.toLowerCase() === query);
+  const begun = all.filter((column) => header[column]!.toLowerCase().startsWith(query));
+  // Of `Gossip points` and `Gossip max`, only the first can be meant.
+  const scores = begun.filter((column) => !OWN_MAXIMUM.test(header[column]!.slice(query.length).trim()));
+  // A two-row header is joined, so the assignment's name may follow that of its category.
+  const ending = all.filter((column) => header[column]!.toLowerCase().endsWith(` ${query}`));
+  return [exact, scores, begun].find((columns) => columns.length > 0) ?? ending;
+}
+
 function findPointsColumn(
   header: readonly string[],
   isWritable: (column: number) => boolean,
@@ -222,14 +235,7 @@ function findPointsColumn(
   const all = [...header.keys()];
   const titles = (columns: readonly number[]): string => columns.map((column) => `"${header[column]}"`).join(', ');
   if (prefix !== undefined) {
-    const query = withPlainSpaces(prefix).toLowerCase();
-    const exact = all.filter((column) => header[column]!.toLowerCase() === query);
-    const begun = all.filter((column) => header[column]!.toLowerCase().startsWith(query));
-    // Of `Gossip points` and `Gossip max`, only the first can be meant.
-    const scores = begun.filter((column) => !OWN_MAXIMUM.test(header[column]!.slice(query.length).trim()));
-    // A two-row header is joined, so the assignment's name may follow that of its category.
-    const ending = all.filter((column) => header[column]!.toLowerCase().endsWith(` ${query}`));
-    const [found, ...others] = [exact, scores, begun].find((columns) => columns.length > 0) ?? ending;
+    const [found, ...others] = columnsNamed(header, prefix);
     if (found === undefined || others.length > 0)
       throw new UsageError(
         `--column ${prefix}: ${found === undefined ? 'no' : 'more than one'} match among the columns ${titles(all)}`,

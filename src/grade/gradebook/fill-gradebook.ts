@@ -1,7 +1,8 @@
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
 import { plural } from '../../terminal/line.ts';
 import { UsageError } from '../../terminal/usage.ts';
-import type { SubmissionResult } from '../result.ts';
+import { isLowerBound, type SubmissionResult } from '../result.ts';
+import { withPointsColumn } from './add-column.ts';
 import { detectColumns, NO, type Columns } from './detect-columns.ts';
 import { padRow, parseCsv, type Cell, type Table } from './csv-editor.ts';
 import { readSheet } from './find-header.ts';
@@ -32,6 +33,8 @@ export interface FillResult {
   readonly isMoodle: boolean;
   /** The title of the column that received the points. */
   readonly column: string;
+  /** The roster had no such column. */
+  readonly isColumnNew: boolean;
   /** The title of the column that received the feedback, if any did. */
   readonly feedbackColumn?: string;
   /** The gradebook's maximum, if it differs from ours and the points were scaled. */
@@ -82,7 +85,10 @@ export function fill(
   const text = decode(bytes);
   if (hasConflict(text)) throw new UsageError(`--into: the gradebook ${conflictIn(text)}`);
   const table = parseCsv(bytes);
-  const { sheet, maximumRows } = readSheet(table.rows);
+  const { sheet: original, maximumRows } = readSheet(table.rows);
+  const extended = withPointsColumn(original, columnPrefix);
+  const sheet = extended ?? original;
+  const addedCells = extended?.map((row) => [row.at(-1)!, row.at(-1)!.text] as const) ?? [];
   const columns = detectColumns(sheet, maximumRows, columnPrefix);
   const feedback = feedbackOf && columns.feedback;
   const rows = sheet
@@ -92,6 +98,8 @@ export function fill(
   if (rows.length === 0) throw new UsageError('the gradebook lists no learners; export it again with the full roster');
   const usesDecimalComma = columns.usesDecimalComma || impliesDecimalComma(table);
   const matches = matchRows(rows, columns, results);
+  const placed = new Set(matches.rows.values());
+  const unplaced = new Map(results.filter((result) => !placed.has(result)).map(({ name, total }) => [name, total]));
   const texts = new Map<Cell, string>();
   const comments = new Map<Cell, string>();
   const [absent, skipped, replaced]: [string[], string[], string[]] = [[], [], []];
@@ -103,6 +111,9 @@ export function fill(
     const [cell, name] = [row[columns.points]!, result?.name ?? nameIn(row, columns)];
     const rowMaximum = maximum ?? maximumOf(row, rows, columns) ?? maxPoints;
     const previous = cell.text.trim();
+    const rival = result?.possibleDuplicates?.find(
+      (other) => unplaced.has(other) && unplaced.get(other) !== result.total,
+    );
     if (result === undefined) {
       if (matches.candidates.has(row)) continue;
       if (SCORE.test(previous)) alreadyGraded++;
@@ -110,6 +121,9 @@ export function fill(
     } else if (columns.editable !== undefined && NO.test(row[columns.editable]?.text ?? ''))
       skipped.push(`${nameIn(row, columns)} (the grade is locked or overridden in Moodle)`);
     else if (result.total === null) skipped.push(`${name} (could not be scored)`);
+    else if (isLowerBound(result))
+      skipped.push(`${name} (at least ${result.total} of ${maxPoints} points; check the code for the final score)`);
+    else if (rival !== undefined) skipped.push(`${name} (${rival} may be the same person, and has another score)`);
     else if (![NO_SCORE, SCORE, BLACKBOARD_STATUS].some((pattern) => pattern.test(previous)))
       skipped.push(`${name} (the gradebook says ${previous})`);
     else {
@@ -133,9 +147,10 @@ export function fill(
   return {
     rows: matched,
     isMoodle: idColumn !== undefined,
-    bytes: table.replaceCells(new Map([...texts, ...comments])),
+    bytes: table.replaceCells(new Map([...addedCells, ...texts, ...comments])),
     count: texts.size,
     column: columns.title,
+    isColumnNew: extended !== undefined,
     feedbackColumn: feedback === undefined ? undefined : columns.titles[feedback],
     outOf,
     hasMaximum: (maximum ?? columns.maximumColumn ?? columns.outOf) !== undefined,
@@ -208,7 +223,7 @@ export function describeFillResult(
     '',
     count === 0
       ? `${file} is unchanged: no points could be entered.`
-      : `${file}: entered points for ${learners} in "${column}".`,
+      : `${file}: entered points for ${learners} in ${result.isColumnNew ? 'a new column, ' : ''}"${column}".`,
     ...(hasMaximum
       ? []
       : [`The gradebook states no maximum, so the points are out of ${maxPoints}. Use --out-of to scale them.`]),

@@ -70,7 +70,7 @@ const SYSTEMS_WITH_INTERNAL_IDS = new Set<string | undefined>(['moodle', 'canvas
 /** The IDs in a row that are comparable with those in an export from `system`. */
 export function idsIn(
   row: readonly Cell[],
-  { identityColumns: people, titles, internal }: Columns,
+  { identityColumns: people, titles, internal, name }: Columns,
   system?: string,
 ): string[] {
   const isComparable = (column: number): boolean => {
@@ -83,6 +83,9 @@ export function idsIn(
     );
   };
   const texts = people.filter(isComparable).map((column) => row[column]?.text ?? '');
+  // A Canvas quiz appends the ID to the name, so digits at the end of a name look like part of the ID.
+  const digits = system === 'canvas' ? /\d+$/.exec(row[name]?.text.replaceAll(/[^-\w ]/g, '').trim() ?? '') : null;
+  if (digits !== null) texts.push(...texts.map((id) => digits[0] + id));
   // Moodle's worksheet says "Participant 1234567" where its folder names have only the number.
   return texts.flatMap((text) => [normalize(text), ...(/^\D*(\d+)$/.exec(text.trim())?.slice(1) ?? [])]);
 }

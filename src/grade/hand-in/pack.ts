@@ -1,38 +1,36 @@
 import { lstatSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
-import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
-import { isOwnTest } from '../../course/source/test-names.ts';
-import { JUNK_FILES } from '../../platform/fs/junk.ts';
+import { join } from 'node:path';
 import { fileOf, REQUIRED_STEPS } from '../../course/content/steps.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { zip } from '../../platform/fs/zip-writer.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { releaseOf } from '../../platform/release.js';
-import { folderEntries } from '../archives/folder.ts';
-import { takeIn, type Submission } from '../submissions/take-in.ts';
-import { RECORD_FILE, serializeRecord, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { findOtherWork, type OtherWork } from './other-work.ts';
+import { learnerOf } from '../submissions/identify.ts';
+import { takeIn } from '../submissions/take-in.ts';
+import { RECORD_FILE, serializeRecord, type Learner, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
 
 /** What somebody hands in, and what they might think that they do. */
 export interface HandIn {
-  /** The archive. The same files make the same bytes. */
+  /** The archive. The same files and `learner` make the same bytes. */
   readonly bytes: Buffer;
+  /** Whether this file is the same archive, packed at another time. */
+  readonly isRepeatOf: (file: string) => boolean;
   /** What is in it, by names such as `02-push/push.ts`. */
   readonly files: readonly string[];
   /** What is not, though it lies in `steps/` and somebody wrote it. */
-  readonly left: readonly string[];
+  readonly left: OtherWork['left'];
   /** The required step files that do not exist. */
   readonly missing: readonly string[];
-  /** What the grader takes in of it. */
-  readonly submission: Submission;
 }
 
 class HandInError extends Refusal {
   override readonly name = 'HandInError';
 }
 
-/** Packs the step files and their helpers byte for byte. The grader's intake only finds them, and checks the limits. */
-export function packSteps(root: string, record: SubmissionRecord = new Map()): HandIn {
+/** Packs the learner's files byte for byte. The grader's intake only finds them, and checks the limits. */
+export function packSteps(root: string, record: SubmissionRecord = new Map(), learner?: Learner): HandIn {
   const steps = join(root, 'steps');
   // The grader follows no links, but a learner may keep their steps elsewhere.
   const isLink = lstatSync(steps, { throwIfNoEntry: false })?.isSymbolicLink() === true;
@@ -41,22 +39,24 @@ export function packSteps(root: string, record: SubmissionRecord = new Map()): H
   if (problem !== undefined || others.length > 0) throw new HandInError(`nothing was packed: ${problem ?? `${root} contains steps from several people`}`);
   const names = [...files.keys(), ...(unread?.keys() ?? [])].sort();
   if (names.length === 0) throw new HandInError('nothing was packed: steps/ has no step files');
-  const entries = names.map((name) => ({ name: `steps/${name}`, bytes: originals!.get(name)! }));
-  const solutions = releasedSolutions(root);
-  const recordText = serializeRecord(record, { solutions, release: releaseOf(root) });
+  const other = findOtherWork(root, submission!);
+  const entries = [...names.map((name) => [name, originals!.get(name)!] as const), ...other.files];
+  function archiveAt(time: string | undefined): Buffer {
+    const options = { solutions: releasedSolutions(root), release: releaseOf(root), learner: learner && { ...learner, time: time ?? learner.time } };
+    const all = [...entries, [RECORD_FILE, Buffer.from(serializeRecord(record, options))] as const];
+    return Buffer.concat([...zip(all.map(([name, bytes]) => ({ name: `steps/${name}`, bytes })))]);
+  }
   return {
-    bytes: Buffer.concat([...zip([...entries, { name: `steps/${RECORD_FILE}`, bytes: Buffer.from(recordText) }])]),
-    files: names,
-    left: leftIn(steps, names),
+    bytes: archiveAt(learner?.time),
+    isRepeatOf(file) {
+      const bytes = (): Buffer => readFileSync(file);
+      const earlier = learnerOf({ archive: { name: file, kind: 'file', inCodePage: false, bytes } });
+      return earlier !== undefined && archiveAt(earlier.time).equals(bytes());
+    },
+    files: entries.map(([name]) => name),
+    left: other.left,
     missing: REQUIRED_STEPS.map(fileOf).filter((name) => !names.includes(name)),
-    submission: { ...submission!, record, solutions },
   };
-}
-
-function leftIn(steps: string, packed: readonly string[]): string[] {
-  const isTheirs = (name: string): boolean => ![PROVIDED_FILES, JUNK_FILES].some((other) => other.test(basename(name)));
-  const names = folderEntries(steps).filter(({ kind }) => kind !== 'folder').map(({ name }) => name);
-  return names.filter((name) => name !== RECORD_FILE && !packed.includes(name) && !isOwnTest(name) && isTheirs(name)).sort();
 }
 
 const MOST_LETTERS = 60;

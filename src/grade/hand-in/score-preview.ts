@@ -7,7 +7,16 @@ import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
 import { describePoints, explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
-import { countedRun, isDoneHere, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
+import {
+  countedRun,
+  isDoneHere,
+  isLowerBound,
+  POINTS,
+  pointsOf,
+  sum,
+  type StepResult,
+  type SubmissionResult,
+} from '../result.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
 import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';
@@ -58,8 +67,8 @@ export async function previewScore(
   }
 
   const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
-  const isLowerBound = isBlocked || points.length < previewed.length || steps.some((step) => countedRun(step).atLeast);
-  const total = `${isLowerBound ? 'at least ' : ''}${sum(points)} of ${POINTS * previewed.length} points`;
+  const mayBeMore = isBlocked || points.length < previewed.length || isLowerBound({ steps });
+  const total = `${mayBeMore ? 'at least ' : ''}${sum(points)} of ${POINTS * previewed.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   lines.push(...previewed.flatMap((step) => describeEditedTests(step, editedTests(ROOT, step)) ?? []));
   if (isBlocked)
@@ -70,7 +79,8 @@ export async function previewScore(
   return lines;
 }
 
-function isBegun({ files, unread }: Submission, step: Step): boolean {
+function isBegun({ files, unread, others = [] }: Submission, step: Step): boolean {
+  if (others.some(({ file }) => file === fileOf(step))) return true;
   const source = files.get(fileOf(step));
   return source === undefined ? unread?.has(fileOf(step)) === true : !knownStarters(ROOT, step).includes(source);
 }
@@ -97,8 +107,7 @@ async function gradeSteps(submission: Submission, wanted: readonly Step[], store
     bench,
     steps.filter((step) => !isStarter(step)),
   );
-  // Only what is in the archive counts.
-  return judge(bench, { ...submission, others: [], note: undefined });
+  return judge(bench, submission);
 }
 
 /** An unfinished earlier step that no released solution can replace. Failures in `step` may come from it. */

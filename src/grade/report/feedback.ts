@@ -4,7 +4,7 @@ import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
-import { countedRun, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, isLowerBound, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
 import { describePoints, explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
 import { failureOf, mostPoints, submittedAt, type Report } from './report.ts';
 import { studentViewOf } from './student-view.ts';
@@ -50,7 +50,7 @@ export function stepsIn(feedback: string): string {
 
 function describeTotal({ total, steps }: SubmissionResult, most: number, grade?: Grade): string {
   if (total === null) return `Total: ${MANUAL}`;
-  const points = `${steps.some((step) => countedRun(step).atLeast) ? 'at least ' : ''}${total} of ${most} points`;
+  const points = `${isLowerBound({ steps }) ? 'at least ' : ''}${total} of ${most} points`;
   if (grade === undefined || grade.outOf === most) return `Total: ${points}`;
   return `Grade: ${grade.score} out of ${grade.outOf} (${points})`;
 }

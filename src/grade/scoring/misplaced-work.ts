@@ -89,12 +89,12 @@ async function filterLearnerFiles(all: readonly OtherFile[], copies: SolutionVer
 const WORKSHOP_ENTRY = /^(docs|edition|slides|src|take-home|test|web|rumor\.js|vitest\.config\.ts|[A-Z]+\.md)$/;
 
 /** Does the workshop have a file at this path? A learner's own `docs/report.pdf` is not one. */
-function isWorkshopFile({ path }: OtherFile): boolean {
+export function isWorkshopFile({ path }: OtherFile): boolean {
   const parts = path.split('/');
   return parts.some((part, i) => WORKSHOP_ENTRY.test(part) && existsSync(join(ROOT, ...parts.slice(i))));
 }
 
-function isInSolutions({ path }: OtherFile): boolean {
+export function isInSolutions({ path }: OtherFile): boolean {
   return path.split('/').includes('solutions');
 }
 

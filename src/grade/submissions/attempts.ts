@@ -1,4 +1,4 @@
-/** Combines a learner's repeated or partial uploads. For each file, the latest version counts. */
+/** Combines a learner's repeated or partial uploads. For each file, the latest version with work in it counts. */
 import { isUnwritten } from '../../course/content/gap-state.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { printableName } from '../../terminal/printable.ts';
@@ -42,11 +42,16 @@ type FailedAttempt = Attempt & { readonly error: Error };
 
 /** Reads one submission that consists of several uploads, such as an archive and a separate file. */
 export function readTogether(pieces: readonly Person[]): Steps {
-  const attempts = pieces.map(({ inside, time, read }) => {
-    const name = inside.filter((part) => part !== '').join('/');
-    return { name, read, rank: attemptSortKey(name, time), isPiece: true as const };
-  });
-  return readAttempts(attempts.sort((a, b) => (a.rank < b.rank ? -1 : 1)));
+  const named = pieces.map((piece) => ({ ...piece, name: piece.inside.filter((part) => part !== '').join('/') }));
+  return readAttempts(oldestFirst(named).map(({ name, read }) => ({ name, read, isPiece: true })));
+}
+
+/** Sorts by the times that the uploads record, or by names and file times if one of them records none. */
+export function oldestFirst<T extends Person & { readonly name: string }>(uploads: readonly T[]): T[] {
+  const isRecorded = uploads.every(({ learner }) => learner !== undefined);
+  const keyOf = ({ name, time, learner }: T): string =>
+    `${isRecorded ? learner!.time : ''} ${attemptSortKey(name, time)}`;
+  return uploads.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
 }
 
 /** @param attempts ordered from oldest to newest */
@@ -61,8 +66,9 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
 
   const sources = new Map<string, ReadAttempt>();
   for (const each of read) {
-    for (const [file, text] of each.files) {
-      if (!sources.has(file) || !isUntriedOptional(file, text)) sources.set(file, each);
+    for (const file of each.files.keys()) {
+      const earlier = sources.get(file);
+      if (earlier === undefined || hasWork(each, file) || !hasWork(earlier, file)) sources.set(file, each);
     }
   }
   const files = new Map([...sources].map(([file, source]) => [file, source.files.get(file)!]));
@@ -102,9 +108,10 @@ function whyNotRead({ name, error }: FailedAttempt): string {
   return `${name} was not read: ${error.message}`;
 }
 
-/** Every zip has the optional steps, but the learner may have done one elsewhere, and uploaded it earlier. */
-function isUntriedOptional(file: string, text: string): boolean {
-  return ALL_STEPS.some((step) => step.optional && fileOf(step) === file) && isUnwritten(text, text);
+/** Every zip has every step, but the learner may have done this one on another computer, and uploaded it earlier. */
+function hasWork({ files, record }: Steps, file: string): boolean {
+  const text = record?.get(file)?.caughtUp ? record.get(file)!.attempt : files.get(file);
+  return text !== undefined && !isUnwritten(text, text);
 }
 
 /** Exact duplicates of the graded attempt are not mentioned. */

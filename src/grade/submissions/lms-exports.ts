@@ -54,6 +54,8 @@ type MatchGroups = Readonly<Record<string, string | undefined>>;
 const MOODLE = /^(?<name>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_(?<rest>.*))?$/i;
 /** `exampleann_LATE_12345_678901_steps.zip`, or `anon_Ab1Cd_678901_steps.zip` with anonymous grading. */
 const CANVAS = /^(?:(?<name>[^_].*?)?_)??(?<late>LATE_)?(?<id>\d+|anon_[A-Za-z0-9]+)_(?:(?<file>\d+)_)?(?<rest>.+)$/;
+/** `example_ann12345_question_555_678901_steps.zip`. In a quiz, the user's ID follows the name without a separator. */
+const CANVAS_QUIZ = /^(?<name>[-\w]*?)(?<id>\d+)_question_\d+_(?<file>\d+)_(?<rest>.+)$/;
 /** Canvas makes a repeated file name unique with a counter, or after many uploads with a UUID. */
 const CANVAS_SUFFIX = /-(\d+|[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12})(?=\.ts$)/;
 /**
@@ -114,13 +116,15 @@ function parseLmsName(name: string): ParsedName | undefined {
       rest: brightspace['rest'] ?? '',
     };
   }
-  if (DATED.test(name)) return undefined;
-  const canvas = CANVAS.exec(name)?.groups as MatchGroups | undefined;
+  const quiz = CANVAS_QUIZ.exec(name);
+  if (quiz === null && DATED.test(name)) return undefined;
+  const canvas = (quiz ?? CANVAS.exec(name))?.groups as MatchGroups | undefined;
   if (canvas === undefined || (canvas['file'] === undefined && !/^(text|link)\.html$/.test(canvas['rest']!)))
     return undefined;
   const submitter: Submitter = {
     system: 'canvas',
-    name: canvas['name'] ?? canvas['id']!,
+    // A quiz drops every letter that is not ASCII, which may leave only separators.
+    name: /[^-_]/.test(canvas['name'] ?? '') ? canvas['name']! : canvas['id']!,
     id: canvas['id'],
     ...(canvas['late'] === undefined ? {} : { late: true as const }),
   };

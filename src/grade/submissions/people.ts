@@ -1,6 +1,6 @@
 import { lstatSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { attemptSortKey, readAttempts, readTogether } from './attempts.ts';
+import { attemptSortKey, oldestFirst, readAttempts, readTogether } from './attempts.ts';
 import { regroupByLearner } from './regroup-by-learner.ts';
 import { crowded } from './crowd.ts';
 import { divide } from './divide.ts';
@@ -12,7 +12,8 @@ import { assignFiles, type FileAssignment } from './assign-files.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from '../archives/limits.ts';
 import { classifyUnownedFiles } from './unowned-files.ts';
 import { joinPieces, withSiblingFiles } from './combine-uploads.ts';
-import { groupByPerson, withGroupWarning, isGenericName, sharedFolder, shortestLabel } from './group-by-name.ts';
+import { groupByPerson, withGroupWarning, isGenericName, shortestLabel } from './group-by-name.ts';
+import { learnerOf, ownFolderOf, splitByLearner, withRecordedName, type Upload } from './identify.ts';
 import { NoStepsError, otherFilesIn, withOtherFiles, estimateAuthorCount } from './ungraded-files.ts';
 import { IS_LINK, IS_SPECIAL, IS_WEB_PAGE, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, WEB_PAGE, type Item, type Part } from './part.ts';
 import type { Person } from './person.ts';
@@ -94,7 +95,7 @@ function* peopleIn(entries: readonly Entry[], nested: number, share: Share, list
     // `ann.ts` beside `bob.ts` is a class.
     if (!isOutermost || estimateAuthorCount(others) < 2 || classifyUnownedFiles(entries.map(itemOf), [], 2).rows.length < 2) throw new NoStepsError(noStepsIn(entries), others);
   }
-  const groups = groupByPerson(parts);
+  const groups = groupByPerson(isOutermost && !listener.isOnePerson ? parts.map(withRecordedName) : parts);
   const { files, unowned: nobodys } = assignFiles(rest, groups, owned.length > 0 || (isOutermost && parts[0]?.label.length !== 0));
   const known = [...parts.flatMap(({ label }) => label), ...owned.map(({ people }) => people[0]!.name)];
   // A learning system has given every hand-in a name.
@@ -143,7 +144,7 @@ function* exported({ people, inside, attempts }: LmsSubmission, nested: number, 
   }
 }
 
-/** What is one person's by its name, `ann.zip` and `ann (1).zip`; or a class's, and then each person in it is one. */
+/** Opens parts with similar names, such as `ann.zip` and `ann (1).zip`: resubmissions, namesakes, or copies of a class. */
 function* openGroup(group: readonly Part[], files: FileAssignment['files'], nested: number, share: Share, listener: Listener): Generator<Person> {
   const [first, ...more] = group;
   if (more.length === 0) return yield* openPart(first!, files, nested, share, listener);
@@ -151,14 +152,17 @@ function* openGroup(group: readonly Part[], files: FileAssignment['files'], nest
   if (opened.some(({ people }) => people.length > 1)) return yield* eachOnce(opened, listener);
   // They were called like an export, and are none.
   if (group.every(({ label }) => label.length === 1 && isGenericName(label[0]!.replace(/ ?\(\d+\)$/, '')))) return yield* opened.flatMap(({ people }) => people);
-  listener.expect(1 - group.length);
-  const attempts = opened.map(({ part, people: [person] }) => ({ person: person!, name: part.inside, rank: attemptSortKey(part.inside, person!.time) })).sort((a, b) => (a.rank < b.rank ? -1 : 1));
-  const last = attempts.at(-1)!.person;
-  const labels = opened.map(({ people: [person] }) => person!.label);
-  const folder = sharedFolder(labels);
-  // What lies in the folder of a person was handed in together; copies of one name were handed in one after the other.
-  const read = folder === undefined ? () => readAttempts(attempts.map(({ name, person }) => ({ name, read: person.read }))) : () => readTogether(attempts.map(({ person }) => person));
-  yield { ...last, label: folder ?? shortestLabel(labels), read };
+  const learners = splitByLearner(opened.map(({ part, people: [person] }) => ({ part, person: person! })));
+  listener.expect(learners.length - group.length);
+  yield* learners.map((uploads) => (uploads.length === 1 ? uploads[0]!.person : combineUploads(uploads)));
+}
+
+function combineUploads(uploads: readonly Upload[]): Person {
+  const attempts = oldestFirst(uploads.map(({ part, person }) => ({ ...person, name: part.inside })));
+  const folder = ownFolderOf(uploads);
+  // Uploads in a learner's folder were submitted together, and need not each contain steps.
+  const read = folder === undefined ? () => readAttempts(attempts) : () => readTogether(attempts);
+  return { ...attempts.at(-1)!, label: folder ?? shortestLabel(attempts.map(({ label }) => label)), read };
 }
 
 interface Opened {
@@ -177,7 +181,7 @@ function* eachOnce(copies: readonly Opened[], listener: Listener): Generator<Per
   for (const { part, people } of sorted) {
     for (const person of people) {
       const own = person.label.slice(part.label.length);
-      const key = JSON.stringify([person.submitter?.id, own]);
+      const key = JSON.stringify([person.submitter?.id, person.learner?.copy, own]);
       found.set(key, [...(found.get(key) ?? []), { ...person, label: [...label, ...own] }]);
     }
   }
@@ -208,7 +212,7 @@ function* openPart(part: Part, files: FileAssignment['files'], nested: number, s
   else if ('problem' in content) yield unread(label, [inside], new IntakeError(content.problem));
   else if ('files' in content) {
     const times = [...content.files, ...content.near.values()].flatMap(({ entry }) => entry.time?.() ?? []).sort();
-    yield { label, inside: [inside], time: times.at(-1), read: () => withOtherFiles(readSteps(content), files.get(part)) };
+    yield { label, inside: [inside], time: times.at(-1), learner: learnerOf(content), read: () => withOtherFiles(readSteps(content), files.get(part)) };
   } else yield* openInner(content.archive, { label, inside }, nested, share, listener);
 }
 

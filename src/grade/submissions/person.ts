@@ -1,3 +1,4 @@
+import type { Learner } from '../../course/content/submission-record.ts';
 import type { Steps } from './read-steps.ts';
 
 export type Lms = 'moodle' | 'canvas' | 'gradescope' | 'blackboard' | 'brightspace';
@@ -22,6 +23,8 @@ export interface Person {
   readonly inside: readonly string[];
   /** Present for LMS exports. */
   readonly submitter?: Submitter;
+  /** The identity that the submission itself records. */
+  readonly learner?: Learner | undefined;
   /** The modification time, if known. */
   readonly time?: string;
   /** A note about the submission, for the instructor and the learner. */

@@ -29,7 +29,7 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
 }
 
 /** Somebody who has handed in, before anything of it is read. */
-export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system' | 'time'> {
+export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system' | 'time'>, Pick<Person, 'learner'> {
   readonly read: () => Submission;
 }
 
@@ -42,7 +42,7 @@ export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system
  */
 export function* findPeople(handed: Handed, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
   const outer = handed.only === undefined ? [withoutExtension(basename(handed.path))] : [];
-  for (const { label, inside, submitter: who, time, note, identityNote, read } of peopleAt(handed, listener)) {
+  for (const { label, inside, submitter: who, learner, time, note, identityNote, read } of peopleAt(handed, listener)) {
     const found = {
       name: onOneLine((label.length === 0 ? outer : among ? [...outer, ...label] : label).join('/')),
       path: onOneLine(join(handed.path, ...inside)),
@@ -54,6 +54,7 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
     };
     yield {
       ...found,
+      learner,
       read: () => {
         const { notes = [], ...steps } = readAnyway(read);
         const all = [note, ...notes].filter((each) => each !== undefined);

@@ -414,3 +414,38 @@ function permutations(items: readonly number[]): number[][] {
   if (items.length === 0) return [[]];
   return items.flatMap((item, i) => permutations(items.toSpliced(i, 1)).map((rest) => [item, ...rest]));
 }
+
+test('leaves the cell of a lower bound empty, and lists it', () => {
+  const run = { points: 4, atLeast: true, tests: [] };
+  const steps = [{ state: 'graded', own: run, reference: run }] as unknown as SubmissionResult['steps'];
+  const roster = 'Name,Grade\nAnn Example,\nBen Sample,\n';
+  const filled = fill(Buffer.from(roster), [{ ...person('Ann Example', 4), steps }, person('Ben Sample', 7)], 10);
+  expect(filled.bytes.toString()).toBe('Name,Grade\nAnn Example,\nBen Sample,7\n');
+  expect(filled.skipped).toEqual(['Ann Example (at least 4 of 10 points; check the code for the final score)']);
+});
+
+test.each([
+  [10, ''],
+  [3, '3'],
+])('a possible duplicate that has no row and %i points leaves "%s" in the cell', (points, cell) => {
+  const results = [{ ...person('ann', 3), possibleDuplicates: ['ann_final'] }, person('ann_final', points)];
+  expect(fill(Buffer.from('Name,Grade\nAnn,\n'), results, 10).bytes.toString()).toBe(`Name,Grade\nAnn,${cell}\n`);
+});
+
+test.each([
+  ['Name\r\nAnn\r\nBen\r\n', undefined, 'Name,Grade\r\nAnn,7\r\nBen,\r\n'],
+  ['Name;Email\nAnn;a@example.org\nBen\n', undefined, 'Name;Email;Grade\nAnn;a@example.org;7\nBen;;\n'],
+  ['Name,Essay\nAnn,3\nBen,', 'Gossip', 'Name,Essay,Gossip\nAnn,3,7\nBen,,'],
+])('the roster %j gets a column for the points, once', (roster, column, expected) => {
+  const once = fill(Buffer.from(roster), [person('Ann', 7)], 10, column).bytes;
+  expect(once.toString()).toBe(expected);
+  expect(fill(once, [person('Ann', 7)], 10, column).bytes.toString()).toBe(expected);
+});
+
+test('in a Canvas quiz, digits at the end of a name are told from the ID', () => {
+  const gradebook = CANVAS.replace('"Example, Ann"', 'Student 2');
+  const results = [{ ...person('student_', 10, '211'), system: 'canvas' as const }];
+  expect(fill(Buffer.from(gradebook), results, 10, 'Gossip').bytes.toString()).toContain(
+    'Student 2,11,aexam,One,7,50,',
+  );
+});

@@ -45,14 +45,15 @@ describe('the archive that is handed in', () => {
   });
 
   test('is the same for the same files, and says what is in it and what is not', () => {
-    const [one, two] = [packSteps(repository({ ...files, 'steps/02-push/notes.md': 'x', 'steps/todo.txt': 'y' })), packSteps(repository(files))];
+    const tree = { ...files, 'steps/02-push/notes.md': 'notes', 'steps/.env': 'secret', 'steps/big.txt': 'x'.repeat(300_000) };
+    const [one, two] = [packSteps(repository(tree)), packSteps(repository(tree))];
     expect(one.bytes.equals(two.bytes)).toBe(true);
-    expect(one.files).toEqual([FIRST, '02-push/größe.ts', SECOND]);
-    expect(one.left).toEqual(['02-push/notes.md', 'todo.txt']);
+    expect(one.files).toEqual([FIRST, '02-push/größe.ts', SECOND, '02-push/notes.md']);
+    expect(Object.fromEntries(one.left)).toEqual({ '.env': 'hidden', 'big.txt': 'too large' });
     expect(one.missing[0]).toBe('03-merge/merge.ts');
   });
 
-  test('has what a step imports from beside the steps, and nothing else that lies there', () => {
+  test('has what a step imports from beside the steps, and the grader runs nothing else that lies there', () => {
     const root = repository({
       [`steps/${SECOND}`]: "import { a } from '../shared/a';\nexport * from '../../src/b.ts';\n",
       'steps/shared/a.ts': "export { c } from \"./c.js\"; import '../node_modules/d.ts';",
@@ -60,10 +61,10 @@ describe('the archive that is handed in', () => {
       ...Object.fromEntries(['steps/shared/b.ts', 'steps/node_modules/d.ts', 'src/b.ts'].map((name) => [name, 'x'])),
     });
     const { files: names, left, bytes } = packSteps(root);
-    expect([names, left]).toEqual([[SECOND, 'shared/a.ts', 'shared/c.js'], ['shared/b.ts']]);
+    expect([names, left.size]).toEqual([[SECOND, 'shared/a.ts', 'shared/c.js', 'shared/b.ts'], 0]);
     const archive = join(folder, 'beside.zip');
     writeFileSync(archive, bytes);
-    expect([...[...takeIn(archive)][0]!.files.keys()].sort()).toEqual(names);
+    expect([...[...takeIn(archive)][0]!.files.keys()].sort()).toEqual(names.slice(0, -1));
   });
 
   test('has a file that is nearly called so, under the right name', () => {
@@ -119,7 +120,7 @@ test('an untouched optional step is packed, but does not replace an earlier uplo
   const uploads = join(folder, 'uploads');
   mkdirSync(uploads);
   for (const [index, source] of ['// my protocol', currentStarter(ROOT, CHALLENGE)].entries()) {
-    const packed = packSteps(repository({ [`steps/${FIRST}`]: `// attempt ${index}`, [`steps/${name}`]: source }));
+    const packed = packSteps(repository({ [`steps/${FIRST}`]: `// attempt ${index}`, [`steps/${name}`]: source }), undefined, { name: 'ann', copy: 'laptop', time: `2027-01-0${index + 1}` });
     expect(packed.files).toContain(name);
     writeFileSync(join(uploads, `ann (${index + 1}).zip`), packed.bytes);
   }
@@ -149,5 +150,5 @@ test('steps in OneDrive are packed, although a listing calls each of them a link
   for (const is of ['isFile', 'isDirectory', 'isSymbolicLink'] as const) {
     vi.spyOn(Dirent.prototype, is).mockReturnValue(is === 'isSymbolicLink');
   }
-  expect(packSteps(root)).toMatchObject({ files: [FIRST], left: [] });
+  expect(packSteps(root)).toMatchObject({ files: [FIRST], left: new Map() });
 });

@@ -1,10 +1,13 @@
-import { mkdirSync, mkdtempSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
+import { currentStarter } from '../../../../src/course/source/edition.ts';
+import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { serializeRecord } from '../../../../src/course/content/submission-record.ts';
 import { findSubmissions } from '../../../../src/grade/submissions/find-submissions.ts';
 import { findPeople } from '../../../../src/grade/submissions/take-in.ts';
 import { findPossibleDuplicates } from '../../../../src/grade/submissions/possible-duplicates.ts';
@@ -23,6 +26,12 @@ function zipOf(tree: Tree): Buffer {
 
 function work(content: string): Buffer {
   return zipOf({ [`steps/${FIRST}`]: content, [`steps/${SECOND}`]: content });
+}
+
+/** A zip that says whose it is. */
+function signed(content: string, copy: string, day = 1, name = 'ann'): Buffer {
+  const learner = { name, copy, time: `2027-01-0${day}T12:00:00.000Z` };
+  return zipOf({ [`steps/${FIRST}`]: content, 'steps/submission.json': serializeRecord(new Map(), { learner }) });
 }
 
 let treeCount = 0;
@@ -183,10 +192,10 @@ test('the same files give the same rows from folders, Moodle and Canvas', () => 
   }
 });
 
-test("merges copies with a learner's name, but not copies with a generic name", () => {
+test("merges identical copies with a learner's name, but not copies with a generic name", () => {
   expectRows(
     {
-      'ann.zip': work('1'),
+      'ann.zip': work('2'),
       'ann (1).zip': work('2'),
       'steps.zip': work('bob'),
       'steps (1).zip': work('cid'),
@@ -206,17 +215,64 @@ test.each([
   ['ann - Kopie', 'ann'],
   ['ann copy 2', 'ann'],
   ['Copy of zoe', 'zoe'],
-])('the newer of %s and %s counts, and the copy wins a tie', (copy, name) => {
+])('%s and %s are both graded if their answers differ', (copy, name) => {
   const root = writeTree({ [`${copy}/${FIRST}`]: 'the copy', [`${name}/${FIRST}`]: 'the first one' });
-  for (const [copied, last] of [
-    [10, 'the first one'],
-    [20, 'the copy'],
-    [30, 'the copy'],
-  ] as const) {
-    utimesSync(join(root, name, FIRST), 20 * 86_400, 20 * 86_400);
-    utimesSync(join(root, copy, FIRST), copied * 86_400, copied * 86_400);
-    expect(rowsIn(root)).toEqual([[name, undefined, last]]);
-  }
+  expect(new Set(rowsIn(root).map(([, , contents]) => contents))).toEqual(new Set(['the copy', 'the first one']));
+});
+
+test('only zips from the same copy are resubmissions, and the recorded time orders them', () => {
+  expectRows(
+    {
+      'user.zip': signed('second', 'A', 2, 'user'),
+      'user (1).zip': signed('a namesake', 'B', 3, 'user'),
+      'user (2).zip': signed('first', 'A', 1, 'user'),
+      'user (3).zip': work('an older version'),
+    },
+    [
+      ['user', undefined, 'second'],
+      ['user (1)', undefined, 'a namesake'],
+      ['user (3)', undefined, 'an older version'],
+    ],
+  );
+});
+
+test('a zip with a generic name gets the name that it records', () => {
+  const tree = {
+    'ann.zip': signed('first', 'A'),
+    'homework.zip': signed('second', 'A', 2),
+    '007.zip': signed('x', 'B'),
+  };
+  expect(rowsIn(writeTree(tree)).map(String)).toEqual(['007,,x', 'ann,,second']);
+});
+
+test("an LMS's identity comes first, and a later starter does not replace work from another computer", () => {
+  const starter = currentStarter(ROOT, STEPS[0]!);
+  expectRows(
+    {
+      'exampleann_101_9001_laptop.zip': signed('from the laptop', 'A', 1),
+      'exampleann_101_9002_desktop.zip': signed(starter, 'B', 2),
+      'sampleben_102_9003_ann.zip': signed('on the same laptop', 'A', 3),
+    },
+    [
+      ['exampleann', '101', 'from the laptop'],
+      ['sampleben', '102', 'on the same laptop'],
+    ],
+  );
+});
+
+test("reads the user's ID from the names in a Canvas quiz", () => {
+  expectRows(
+    {
+      'example_ann101_question_555_9001_ann.zip': work('ann'),
+      'van_der_berg-smit_ben102_question_555_9002_steps_2026_01_31.zip': work('ben'),
+      '_103_question_555_9003_li.zip': work('li'),
+    },
+    [
+      ['103', '103', 'li'],
+      ['example_ann', '101', 'ann'],
+      ['van_der_berg-smit_ben', '102', 'ben'],
+    ],
+  );
 });
 
 test('reports unrelated files as skipped, and treats an empty folder as a learner', () => {
@@ -368,7 +424,7 @@ test('archives named after their folder belong to one learner, unless they are n
 });
 
 test('the expected total counts a learner who submitted twice only once', () => {
-  const path = writeTree({ 'ann.zip': work('1'), 'ann (1).zip': work('2'), 'bob.zip': work('bob') });
+  const path = writeTree({ 'ann.zip': signed('1', 'A'), 'ann (1).zip': signed('2', 'A'), 'bob.zip': work('bob') });
   let expected = 1;
   const found = [...findPeople({ path }, false, { expect: (more) => void (expected += more), passOver: () => {} })];
   expect([expected, found.length]).toEqual([2, 2]);
@@ -438,7 +494,7 @@ test('reports why the last attempt could not be read', () => {
 });
 
 test.each<[string, Tree]>([
-  ['versions', { 'ann.zip': work('old'), 'ann_v2.zip': work('ann') }],
+  ['versions', { 'ann.zip': signed('old', 'A'), 'ann_v2.zip': signed('ann', 'A', 2) }],
   ['parts', { 'ann/part-a.zip': zipOf({ [FIRST]: 'ann' }), 'ann/part-b.zip': zipOf({ [SECOND]: 'ann' }) }],
   ['a folder for each step', { 'ann.zip': zipOf({ [`one/${FIRST}`]: 'ann', [`two/${SECOND}`]: 'ann' }) }],
   ['two kinds of archive', { 'ann/mine.rar': 'x', 'ann/mine.zip': work('ann') }],
@@ -473,7 +529,7 @@ test('adds a note to rows that may be the same learner', () => {
   const ambiguous = ['ann/laptop', 'ann/office', 'bob', 'bob_monday'];
   const rows = [...ambiguous, 'bobby', 'cy a', 'cy b', 'lab/a', 'lab/b', 'lab/c', 'lab/d'].map((name) => ({ name }));
   const notes = findPossibleDuplicates([...rows, { name: 'bob lee', system: 'moodle' }]);
-  expect([[...notes.keys()], notes.get('bob')]).toEqual([ambiguous, 'bob and bob_monday may be the same person']);
+  expect([[...notes.keys()], notes.get('bob')]).toEqual([ambiguous, ['bob', 'bob_monday']]);
 });
 
 test('a submission that was unzipped among the others does not hide them', () => {

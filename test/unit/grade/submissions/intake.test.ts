@@ -165,7 +165,7 @@ describe('the steps of one person', () => {
 
   test('have as much of their path for a name as tells them from others of one name', () => {
     const top = written({ ...stepsOf('one', 'two/ann/'), 'two/ann.zip': zipOf(stepsOf('two', '')), ...stepsOf('three', 'three/bob/'), ...stepsOf('four', 'four/bob/') });
-    expect(told(rowsOf(top, 'two/ann', 'two/ann.zip', 'three/bob', 'four/bob'))).toEqual({ ann: 'two', 'three/bob': 'three', 'four/bob': 'four' });
+    expect(told(rowsOf(top, 'two/ann', 'two/ann.zip', 'three/bob', 'four/bob'))).toEqual({ ann: 'one', 'ann.zip': 'two', 'three/bob': 'three', 'four/bob': 'four' });
   });
 });
 
