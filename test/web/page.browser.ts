@@ -9,6 +9,7 @@ import { mistakesOf } from '../../src/course/content/variants.ts';
 import { importWork } from '../../src/learner/progress/import-work.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
 import { unpackSteps } from '../../src/learner/progress/unpack-steps.ts';
+import { findPeople } from '../../src/grade/submissions/take-in.ts';
 import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -229,6 +230,50 @@ test('helper files and step 09 survive Import and Download, and Undo removes the
   expect(readText(join(folder, 'cy'), `steps/${fileOf(CHALLENGE)}`)).toContain('TODO step 09');
 });
 
+test('the browser keeps own work through a catch-up, a rewrite and an older zip', async () => {
+  const solution = solutionOf(ROOT, STEPS[0]!);
+  const own = solution.replace(
+    /(?<=your code starts here.*\n)[^]*?(?=.*your code ends here)/,
+    `const rest = members.filter((id) => id !== self);
+    const mine: NodeId[] = [];
+    while (mine.length < fanout && rest.length > 0) mine.push(rest.splice(random.int(rest.length), 1)[0]!);
+    return mine;\n`,
+  );
+  const page = await open();
+  const starters = await downloadAs(page, 'early');
+  await replaceCode(page, own);
+  await expectText(page, '#tests', 'Step 1 is done');
+  const finished = await downloadAs(page, 'late');
+  const [early, late] = [starters, finished].map((zip) => [...findPeople({ path: zip })][0]!.learner!);
+  expect([early!.name, early!.copy, early!.time < late!.time]).toEqual(['early', late!.copy, true]);
+
+  await page.setInputFiles('#file', starters);
+  await expectText(page, 'dialog', 'Kept select-peers.ts');
+  await page.reload();
+  await expectText(page, '#tests', 'Step 1 is done');
+
+  await replaceCode(page, own.replace('return mine', 'return []'));
+  await goToStep(page, 2);
+  await choose(page, '#catch-up');
+  await page.click('text=Use the solutions');
+  await goToStep(page, 1);
+  await expectText(page, '#tests', 'Step 1 was caught up');
+  await replaceCode(page, `${solution}// edited\n`);
+  await expectText(page, '#caught-up', 'these edits earn no points');
+  await page.click('text=Make it your own');
+  await page.click('text=Continue my attempt');
+  await expectText(page, '#editor', 'return []');
+  expect(await page.textContent('#caught-up')).toBe('');
+  await choose(page, '#undo');
+  await page.click('p:has-text("The last version of select-peers.ts that passed") button');
+  await expectText(page, '#tests', 'Step 1 is done');
+
+  const other = await open();
+  await choose(other, '#go-home');
+  await other.setInputFiles('#file', finished);
+  await expectText(other, '#step-cards', '✓ done');
+});
+
 test('stored code is not overwritten while its backup does not fit', async () => {
   const page = await open(`const store = Storage.prototype.setItem;
     Storage.prototype.setItem = function (key, value) {
@@ -392,6 +437,16 @@ test('the simulation, the lab and a figure name the line of a syntax error', asy
   await page.click('[data-panel=lab]');
   await page.click('#lab-choices button');
   await expectText(page, '#lab-status', 'push.ts:3');
+});
+
+test('a link with an ambiguous number opens, and asks for a correction', async () => {
+  const page = await open();
+  await page.goto(`${url}#2?play=2 --nodes 10.000`);
+  await expectText(page, '#simulation', 'this could mean 10 or 10000');
+  expect(await page.inputValue('#flags')).toContain('--nodes 10.000');
+  await page.fill('#flags', '2 --nodes 10');
+  await page.press('#flags', 'Enter');
+  await expect.poll(() => page.innerText('#simulation')).not.toContain('could mean');
 });
 
 test("a node's table never shows the previous selection", async () => {

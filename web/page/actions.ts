@@ -5,7 +5,7 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { closeDialog, showDialog, showOutdatedDialog, waitInDialog } from './dom.ts';
 import { emit } from './events.ts';
-import { backups, currentFiles, replaceWork, workOn, lessonOf, type Snapshot, type Work } from './store.ts';
+import { backups, currentFiles, isCaughtUp, replaceWork, workOn, lessonOf, type Snapshot, type Work } from './store.ts';
 import { lastPassing, testResults, tryStep, writtenSteps } from './testing.ts';
 import { prerequisitesOf, type Step } from '../../src/course/content/steps.ts';
 import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../src/learner/model/catch-up.ts';
@@ -94,7 +94,7 @@ async function replacedBy(target: Step): Promise<Lesson[]> {
 
 function caughtUp(lesson: Lesson): Work {
   const work = workOn(lesson);
-  return { source: lesson.solution!, caughtUp: true, attempt: work.caughtUp ? work.attempt : work.source };
+  return { source: lesson.solution!, caughtUp: true, attempt: isCaughtUp(lesson) ? work.attempt : work.source };
 }
 
 export function reset({ number, path, starter }: Lesson): void {

@@ -25,6 +25,7 @@ import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
+import { showCaughtUpNotice } from './caught-up.ts';
 import { shownStanding, surveySteps } from './testing.ts';
 import { download, importFiles } from './transfer.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
@@ -139,6 +140,7 @@ function openStep(step: Lesson): void {
   clearHints();
   selectPanel('tests');
   openEditor(step);
+  showCaughtUpNotice(step);
   beginVisit(step);
   openGuide(step);
   void runTests(step);
@@ -172,9 +174,10 @@ function showProgress(): void {
 
 /** Picks up changes from a toolbar command or another tab. */
 function refresh(): void {
-  if (lesson === undefined || page === WELCOME) return showProgress();
-  if (editorText() !== workOn(lesson).source) openEditor(lesson);
   showProgress();
+  if (lesson === undefined || page === WELCOME) return void surveySteps();
+  if (editorText() !== workOn(lesson).source) openEditor(lesson);
+  showCaughtUpNotice(lesson);
   scheduleTests(lesson);
 }
 
@@ -205,6 +208,7 @@ function setUpTheme(): void {
 }
 
 on('edited', () => scheduleTests(lesson!));
+on('edited', () => showCaughtUpNotice(lesson!));
 on('workReplaced', refresh);
 on('resultsChanged', showProgress);
 on('movedOn', () => refreshSuccess(lesson!));

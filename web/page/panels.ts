@@ -17,13 +17,12 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
-import { load, workOn } from './store.ts';
+import { isCaughtUp, load, workOn } from './store.ts';
 import { foldToFit, renderResult, renderWarnings } from './test-result.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
 import { isPass, type Pass } from '../../src/learner/model/phase.ts';
 import { currentPhase, currentVisit, moveOn } from './guide/visit.ts';
-import { standingOfStep } from './testing.ts';
 import { renderActions, renderScorecard, renderTakeaway } from './guide/ending.ts';
 import { renderWaiting, takeawayOf } from './guide/parts.ts';
 
@@ -142,9 +141,8 @@ function renderSuccess(lesson: Lesson, phase: Pass): HTMLElement {
   const takeaway = idea === undefined ? '' : renderTakeaway(idea);
   if (phase.kind === 'milestone') return el('div', { class: 'success' }, row, takeaway);
   const guess = load<string>(`guess:${lesson.number}`, '');
-  const isCaughtUp = workOn(lesson).caughtUp && standingOfStep(lesson) === 'caught up';
   if (!isFirstRun) row.append(el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Lesson'));
-  row.prepend(el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp ? 'was caught up' : 'is done'}`));
+  row.prepend(el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp(lesson) ? 'was caught up' : 'is done'}`));
   return el(
     'div',
     { class: 'success' },

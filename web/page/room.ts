@@ -15,7 +15,7 @@ import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { isServedByRoom } from './route.ts';
 import { savePage } from './saved-page.ts';
-import { isStarter, load, save, workOn } from './store.ts';
+import { isCaughtUp, isStarter, load, save, workOn } from './store.ts';
 import { hasPassed, standingOfStep } from './testing.ts';
 import { download } from './transfer.ts';
 
@@ -53,7 +53,7 @@ function request(): SeatRequest {
 
 /** A step that was caught up does not count, even after an edit. */
 function isSolved(lesson: Lesson): boolean {
-  return standingOfStep(lesson) === 'done' && !workOn(lesson).caughtUp;
+  return standingOfStep(lesson) === 'done' && !isCaughtUp(lesson);
 }
 
 function track(lesson: Lesson, outcome: StepOutcome, gap: string | undefined): void {

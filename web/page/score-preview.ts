@@ -6,7 +6,7 @@ import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
 import { scoreAttempt } from '../../src/grade/scoring/gap-credit.ts';
 import type { Trouble } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
-import { allWork, currentFiles, isStarter, lessonAt, lessonOf, startersOf, workOn } from './store.ts';
+import { allWork, currentFiles, isCaughtUp, isStarter, lessonAt, lessonOf, startersOf, workOn } from './store.ts';
 import { TEST_TIMEOUT_MS } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 
@@ -22,7 +22,8 @@ export interface Score {
 
 /** @param earlier the scores of the steps before `lesson`, by number */
 export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score>): Promise<Score> {
-  const { source, caughtUp, attempt } = workOn(lesson);
+  const { source, attempt } = workOn(lesson);
+  const caughtUp = isCaughtUp(lesson);
   const graded = caughtUp ? attempt : source;
   if (graded === undefined || isStarter(lesson, graded)) return { points: 0 };
   const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles(), runAsGraded);
@@ -81,9 +82,9 @@ function asGraded({ failure, place }: Partial<Trouble>): { failure: TestResult['
 
 function filesBeforeCatchUp(): Files {
   const files = { ...currentFiles() };
-  for (const [path, { caughtUp, attempt }] of Object.entries(allWork())) {
+  for (const [path, { attempt }] of Object.entries(allWork())) {
     const lesson = lessonAt(path);
-    if (lesson && caughtUp && attempt !== undefined && !isStarter(lesson, attempt)) files[path] = attempt;
+    if (lesson && isCaughtUp(lesson) && attempt !== undefined && !isStarter(lesson, attempt)) files[path] = attempt;
   }
   return files;
 }

@@ -1,5 +1,6 @@
 /** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
 import { restoreComments } from '../../src/course/source/withheld-comments.ts';
+import { resemblesAttempt } from '../../src/course/source/resembles-attempt.ts';
 import { lessons } from 'generated:page';
 import type { Step } from '../../src/course/content/steps.ts';
 import type { StepRecord } from '../../src/course/content/submission-record.ts';
@@ -92,6 +93,13 @@ export function isWork({ source }: Work): boolean {
 
 export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, isWork);
+}
+
+/** A catch-up ends if the learner puts their own attempt back, which the grader recognizes too. */
+export function isCaughtUp(lesson: Lesson): boolean {
+  const { source, caughtUp, attempt } = workOn(lesson);
+  if (!caughtUp || attempt === undefined || lesson.solution === undefined) return caughtUp;
+  return !resemblesAttempt(lesson.number, source, attempt, [lesson.solution, ...lesson.references]);
 }
 
 /** Saves a step, and notes when its code last changed. */

@@ -16,7 +16,18 @@ import { line } from '../../src/terminal/line.ts';
 import { createHash } from '../platform/util.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import { currentFiles, isWork, lessonAt, lessonOf, load, save, startersOf, workOn, type Work } from './store.ts';
+import {
+  currentFiles,
+  isCaughtUp,
+  isWork,
+  lessonAt,
+  lessonOf,
+  load,
+  save,
+  startersOf,
+  workOn,
+  type Work,
+} from './store.ts';
 import { CancelledError, TimeoutError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
@@ -33,14 +44,14 @@ export function isPatient(): boolean {
 
 /** Tests a step and records whether it passed. */
 export async function testStep(lesson: Lesson, runner = background): Promise<TestReport> {
-  const work = workOn(lesson);
-  const { fingerprint } = writtenSteps()[lesson.number - 1]!;
+  const { fingerprint, file } = writtenSteps()[lesson.number - 1]!;
   const report = await tryStep(lesson, currentFiles(), runner);
   const passed = isDone(report.outcome);
   // A slow result must not replace one about newer code.
   if (fingerprint !== writtenSteps()[lesson.number - 1]!.fingerprint) return report;
   save(`tested:${lesson.number}`, { of: fingerprint, passed } satisfies Tested);
-  if (passed) save(`last-pass:${lesson.number}`, work);
+  const work: Work = { source: workOn(lesson).source, caughtUp: false };
+  if (passed && file === 'own' && !isCaughtUp(lesson)) save(`last-pass:${lesson.number}`, work);
   emit('resultsChanged', lesson, report.outcome, report.gap);
   return report;
 }
@@ -64,9 +75,11 @@ export async function tryStep({ number }: Step, files: Files, runner = backgroun
   }
 }
 
-/** Lessons ask learners to break working code, so the last version that passed is kept. */
+/** Lessons ask learners to break working code, so the last version of their own that passed is kept. */
 export function lastPassing(lesson: Lesson): Work {
-  return load<Work>(`last-pass:${lesson.number}`, workOn(lesson), isWork);
+  const stored = load<Work>(`last-pass:${lesson.number}`, workOn(lesson), isWork);
+  // Earlier versions of the page also stored the reference solution here.
+  return stored.caughtUp ? workOn(lesson) : stored;
 }
 
 /** Tests the steps whose results are out of date, until `stopSurvey` or the next survey. */
@@ -87,8 +100,9 @@ export function standingOfStep({ number }: Step): Standing {
   return standingOf(writtenSteps()[number - 1]!, testResults()[number]);
 }
 
-export function shownStanding({ number }: Step): Standing {
-  return lastKnownStanding(writtenSteps()[number - 1]!, testResults()[number]);
+export function shownStanding(step: Step): Standing {
+  const standing = lastKnownStanding(writtenSteps()[step.number - 1]!, testResults()[step.number]);
+  return standing === 'done' && isCaughtUp(lessonOf(step)) ? 'caught up' : standing;
 }
 
 export function hasPassed(step: Step): boolean {

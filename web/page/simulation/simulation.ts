@@ -241,6 +241,8 @@ async function rerun(
     void addGain(stage, recorder, files, command.args);
   } catch (error) {
     const message = await describeError(error);
+    // A refused flag can only be corrected in the command, which is among the controls.
+    if (message.startsWith('--') && !revertOnError && byId('controls').hidden) toggleControls();
     if (signal.aborted) return;
     isRecording = false;
     if (revertOnError && stage.recording) {
