@@ -1,4 +1,6 @@
-import { fileTrouble } from '../platform/fs/file-errors.ts';
+import { finishInterruptedChange } from '../platform/fs/change-together.ts';
+import { ROOT } from '../platform/fs/root.ts';
+import { fileTrouble, FileTrouble } from '../platform/fs/file-errors.ts';
 import { Refusal } from '../platform/refusal.ts';
 import { endWithReader } from '../terminal/signals.ts';
 import { describeUnused, helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
@@ -99,5 +101,16 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   const args = parse(command, isAsked ? argv.filter((word) => word !== '--plain') : argv, print);
   const warning = describeUnused(command, args);
   if (warning !== undefined) print(warning);
+  finishKilledCommand(print);
   return command.run(args, COMMANDS);
+}
+
+/** A file that cannot be written must not keep every command from running. */
+function finishKilledCommand(print: (message: string) => void): void {
+  try {
+    if (finishInterruptedChange(ROOT)) print('An earlier command was interrupted. Its changes are now complete.');
+  } catch (error) {
+    if (!(error instanceof FileTrouble)) throw error;
+    print(`Warning: the changes of an interrupted command cannot be completed: ${error.message}`);
+  }
 }

@@ -53,6 +53,37 @@ test('a clone of 195d176f upgrades by its own instructions, and then with --pull
   expect((await student.run('list')).stdout).not.toMatch(/^01 .* done/m);
 });
 
+test('after undo has taken two updates back, update brings the lessons up to date again', async () => {
+  const course = Workshop.fresh();
+  const lesson = `steps/${merge.folder}/README.md`;
+  function release(addition: string): void {
+    course.write(lesson, course.read(lesson) + addition);
+    course.git('add', '--', '.', ':(exclude)node_modules');
+    course.git('commit', '-m', 'Release');
+  }
+  course.git('init');
+  release('');
+  const original = course.read(lesson);
+  const clone = join(temporaryFolder(), 'clone');
+  course.git('clone', course.root, clone);
+  const student = new Workshop(clone);
+  for (const addition of ['Week 2\n', 'Week 3\n']) {
+    release(addition);
+    await student.run('update', '--pull');
+  }
+  await student.run('undo');
+  await student.run('undo');
+  expect(student.read(lesson)).toBe(original);
+  expect((await student.run('update')).stdout).toContain(`Updated ${lesson} again`);
+  expect(student.read(lesson)).toBe(course.read(lesson));
+
+  // The reverted lesson is no edit that could conflict with the next release.
+  await student.run('undo');
+  release('Week 4\n');
+  expect((await student.run('update', '--pull')).stdout).toContain('Update complete');
+  expect(student.read(lesson)).toBe(course.read(lesson));
+});
+
 test('an instructor checks a pasted file and a saved page', async () => {
   const instructor = Workshop.fresh();
   // It earns no points, so the run on the reference solutions does not win by its score.

@@ -2,7 +2,7 @@
  * A repository made from a template may be updated with `git checkout`, which deletes nothing and must skip the code
  * in step folders. Each edition therefore carries what `update` needs to finish the job.
  */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { EDITION_FOLDER } from '../../course/source/edition.ts';
@@ -46,17 +46,26 @@ export function recordHistory(
   folder: string,
   files: ReadonlyMap<string, Buffer>,
   before: Record<string, unknown>,
+  changed: readonly string[],
 ): void {
+  // The changed files may not be on disk yet.
+  const contentOf = (name: string): Buffer | undefined =>
+    changed.includes(name)
+      ? files.get(name)
+      : isFile(join(folder, name))
+        ? readFileSync(join(folder, name))
+        : undefined;
   const earlier = { ...readHistory(folder).earlier };
   for (const [name, sum] of Object.entries(before)) {
-    if (typeof sum !== 'string' || sum === checksumOf(folder, name)) continue;
+    const content = contentOf(name);
+    if (typeof sum !== 'string' || sum === (content && checksum(content))) continue;
     earlier[name] = [...new Set([...(earlier[name] ?? []), sum])];
   }
-  const withdrawn = Object.keys(earlier).filter((name) => !isFile(join(folder, name)));
+  const withdrawn = Object.keys(earlier).filter((name) => contentOf(name) === undefined);
   const helpers = Object.fromEntries(
     [...files.keys()]
       .filter((name) => SKIPPED_BY_CHECKOUT.test(name) && !STEP_FILES.has(name))
-      .map((name) => [name, readIfThere(join(folder, name))]),
+      .map((name) => [name, contentOf(name)?.toString()]),
   );
   const history = { version: VERSION, earlier, withdrawn, helpers };
   replaceFile(join(folder, HISTORY_FILE), `${JSON.stringify(history, null, 2)}\n`);

@@ -10,8 +10,7 @@ import {
   type Manifest,
 } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { removeFile } from '../../platform/fs/remove.js';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { deleteFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../terminal/usage.ts';
 import { parseFields } from '../live/badge.ts';
@@ -43,7 +42,7 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   const changed: string[] = [];
   const kept: string[] = [];
   const isRepository = existsSync(join(folder, '.git'));
-  // The manifest comes first, so that an interrupted run leaves a folder that the next one accepts.
+  // The manifest comes first, so that an interrupted run leaves a folder that any copy's next run accepts.
   for (const name of new Set([MANIFEST_FILE, ...files.keys(), ...Object.keys(before)])) {
     if (name.split(/[\\/]/).includes('..')) continue;
     const file = join(folder, name);
@@ -63,11 +62,11 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
       if (wanted !== before[name]) kept.push(name);
       continue;
     }
-    if (bytes === undefined) removeFile(file);
+    if (bytes === undefined) deleteFile(file);
     else replaceFile(file, bytes);
     changed.push(name);
   }
-  recordHistory(folder, files, before);
+  recordHistory(folder, files, before, changed);
   replaceFile(join(folder, CHECKSUMS_FILE), `${JSON.stringify(checksums, null, 2)}\n`);
   return { changed, kept };
 }

@@ -18,6 +18,7 @@ import { inspectTarget, writeEdition } from '../../classroom/publish/write-editi
 import type { HintLimit } from '../../course/content/hints.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
+import { changeTogether } from '../../platform/fs/change-together.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError, type Command } from '../../terminal/usage.ts';
 import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
@@ -71,8 +72,10 @@ export const publish: Command = {
     process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
     const changedTests = describeChangedTests(folder, ROOT);
     const files = await editionFiles(handout, folder);
-    const { changed, kept } = writeEdition(folder, files);
-    saveCourse(ROOT, course);
+    const { changed, kept } = changeTogether(ROOT, () => {
+      saveCourse(ROOT, course);
+      return writeEdition(folder, files);
+    });
     writePackage(ROOT, files, handout.limits);
     const withdrawn = withdrawBuilds(ROOT, handout.limits);
 

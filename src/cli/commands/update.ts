@@ -12,6 +12,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { importWork } from '../../learner/progress/import-work.ts';
+import { redoUndoneUpdates } from '../../learner/git/redo-update.ts';
 import { readBasis } from '../../learner/progress/replace-files.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { stepsToKeep } from '../../learner/progress/steps-to-keep.ts';
@@ -65,6 +66,8 @@ export const update: Command = {
       isQuiet &&= sentences.length === 0;
       print(sentences);
     }
+    // This comes before the pull, which would take an old lesson for an edit.
+    report(redoUndoneUpdates(ROOT));
     const pulled = updateWithGit(args.on('pull'), report);
     const isUnclear = pulled.isUnclear || process.env[CONTINUED_VARIABLE] === UNCLEAR;
     if (pulled.hasMoved) return continueInNewRelease(from, isUnclear);
@@ -166,7 +169,7 @@ async function copyFrom(folder: string, from = folder): Promise<number> {
   tellChangesLeft(folder);
   if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');
   if (backup !== undefined) {
-    process.stdout.write(`The replaced steps are backed up in ${backup}; older backups remain in ${from}.\n`);
+    process.stdout.write(`The replaced steps are backed up in ${backup}.\n`);
   }
   return kept;
 }

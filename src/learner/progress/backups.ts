@@ -32,6 +32,11 @@ export interface Backup extends Reason {
 
 export { BACKUPS };
 
+/** The backup that an undo restored. `why` is part of the stored backup format. */
+export function restoredBackup({ why, undid }: Reason): string | undefined {
+  return undid ?? /^undo to (.+)/.exec(why)?.[1];
+}
+
 /**
  * Copies the files of `steps`. Answers with the folder, relative to the root; undefined if none of them is
  * there. What the backup is for is written last: one that does not say it is half-made, and no backup.

@@ -12,8 +12,9 @@ import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { backUp, BACKUPS, backupsIn, bytesIn, type Backup, type Reason } from './backups.ts';
+import { finishInterruptedChange } from '../../platform/fs/change-together.ts';
+import { isDeferring, replaceFile } from '../../platform/fs/replace-file.ts';
+import { backUp, BACKUPS, backupsIn, bytesIn, restoredBackup, type Backup, type Reason } from './backups.ts';
 import { standingsOf } from '../model/standing.ts';
 import { activeSteps, lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
@@ -61,17 +62,23 @@ export function syncHistory(root: string): void {
   const isUntouched = lookAt(root, 'steps').every(({ file }) => file === 'starter' || file === 'missing');
   if (isUntouched && !existsSync(join(root, 'steps', RECORD_FILE))) return;
   try {
+    // Watch mode may have been open while another command was killed.
+    finishInterruptedChange(root);
     saveHistory(root, catchUpHistory(root));
   } catch (error) {
     if (!(error instanceof FileTrouble)) throw error;
   }
 }
 
-/**
- * Call this before replacing the files of `steps`, and call the result afterward with the backup's folder. It then
- * records the change.
- */
-export function trackChange(root: string, steps: readonly Step[], reason: Reason): (backup?: string) => void {
+/** Records that `write` replaces the files of `steps`. `backup` is the folder that has their previous versions. */
+export function trackChange(
+  root: string,
+  steps: readonly Step[],
+  reason: Reason,
+  backup: string | undefined,
+  imported: SubmissionRecord | undefined,
+  write: () => void,
+): void {
   const files = lookAt(root, 'steps');
   const before = new Map(catchUpHistory(root));
   for (const step of activeSteps(files)) {
@@ -84,15 +91,16 @@ export function trackChange(root: string, steps: readonly Step[], reason: Reason
     const attempt = (): string | undefined => textOf(join(root, 'steps', fileOf(step)));
     after.set(fileOf(step), restored === undefined ? advance(state, reason, attempt) : recordIn(root, restored, step));
   }
-  return (backup) => {
-    if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
-    saveHistory(root, after);
-    if (reason.why.startsWith('catch-up')) addRecordToGit(root);
-  };
+  if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
+  for (const [file, record] of imported ?? []) after.set(file, record);
+  // Git or the grader may read a change that was interrupted, so no solution is ever on disk without its record.
+  saveHistory(root, new Map([...before, ...[...after].filter(([, { caughtUp }]) => caughtUp)]));
+  write();
+  saveHistory(root, after);
 }
 
 /** `git commit -a` skips untracked files, and a commit without the record loses the points for replaced attempts. */
-function addRecordToGit(root: string): void {
+export function addRecordToGit(root: string): void {
   if (!existsSync(join(root, '.git'))) return;
   const git = (...args: string[]): number | null =>
     spawnSync('git', [...args, '--', `steps/${RECORD_FILE}`], { cwd: root, stdio: 'ignore' }).status;
@@ -100,13 +108,16 @@ function addRecordToGit(root: string): void {
   if (git('ls-files', '--error-unmatch') !== 0) git('add');
 }
 
-/** Takes over the history of steps that were just copied from another folder. */
-export function importHistory(root: string, from: string, steps: readonly Step[]): void {
+/** The history of steps that are to be copied from another folder. */
+export function historyIn(root: string, from: string, steps: readonly Step[]): SubmissionRecord {
   const history = catchUpHistory(from);
-  const files = lookAt(root, 'steps');
+  const files = lookAt(root, join(from, 'steps'));
   const recordOf = (step: Step): StepRecord =>
     history.get(fileOf(step)) ?? { caughtUp: files[step.number - 1]!.file === 'reference' };
-  const imported = new Map(steps.map((step) => [fileOf(step), recordOf(step)]));
+  return new Map(steps.map((step) => [fileOf(step), recordOf(step)]));
+}
+
+export function importHistory(root: string, imported: SubmissionRecord): void {
   saveHistory(root, new Map([...catchUpHistory(root), ...imported]));
 }
 
@@ -144,12 +155,7 @@ function saveHistory(root: string, record: SubmissionRecord): void {
     record.has(name) ? [[name, record.get(name)!] as const] : [],
   );
   const text = serializeRecord(new Map(entries), { tracked: true, solutions: releasedSolutions(root) });
-  if (entries.length > 0 && textOf(file) !== text) replaceFile(file, text);
-}
-
-/** `why` is part of the stored backup format. */
-function restoredBackup({ why, undid }: Reason): string | undefined {
-  return undid ?? /^undo to (.+)/.exec(why)?.[1];
+  if (entries.length > 0 && (isDeferring() || textOf(file) !== text)) replaceFile(file, text);
 }
 
 function advance(state: StepRecord, { why }: Reason, attempt: () => string | undefined): StepRecord {

@@ -4,7 +4,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
-import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
+import { changeTogether } from '../../platform/fs/change-together.ts';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { helpersOf, isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
@@ -18,11 +19,11 @@ import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { UsageError } from '../../terminal/usage.ts';
-import { BACKUPS, backupsIn, dropBackup } from './backups.ts';
-import { backUpAttempts, importHistory } from './catch-up-history.ts';
-import { refuseIfChanged, replace, type Basis } from './replace-files.ts';
+import { backupsIn } from './backups.ts';
+import { importBackups, importStores } from './import-stores.ts';
+import { backUpAttempts, historyIn, importHistory } from './catch-up-history.ts';
+import { refuseIfChanged, refuseMisnamed, replace, type Basis } from './replace-files.ts';
 import { activeSteps, lookAt } from './written-files.ts';
-import { STATE_FILE } from './store.ts';
 import { isUtf16, misnamedIn } from '../../course/source/diagnose.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 
@@ -79,22 +80,26 @@ export function importWork(
     .filter(({ number }) => looks.every((files) => files[number - 1]!.file !== 'starter'))
     .filter((step) => !seemsUntouched(root, resolve(from), step));
   refuseIfChanged(root, basis);
-  for (const name of others) {
-    // Both folders have the examples. An edited version wins, and two edited versions are both kept.
-    if (clashes.includes(name) && isShipped(from, `steps/${name}`)) continue;
-    const keepsBoth = clashes.includes(name) && !isShipped(root, `steps/${name}`);
-    replaceFile(join(target, keepsBoth ? testFileBeside(name, 'imported', read(name)) : name), read(name));
-  }
-  backUpAttempts(root, resolve(from), begun, now);
-  const { backup } = replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' });
-  importHistory(root, resolve(from), begun);
-  if (kept === 0 && isFile(resolve(from, STATE_FILE))) replaceFile(join(root, STATE_FILE), read(STATE_FILE, from));
-  if (!isFresh) return backup;
-
-  // This folder had no work, so it takes over the old folder's undo history.
-  if (backup !== undefined) dropBackup(root, backup);
-  if (existsSync(resolve(from, BACKUPS))) copyFolder(resolve(from, BACKUPS), join(root, BACKUPS));
-  return undefined;
+  for (const step of begun) refuseMisnamed(root, step);
+  return changeTogether(root, () => {
+    for (const name of others) {
+      // Both folders have the examples. An edited version wins, and two edited versions are both kept.
+      if (clashes.includes(name) && isShipped(from, `steps/${name}`)) continue;
+      const keepsBoth = clashes.includes(name) && !isShipped(root, `steps/${name}`);
+      replaceFile(join(target, keepsBoth ? testFileBeside(name, 'imported', read(name)) : name), read(name));
+    }
+    backUpAttempts(root, resolve(from), begun, now);
+    const history = historyIn(root, resolve(from), begun);
+    const { backup, changed } = isFresh
+      ? { backup: undefined, changed: [] }
+      : replace(root, begun, (step) => read(fileOf(step)), now, { why: 'update' }, { history });
+    if (changed.length === 0) importHistory(root, history);
+    // This folder has no work to back up, so it takes over the old folder's undo history as it is.
+    for (const step of isFresh ? begun : []) replaceFile(join(target, fileOf(step)), read(fileOf(step)));
+    importStores(root, resolve(from), kept === 0);
+    importBackups(root, resolve(from), !isFresh);
+    return backup;
+  });
 }
 
 /** If neither folder knows the step's starter, a file whose gaps all hold their TODO is taken for one. */

@@ -7,8 +7,9 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { removeFile, removeFolder } from '../../platform/fs/remove.js';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { changeTogether } from '../../platform/fs/change-together.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { deleteFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { backUpReplaced } from './backup-folders.js';
 import { moveHistory } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
@@ -41,15 +42,18 @@ export function followRenumbering(root: string, from = root): string[] {
     }
     const moved = from === root ? filesBelow(join(root, 'steps', folder)).map((name) => `steps/${folder}/${name}`) : [];
     const backedUp = backUpReplaced(root, [...moved, target]);
-    replaceFile(join(root, target), withCurrentImports(root, work));
-    moveHistory(root, from, `${folder}/${step.file}`, step);
-    moveHelpers(root, from, folder, step);
-    if (from === root) removeFile(join(root, source));
-    if (from === root && readdirSync(join(root, 'steps', folder)).length === 0)
-      removeFolder(join(root, 'steps', folder));
     const state = join(root, STATE_FILE);
     current ??= loadProgress(state).progress.current;
-    if (current === parseInt(folder, 10)) moveTo(state, step.number);
+    function move(): void {
+      moveHistory(root, from, `${folder}/${step.file}`, step);
+      replaceFile(join(root, target), withCurrentImports(root, work));
+      moveHelpers(root, from, folder, step);
+      if (from === root) deleteFile(join(root, source));
+      if (current === parseInt(folder, 10)) moveTo(state, step.number);
+    }
+    changeTogether(root, move, [state]);
+    if (from === root && readdirSync(join(root, 'steps', folder)).length === 0)
+      removeFolder(join(root, 'steps', folder));
     sentences.push(`${folder} is now ${step.folder}, so your work was moved to ${target}.`, ...backedUp);
   }
   return sentences;
@@ -64,9 +68,9 @@ export function announceRenumbering(root: string): void {
 function moveHelpers(root: string, from: string, folder: string, step: Step): void {
   for (const name of filesBelow(join(from, 'steps', folder))) {
     const [source, target] = [join(from, 'steps', folder, name), join(root, 'steps', step.folder, name)];
-    if (PROVIDED_FILES.test(basename(name)) || existsSync(target)) continue;
+    if (PROVIDED_FILES.test(basename(name)) || name === step.file || existsSync(target)) continue;
     replaceFile(target, readFileSync(source));
-    if (from === root) removeFile(source);
+    if (from === root) deleteFile(source);
   }
 }
 

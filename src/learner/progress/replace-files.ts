@@ -3,22 +3,22 @@
  * overwritten before it has been copied to `.workshop/backups/`.
  */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { FileTrouble } from '../../platform/fs/file-errors.ts';
+import { join } from 'node:path';
+import { changeTogether, describeChanged, FileChanged } from '../../platform/fs/change-together.ts';
 import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
-import { removeFile } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
+import type { SubmissionRecord } from '../../course/content/submission-record.ts';
 import { UsageError } from '../../terminal/usage.ts';
+import { ABOUT } from './backup-folders.js';
 import { backUp, dropBackup, type Reason } from './backups.ts';
-import { trackChange } from './catch-up-history.ts';
+import { addRecordToGit, trackChange } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
-import { slashed } from '../../platform/fs/slashed.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
@@ -37,9 +37,11 @@ export interface ReplaceOptions {
   readonly otherFiles?: ReadonlyMap<string, Buffer>;
   /** Required if a question or a test run came between reading the files and replacing them. */
   readonly basis?: Basis | undefined;
+  /** The catch-up history of steps that come from another folder. */
+  readonly history?: SubmissionRecord;
+  /** The step that the learner is at afterward. */
+  readonly thenAt?: number | undefined;
 }
-
-class FileChanged extends UsageError {}
 
 /** Reads the files of `steps`, and the helpers that they import. */
 export function readBasis(root: string, steps: readonly Step[]): Basis {
@@ -51,7 +53,7 @@ export function refuseIfChanged(root: string, basis: Basis = new Map()): void {
   for (const [file, before] of basis) {
     const now = bytesIfReadable(file);
     const isSame = now === undefined || before === undefined ? now === before : now.equals(before);
-    if (!isSame) throw new FileChanged(`nothing was replaced, because ${slashed(relative(root, file))} has just changed; try again`);
+    if (!isSame) throw new FileChanged(describeChanged(root, file));
   }
 }
 
@@ -63,7 +65,9 @@ export function catchUp(root: string, step: Step, now: Date, kept: readonly Step
   const at = found && progress.current !== step.number ? progress.current : undefined;
   const reason = { why: `catch-up to step ${step.number}`, at };
   const replaced = prerequisitesOf(step).filter((each) => !kept.includes(each));
-  return replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason, { basis });
+  const change = replace(root, replaced, (earlier) => solutionOf(root, earlier), now, reason, { basis, thenAt: step.number });
+  if (change.changed.length > 0) addRecordToGit(root);
+  return change;
 }
 
 /** Puts steps back to where they started. A learner who was further on is then at the first of them. */
@@ -72,7 +76,7 @@ export function reset(root: string, steps: readonly Step[], now: Date, basis?: B
   const first = Math.min(...steps.map(({ number }) => number));
   const at = found && progress.current > first ? progress.current : undefined;
   const starter = (step: Step): string => currentStarter(root, step);
-  const change = replace(root, steps, starter, now, { why: 'reset', at }, { basis });
+  const change = replace(root, steps, starter, now, { why: 'reset', at }, { basis, thenAt: at && first });
   if (at !== undefined) moveTo(join(root, STATE_FILE), first);
   return change;
 }
@@ -89,7 +93,7 @@ export function restoreTests(root: string, steps: readonly Step[], now: Date): C
 }
 
 /** Puts other files in place, after a backup of those that differ: all of them, or none and a FileTrouble. */
-export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason, { otherFiles = new Map(), basis }: ReplaceOptions = {}): Change {
+export function replace(root: string, steps: readonly Step[], wanted: (step: Step) => string | Buffer, now: Date, reason: Reason, { otherFiles = new Map(), basis, thenAt, history }: ReplaceOptions = {}): Change {
   refuseIfChanged(root, basis);
   for (const step of steps) refuseMisnamed(root, step);
   const files = steps.map((step) => [step, wanted(step)] as const);
@@ -99,20 +103,22 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
   const changed = different.map(([step]) => step);
   const before = [...changed.map((step) => fileIn(root, step)), ...others.map((name) => join(root, name))].map((file) => ({ file, bytes: bytesOf(file) }));
   let backup: string | undefined;
-  try {
-    const recordChange = trackChange(root, changed, reason);
+  function change(): void {
     backup = backUp(root, changed, now, reason, others);
+    trackChange(root, changed, reason, backup, history, () => {
+      for (const [step, content] of different) replaceFile(fileIn(root, step), content);
+      for (const name of others) replaceFile(join(root, name), otherFiles.get(name)!);
+    });
     // A save during the backup would be in neither place.
     refuseIfChanged(root, new Map([...before.map(({ file, bytes }) => [file, bytes] as const), ...(basis ?? [])]));
-    for (const [step, content] of different) replaceFile(fileIn(root, step), content);
-    for (const name of others) replaceFile(join(root, name), otherFiles.get(name)!);
-    recordChange(backup);
+    if (thenAt !== undefined) moveTo(join(root, STATE_FILE), thenAt);
+  }
+  try {
+    changeTogether(root, change, [join(root, STATE_FILE)]);
   } catch (error) {
-    if (error instanceof FileChanged && backup !== undefined) dropBackup(root, backup);
-    if (!(error instanceof FileTrouble)) throw error;
-    if (!putBack(before)) throw new FileTrouble(`${error.message}; your previous step files are in ${backup}`);
-    if (backup !== undefined) dropBackup(root, backup);
-    throw new FileTrouble(`nothing was changed: ${error.message}`);
+    // A backup that is still complete belongs to a change that could not be taken back.
+    if (backup !== undefined && !existsSync(join(root, backup, ABOUT))) dropBackup(root, backup);
+    throw error;
   }
   return { changed, backup, others: others.length > 0 ? others : undefined };
 }
@@ -122,19 +128,6 @@ export function refuseMisnamed(root: string, step: Step): void {
   const isBackup = /[~#]$|\.(bak|orig|old|save)$/i.test(insteadOf(join(root, 'steps'), step) ?? '');
   const misnamed = isBackup ? undefined : misnamedIn(join(root, 'steps'), step);
   if (misnamed !== undefined) throw new UsageError(`steps/${misnamed}`);
-}
-
-/** False if not all could be made as it was. */
-function putBack(before: readonly { readonly file: string; readonly bytes: Buffer | undefined }[]): boolean {
-  try {
-    for (const { file, bytes } of before) {
-      if (bytes === undefined) removeFile(file);
-      else if (bytesOf(file)?.equals(bytes) !== true) replaceFile(file, bytes);
-    }
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** A text is there whatever its line ends are; bytes are there as they are. */

@@ -56,7 +56,7 @@ function bringBack(root: string, backup: Backup, now: Date, walking: boolean): U
   // If this undo leads to another step, taking it back leads here again.
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   const here = at !== undefined && found ? progress.current : undefined;
-  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here }, { otherFiles: otherContents(root, backup) });
+  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here }, { otherFiles: otherContents(root, backup), thenAt: at });
   return { ...change, from: `${BACKUPS}/${backup.name}`, at };
 }
 

@@ -1,5 +1,5 @@
 import { closeSync, ftruncateSync, lstatSync, openSync, realpathSync, renameSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { fileTrouble } from './file-errors.ts';
 import { makeFolder } from './files.ts';
 import { removeFile } from './remove.js';
@@ -21,6 +21,7 @@ export interface Disk {
  * whatever happens, no draft stays. Throws a FileTrouble.
  */
 export function replaceFile(file: string, content: string | Uint8Array, disk = DISK): void {
+  if (defer !== undefined) return defer(resolve(file), Buffer.from(content));
   try {
     disk.makeFolder(dirname(file));
     const target = behindLinks(file);
@@ -39,8 +40,34 @@ export function replaceFile(file: string, content: string | Uint8Array, disk = D
 }
 
 /** Where a new file is written before it takes the place of the old one. */
-export function draftOf(file: string): string {
-  return `${file}.${process.pid}.tmp`;
+export function draftOf(file: string, pid = process.pid): string {
+  return `${file}.${pid}.tmp`;
+}
+
+/** Removes a file, if it exists. Throws a FileTrouble. */
+export function deleteFile(file: string): void {
+  if (defer !== undefined) return defer(resolve(file), undefined);
+  try {
+    untilFree(() => DISK.remove(file), DISK);
+  } catch (error) {
+    throw fileTrouble(error, file) ?? error;
+  }
+}
+
+let defer: ((file: string, content: Buffer | undefined) => void) | undefined;
+
+export function isDeferring(): boolean {
+  return defer !== undefined;
+}
+
+/** Runs `action`, and passes what it would write to `onWrite` instead. A deleted file has no contents. */
+export function deferWrites<T>(action: () => T, onWrite: NonNullable<typeof defer>): T {
+  defer = onWrite;
+  try {
+    return action();
+  } finally {
+    defer = undefined;
+  }
 }
 
 /** Gives a file another name, also where that is taken. Throws a FileTrouble. */

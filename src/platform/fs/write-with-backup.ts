@@ -1,13 +1,21 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
-import { moveFile, replaceFile } from './replace-file.ts';
+import { deleteFile, moveFile, replaceFile } from './replace-file.ts';
 
-/** Writes a file, first renaming an existing one with different contents. Returns the backup's path, if any. */
+/** Writes a file, first keeping an existing one with different contents. Returns the backup's path, if any. */
 export function writeWithBackup(file: string, bytes: Buffer): string | undefined {
-  const backup = existsSync(file) && !isSame(file, bytes) ? freeName(file) : undefined;
-  if (backup !== undefined) moveFile(file, backup);
-  replaceFile(file, bytes);
+  const earlier = bytesIfReadable(file);
+  const backup = existsSync(file) && earlier?.equals(bytes) !== true ? freeName(file) : undefined;
+  // With a copy, the file exists at every moment. Anything unreadable, such as a folder, can only be moved.
+  if (backup !== undefined && earlier !== undefined) replaceFile(backup, earlier);
+  else if (backup !== undefined) moveFile(file, backup);
+  try {
+    replaceFile(file, bytes);
+  } catch (error) {
+    if (backup !== undefined && earlier !== undefined) deleteFile(backup);
+    throw error;
+  }
   return backup;
 }
 
@@ -17,12 +25,11 @@ export function testFileBeside(test: string, label: string, contents: Buffer | s
   return test.replace(/\.\w+\.\w+$/, `-${label}-${hash}$&`);
 }
 
-function isSame(file: string, bytes: Buffer): boolean {
+function bytesIfReadable(file: string): Buffer | undefined {
   try {
-    return readFileSync(file).equals(bytes);
+    return readFileSync(file);
   } catch {
-    // Anything unreadable, such as a folder, is backed up too.
-    return false;
+    return undefined;
   }
 }
 

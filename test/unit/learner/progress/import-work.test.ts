@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { importWork } from '../../../../src/learner/progress/import-work.ts';
+import { backUp, backupsIn, bytesIn } from '../../../../src/learner/progress/backups.ts';
 import { readBasis } from '../../../../src/learner/progress/replace-files.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
@@ -27,6 +28,28 @@ test('copies steps, helpers and progress byte for byte, and keeps the new lesson
   expect(importWork(fresh, old, NOW)).toBeUndefined();
   expect(read(fresh, all)).toEqual(['älter', 'älter', 'älter', 'new']);
   expect(read(old, all)).toEqual(all.map(() => 'älter'));
+});
+
+test('carries over every store, merges progress, and adds the older backups to those of this folder', () => {
+  const stores = ['joined.json', 'copy-id', 'summaries/a.json', 'class-polls.json', 'liar/a.ts', 'replays/a.json'];
+  const files = stores.map((name) => `.workshop/${name}`);
+  const scratch = ['.workshop/trial-abc/a.ts', '.workshop/status.json', '.workshop/test-checksums.json'];
+  const [old, here] = [workshop('old', [STEP, ...files, ...scratch]), workshop('new', [STEP])];
+  const INCIDENTS = '.workshop/incidents.json';
+  for (const [index, root] of [old, here].entries()) {
+    replaceFile(join(root, INCIDENTS), JSON.stringify({ version: 1, incidents: { [index]: { hints: 1 } } }));
+    backUp(root, [ALL_STEPS[1]!], new Date(index), { why: 'reset' });
+  }
+  importWork(here, old, NOW);
+  importWork(here, old, NOW);
+  expect(read(here, files)).toEqual(files.map(() => 'old'));
+  expect(scratch.filter((file) => existsSync(join(here, file)))).toEqual([]);
+  expect(Object.keys(JSON.parse(read(here, [INCIDENTS])[0]!).incidents)).toEqual(['0', '1']);
+  expect(backupsIn(here).map((backup) => bytesIn(here, backup, ALL_STEPS[1]!).toString())).toEqual([
+    'old',
+    'new',
+    'new',
+  ]);
 });
 
 test("copies the learner's own folders, but not editor or Git files", () => {
