@@ -37,7 +37,11 @@ export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, st
     // Others grade them; their names count all the same, for no two people may have the same one.
     if (index % shard.of !== shard.index - 1) return void (rows[index] = { ...found, place });
     const submission = found.read();
-    const result = await judgeAnyway(bench, submission);
+    let result = await judgeAnyway(bench, submission);
+    for (const alternative of submission.alternatives ?? []) {
+      const other = await judgeAnyway(bench, alternative);
+      if ((other.total ?? -1) > (result.total ?? Infinity)) result = other;
+    }
     rows[index] = { ...result, learner: found.learner, place, graded: result };
     onProgress?.(++done, Math.ceil(of / shard.of), result);
   });

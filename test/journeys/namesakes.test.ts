@@ -51,6 +51,22 @@ test('every answer is scored, and only certain scores enter the gradebook', asyn
   expect(stderr).toMatch(/enter these manually: ben_final; user.*user \(1\)[^]*ben \(ben_final may be the same/);
 });
 
+test("of one learner's two computers in an LMS export, the better work counts, whatever lies beside it", async () => {
+  const workshop = Workshop.fresh();
+  const inbox = temporaryFolder();
+  for (const day of ['monday', 'tuesday']) workshop.write(`steps/${day}/${fileOf(step)}`, `// ${day}\n${WRONG}`);
+  for (const [computer, code] of Object.entries({ laptop: CORRECT, lab: WRONG })) {
+    removeFile(join(workshop.root, '.workshop', 'copy-id'));
+    workshop.save(step, code);
+    await workshop.run('hand-in', computer, '--steps', '1');
+    renameSync(join(workshop.root, `${computer}.zip`), join(inbox, `Ann_123_assignsubmission_file_${computer}.zip`));
+  }
+  const { stdout } = await workshop.run('grade', inbox, '--steps', '1', '--json');
+  expect(JSON.parse(stdout).submissions).toMatchObject([
+    { name: 'Ann', total: 10, note: expect.stringContaining('laptop.zip counts') },
+  ]);
+});
+
 test('handing in unchanged work again leaves no second zip', async () => {
   const workshop = Workshop.fresh();
   await workshop.run('hand-in', 'ann', '--steps', '1');

@@ -43,6 +43,7 @@ export const handIn: Command = {
     const earlier = saveArchive(resolve(file), packed);
     // The preview reads the zip, as the instructor's grader will.
     const [submission] = takeIn(resolve(file));
+    if (submission!.problem !== undefined) throw new UsageError(`do not submit ${file}, because ${submission!.problem}`);
     // The tests are not submitted, so nothing that is wrong with them may keep the learner from handing in.
     await tellHowFar(submission!, args.on('tests'), due).catch((error: Error) => {
       process.stdout.write(`Your points cannot be previewed: ${error.message}\n`);

@@ -9,7 +9,7 @@ type Sheet = readonly (readonly Cell[])[];
 const DEFAULT_TITLE = 'Grade';
 /** Titles that only the exports of Blackboard and Brightspace have. */
 const LMS_TITLE = /\[Total Pts|MaxPoints:|^End-of-Line Indicator$/;
-const GROUPING = /^(section|group|team|class|year)$/i;
+const NO_SCORES = /^(section|group|team|class|year|phone|notes?|comments?|remarks?)$/i;
 
 /** Returns the sheet with a new last column, or undefined if it may already have one for the points. */
 export function withPointsColumn(sheet: Sheet, name?: string): Sheet | undefined {
@@ -24,9 +24,9 @@ export function withPointsColumn(sheet: Sheet, name?: string): Sheet | undefined
   const isCandidate = (title: string, column: number): boolean =>
     title !== '' &&
     !isIdentity(title) &&
-    !GROUPING.test(title) &&
+    !NO_SCORES.test(title) &&
     rows.every((row) => mayHoldPoints.test(row[column]?.text ?? ''));
-  if (titles.some(isCandidate)) return undefined;
+  if (!isScoreTitle(name ?? '') && titles.some(isCandidate)) return undefined;
 
   const width = Math.max(...sheet.map(({ length }) => length)) + 1;
   const padded = padRow(header, width);

@@ -67,9 +67,14 @@ export function matchRows(rows: readonly Row[], columns: Columns, results: reado
   const byIdOnly: string[] = [];
   for (const claim of claims) {
     const { result, matches, rank, conflict } = claim;
-    const won = claimedRows(claim).filter((row) => claimsOn([row]).filter((each) => each.rank <= rank).length === 1);
+    // Without an ID, a weaker match such as `ann` for `ann@example.org` may still be that learner's better work.
+    const isRival = (other: typeof claim): boolean =>
+      other.rank <= rank || (rank > 0 && other.isGroup === undefined && other.result.total !== result.total);
+    const won = claimedRows(claim).filter((row) => claimsOn([row]).filter(isRival).length === 1);
     for (const row of won) found.set(row, result);
-    const reason = matches.length > 1 ? `${matches.length} rows match` : conflict;
+    const contested =
+      matches.length === 1 ? `another submission matches ${nameIn(matches[0]!, columns)} too` : undefined;
+    const reason = matches.length > 1 ? `${matches.length} rows match` : (conflict ?? contested);
     if (won.length === 0) unmatched.push(reason === undefined ? result.name : `${result.name} (${reason})`);
     else if (claim.isByIdOnly) byIdOnly.push(`${result.name} (${nameIn(won[0]!, columns)})`);
   }

@@ -54,8 +54,14 @@ function candidates(root: string, { files, originals, others = [] }: Submission)
     .filter((name) => name !== RECORD_FILE && !originals!.has(name) && !isOwnTest(name))
     .filter((name) => ![PROVIDED_FILES, JUNK_FILES].some((pattern) => pattern.test(posix.basename(name))))
     .sort((a, b) => Number(isVersion(b)) - Number(isVersion(a)) || (a < b ? -1 : 1));
-  const onDisk = inside.map((name): [string, string] => [name, join(root, 'steps', name)]);
+  const onDisk = inside.map((name): [string, string] => [withoutNestedSteps(name), join(root, 'steps', name)]);
   return [...outside, ...onDisk].filter(([, path]) => lstatSync(path, { throwIfNoEntry: false }) !== undefined);
+}
+
+/** The grader takes several nested copies of the steps for a class, so `monday/02-push/push.ts` loses its folders. */
+function withoutNestedSteps(name: string): string {
+  const isNested = name.split('/').some((part, depth) => depth > 0 && /^\d\d?[-_ ]/.test(part));
+  return isNested && !/(^|\/)\./.test(name) ? `copies/${name.replaceAll('/', '_')}` : name;
 }
 
 function isWritten(text: string | undefined): boolean {

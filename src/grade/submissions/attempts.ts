@@ -8,6 +8,7 @@ import { NO_STEPS } from './part.ts';
 import type { Person } from './person.ts';
 import type { OtherFile, Steps } from './read-steps.ts';
 
+const MAX_ALTERNATIVES = 4;
 const BACKUP = /(\b|_)(backup|bak|old|alt|before)(\b|_)/i;
 
 /**
@@ -57,6 +58,23 @@ export function oldestFirst<T extends Person & { readonly name: string }>(upload
 /** @param attempts ordered from oldest to newest */
 export function readAttempts(attempts: readonly Attempt[]): Steps {
   const all = attempts.map(tryReading);
+  const combined = combine(all);
+  const copyOf = (each: ReadAttempt | FailedAttempt): string | undefined => ('files' in each ? each.copy : undefined);
+  const copies = new Set(all.flatMap((each) => copyOf(each) ?? []));
+  const byCopy = [...(copies.size > 1 ? copies : [])].map((copy) => {
+    const reordered = all.toSorted((a, b) => Number(copyOf(a) === copy) - Number(copyOf(b) === copy));
+    return combine(reordered, copy);
+  });
+  const nested = all.flatMap((each, i) =>
+    'files' in each
+      ? (each.alternatives ?? []).map((other) => combine(all.with(i, { ...other, name: each.name })))
+      : [],
+  );
+  return { ...combined, alternatives: [...byCopy, ...nested].slice(0, MAX_ALTERNATIVES) };
+}
+
+/** The attempts of the `favorite` copy count even where it caught up. */
+function combine(all: readonly (ReadAttempt | FailedAttempt)[], favorite?: string): Steps {
   const read = all.filter((each) => 'files' in each);
   const failed = all.filter((each) => 'error' in each);
   const unreadable = failed.filter(({ error }) => !(error instanceof NoStepsError));
@@ -68,7 +86,7 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
   for (const each of read) {
     for (const file of each.files.keys()) {
       const earlier = sources.get(file);
-      if (earlier === undefined || hasWork(each, file) || !hasWork(earlier, file)) sources.set(file, each);
+      if (earlier === undefined || supersedes(each, earlier, file, favorite)) sources.set(file, each);
     }
   }
   const files = new Map([...sources].map(([file, source]) => [file, source.files.get(file)!]));
@@ -88,7 +106,8 @@ export function readAttempts(attempts: readonly Attempt[]): Steps {
   );
   const solutions = [...files.keys()].filter((file) => sources.get(file)!.solutions?.includes(file));
   const { release } = read.findLast((each) => each.release !== undefined) ?? {};
-  return { files, record, solutions, release, unread: new Map(unread), others, notes: [...new Set(notes)] };
+  const { copy } = read.at(-1)!;
+  return { files, record, solutions, release, copy, unread: new Map(unread), others, notes: [...new Set(notes)] };
 }
 
 function tryReading(attempt: Attempt): ReadAttempt | FailedAttempt {
@@ -108,7 +127,13 @@ function whyNotRead({ name, error }: FailedAttempt): string {
   return `${name} was not read: ${error.message}`;
 }
 
-/** Every zip has every step, but the learner may have done this one on another computer, and uploaded it earlier. */
+/** Every zip has every step, but the learner may have done this one on another computer, and skipped it on this one. */
+function supersedes(later: Steps, earlier: Steps, file: string, favorite: string | undefined): boolean {
+  const isCaughtUp = ({ record }: Steps): boolean => record?.get(file)?.caughtUp === true;
+  const isSkipped = ![earlier.copy, favorite].includes(later.copy) && isCaughtUp(later) && !isCaughtUp(earlier);
+  return !hasWork(earlier, file) || (hasWork(later, file) && !isSkipped);
+}
+
 function hasWork({ files, record }: Steps, file: string): boolean {
   const text = record?.get(file)?.caughtUp ? record.get(file)!.attempt : files.get(file);
   return text !== undefined && !isUnwritten(text, text);

@@ -52,14 +52,19 @@ export function ownFolderOf(uploads: readonly Upload[]): readonly string[] | und
  * or if no answer would be dropped.
  */
 export function splitByLearner(uploads: readonly Upload[]): Upload[][] {
-  const copies = new Set(uploads.flatMap(({ person }) => person.learner?.copy ?? []));
+  const copies = new Set(uploads.flatMap(({ person }) => identityOf(person) ?? []));
   if (copies.size <= 1 && (ownFolderOf(uploads) !== undefined || !haveDifferentAnswers(uploads))) return [[...uploads]];
   const groups = new Map<string, Upload[]>();
   for (const upload of uploads) {
-    const key = upload.person.learner?.copy ?? JSON.stringify(answersOf(upload.person) ?? upload.part.inside);
+    const key = identityOf(upload.person) ?? JSON.stringify(answersOf(upload.person) ?? upload.part.inside);
     groups.set(key, [...(groups.get(key) ?? []), upload]);
   }
   return [...groups.values()];
+}
+
+/** Two learners may share a computer, so the name must match too. */
+function identityOf({ learner }: Person): string | undefined {
+  return learner && `${learner.copy} ${ownerKey([learner.name]) ?? ''}`;
 }
 
 function haveDifferentAnswers(uploads: readonly Upload[]): boolean {

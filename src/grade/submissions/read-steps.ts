@@ -5,7 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
-import { parseRecord, RECORD_FILE, releaseIn, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { learnerIn, parseRecord, RECORD_FILE, releaseIn, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
 
 /** What one person wrote. */
@@ -22,6 +22,10 @@ export interface Steps {
   readonly solutions?: readonly string[];
   /** The version of the workshop that the files came from. */
   readonly release?: string;
+  /** The ID of the learner's copy of the workshop. */
+  readonly copy?: string | undefined;
+  /** Other ways to combine uploads from several computers, where a later one need not be the better one. */
+  readonly alternatives?: readonly Steps[];
   /** The bytes of `files`, and of the unread ones, as they were sent. Absent if several uploads were combined. */
   readonly originals?: ReadonlyMap<string, Buffer>;
 }
@@ -87,7 +91,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   // A Git submission has no packed record, but comes with its package.json.
   const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
   const release = releaseIn((manifest && readRecord(manifest)) ?? '') ?? releaseIn(recordText);
-  return { files, unread, notes, record, solutions: solutionsIn(recordText), release, originals };
+  return { files, unread, notes, record, solutions: solutionsIn(recordText), release, originals, copy: learnerIn(recordText)?.copy };
 }
 
 function readRecord(entry: Entry): string | undefined {

@@ -24,6 +24,8 @@ export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'u
   readonly identityNote?: string;
   /** Step files that get no score, because their syntax error may come from pasting. */
   readonly garbled?: readonly string[];
+  /** The same uploads, with those of another computer taking precedence. The best result counts. */
+  readonly alternatives?: readonly Submission[];
   /** Why nothing could be taken in. */
   readonly problem?: string;
 }
@@ -52,15 +54,11 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
       // Files in an LMS export carry the time of the download.
       time: who?.system === undefined ? time : who.time,
     };
-    yield {
-      ...found,
-      learner,
-      read: () => {
-        const { notes = [], ...steps } = readAnyway(read);
-        const all = [note, ...notes].filter((each) => each !== undefined);
-        return { ...found, note: all.length === 0 ? undefined : onOneLine(all.join('; ')), identityNote: identityNote && onOneLine(identityNote), ...steps };
-      },
-    };
+    function toSubmission({ notes = [], alternatives, ...steps }: ReturnType<typeof readAnyway>): Submission {
+      const all = [note, ...notes].filter((each) => each !== undefined);
+      return { ...found, note: all.length === 0 ? undefined : onOneLine(all.join('; ')), identityNote: identityNote && onOneLine(identityNote), ...steps, alternatives: alternatives?.map(toSubmission) };
+    }
+    yield { ...found, learner, read: () => toSubmission(readAnyway(read)) };
   }
 }
 

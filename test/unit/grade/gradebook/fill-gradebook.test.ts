@@ -435,6 +435,7 @@ test.each([
 test.each([
   ['Name\r\nAnn\r\nBen\r\n', undefined, 'Name,Grade\r\nAnn,7\r\nBen,\r\n'],
   ['Name;Email\nAnn;a@example.org\nBen\n', undefined, 'Name;Email;Grade\nAnn;a@example.org;7\nBen;;\n'],
+  ['Name,Notes\nAnn,\n', undefined, 'Name,Notes,Grade\nAnn,,7\n'],
   ['Name,Essay\nAnn,3\nBen,', 'Gossip', 'Name,Essay,Gossip\nAnn,3,7\nBen,,'],
 ])('the roster %j gets a column for the points, once', (roster, column, expected) => {
   const once = fill(Buffer.from(roster), [person('Ann', 7)], 10, column).bytes;
@@ -448,4 +449,10 @@ test('in a Canvas quiz, digits at the end of a name are told from the ID', () =>
   expect(fill(Buffer.from(gradebook), results, 10, 'Gossip').bytes.toString()).toContain(
     'Student 2,11,aexam,One,7,50,',
   );
+});
+
+test('a row that one zip matches by name, and another by email, gets neither score', () => {
+  const roster = 'Name,Email,Grade\nAnn Miller,ann@example.org,\n';
+  const { count, unmatched } = fill(Buffer.from(roster), [person('Ann Miller', 0), person('ann', 10)], 10);
+  expect([count, unmatched[1]]).toEqual([0, 'ann (another submission matches Ann Miller too)']);
 });

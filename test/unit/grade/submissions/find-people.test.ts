@@ -227,11 +227,13 @@ test('only zips from the same copy are resubmissions, and the recorded time orde
       'user (1).zip': signed('a namesake', 'B', 3, 'user'),
       'user (2).zip': signed('first', 'A', 1, 'user'),
       'user (3).zip': work('an older version'),
+      'user (4).zip': signed('on a shared computer', 'A', 4, 'bob'),
     },
     [
       ['user', undefined, 'second'],
       ['user (1)', undefined, 'a namesake'],
       ['user (3)', undefined, 'an older version'],
+      ['user (4)', undefined, 'on a shared computer'],
     ],
   );
 });
