@@ -96,7 +96,8 @@ test('an instructor checks a pasted file and a saved page', async () => {
   expect((await instructor.run('grade', 'mira', '--steps', '2-3', '--feedback', 'out')).stdout).toContain(
     'Her mistake',
   );
-  expect(instructor.read('out/mira-feedback.txt')).toMatch(/reference solutions[^]*First failure[^]*Her mistake/);
+  // Her message comes from a run on solutions that no course has released.
+  expect(instructor.read('out/mira-feedback.txt')).toMatch(/reference solutions[^]*First failure[^]*is left out/);
 
   instructor.write('ann/rumor-has-it.html', '<!doctype html>');
   expect(await instructor.run('check', 'ann/rumor-has-it.html')).toMatchObject({

@@ -95,7 +95,7 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
 
   const instructor = Workshop.fresh();
   const upgrade = await instructor.run('update', '--from', old.root);
-  expect(upgrade.stdout).toContain('hand out no solutions');
+  expect(upgrade.stdout).toContain('your handouts have no solutions');
   expect(upgrade.stdout).toMatch(/The tests changed for steps 01, /);
   expect(upgrade.stdout.match(/^ {2}\w+ +\S+$/gm)).toEqual([
     '  added    docs/exam.md',
