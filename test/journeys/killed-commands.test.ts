@@ -17,7 +17,7 @@ import { Workshop } from './workshop.ts';
 const [first, second, third] = [ALL_STEPS[0]!, ALL_STEPS[1]!, ALL_STEPS[2]!];
 const SINGLE_FILES = ['.workshop/state.json', '.workshop/incidents.json', 'ann.zip', 'grades.csv'];
 const WATCHED = ['steps', BACKUPS, JOURNAL, ...SINGLE_FILES];
-const PRELOAD = join(import.meta.dirname, 'killed', 'copy-before-writes.cjs');
+const PRELOAD = new URL('killed/copy-before-writes.mjs', import.meta.url).href;
 
 function stateOf(root: string): string {
   const folders = ['steps', ...backupsIn(root).map(({ name }) => `${BACKUPS}/${name}`)];
@@ -29,7 +29,7 @@ function stateOf(root: string): string {
 /** Runs a command, and returns a folder for each state that a kill could have left. */
 async function killedStates(workshop: Workshop, command: string[]): Promise<string[]> {
   const COPIES = temporaryFolder();
-  const env = { COPIES, WATCHED: WATCHED.join(), NODE_OPTIONS: `--require ${JSON.stringify(PRELOAD)}` };
+  const env = { COPIES, WATCHED: WATCHED.join(), NODE_OPTIONS: `--import ${PRELOAD}` };
   expect((await rumor(command, env, workshop.root)).code).toBe(0);
   return readdirSync(COPIES).map((name) => join(COPIES, name));
 }

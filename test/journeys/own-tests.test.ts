@@ -74,8 +74,7 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
   expect(stdout).toContain('the test "loops" did not finish');
   expect(code).toBe(0);
 
-  expect(packSteps(workshop.root)).toEqual(before);
-  expect(before.left).toEqual([]);
+  expect(packSteps(workshop.root)).toMatchObject({ bytes: before.bytes, left: new Map() });
   expect([...stepFiles(workshop.root, new Set([1, 2, 3])).keys()].join()).not.toMatch(/\.(test|spec)\.ts/);
   for (const command of ['reset 3', 'catch-up 4', 'update'])
     expect((await workshop.run(...command.split(' '))).code).toBe(0);

@@ -114,8 +114,9 @@ test('an hour-long partition heals without seeds, and a key deleted during it st
   anna.set('token', 'old');
   await net.finish(seed.leave());
   await net.rounds(10);
+  const offline = net.isolate(ben, 3_700);
   anna.delete('token');
-  await net.isolate(ben, 3_700);
+  await offline;
   expect(anna.members()).toEqual([{ name: 'n0', state: 'alive' }]);
   await net.rounds(20);
   expectConnected([anna, ben]);

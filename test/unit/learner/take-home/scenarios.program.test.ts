@@ -263,8 +263,9 @@ describe('data', () => {
       const [anna, ben] = await net.group(2, { tombstoneLifetime });
       anna.set('token', 'old');
       await net.rounds(10);
+      const offline = net.isolate(ben, rounds);
       anna.delete('token');
-      await net.isolate(ben, rounds);
+      await offline;
       await net.rounds(20);
       expect([anna.get('token'), ben.get('token')]).toEqual([value, value]);
     },

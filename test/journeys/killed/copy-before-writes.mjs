@@ -1,7 +1,7 @@
-// Preloaded with --require. Before each write, copies what a kill at that moment would leave to a folder in COPIES.
-const fs = require('node:fs');
-const { syncBuiltinESMExports } = require('node:module');
-const { join, relative } = require('node:path');
+// Preloaded with --import. Before each write, copies what a kill at that moment would leave to a folder in COPIES.
+import fs from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
+import { join, relative } from 'node:path';
 
 const { COPIES, WATCHED } = process.env;
 delete process.env.NODE_OPTIONS;
