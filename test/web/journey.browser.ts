@@ -29,6 +29,10 @@ class HandoutWithIncident extends Handout {
   override text(name: string) {
     return added[name] ?? super.text(name);
   }
+
+  override fingerprint() {
+    return new Handout(ROOT, this.limits).fingerprint();
+  }
 }
 
 // Step 09 is withheld, as in a course that has not released it yet.

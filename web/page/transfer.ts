@@ -70,9 +70,11 @@ async function preview(
       cell.append(` (${score.points === undefined ? `? of ${POINTS} points` : describePoints(score.run)})`);
       cell.className = isDoneHere(score.run) ? 'good' : 'bad';
     }
-    const isChanged = lastPassing(lesson).source !== workOn(lesson).source;
-    const isLost = isChanged && (isCaughtUp(lesson) || !isDone((await testStep(lesson)).outcome));
-    if (isLost && score.points !== POINTS) warnings.append(regression(lesson, basis));
+    const passing = passingVersion(lesson);
+    if (passing.source === workOn(lesson).source) continue;
+    const losesPoints = isCaughtUp(lesson) && !passing.caughtUp && score.points !== POINTS;
+    if (losesPoints || !isDone((await testStep(lesson)).outcome))
+      warnings.append(regression(lesson, basis, losesPoints));
   }
   const points = [...scores.values()].flatMap((score) => score.points ?? []);
   const bound = points.length < scores.size || [...scores.values()].some(({ run }) => run?.atLeast) ? 'at least ' : '';
@@ -92,12 +94,18 @@ function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
   return `✗ ${explainTests(run)}`;
 }
 
+/** The learner's own code that last passed, or else the solution of a caught-up step. */
+function passingVersion(lesson: Lesson): Work {
+  const [own, work] = [lastPassing(lesson), workOn(lesson)];
+  return own.caughtUp ? { ...work, source: lesson.solution ?? work.source } : own;
+}
+
 /** Lessons ask learners to break working code, and it is easy to forget to undo that. */
-function regression(lesson: Lesson, basis: Files): HTMLElement {
+function regression(lesson: Lesson, basis: Files, isReplaced: boolean): HTMLElement {
   const restore = button('Restore the passing version', () => {
-    if (applyChanges('undo', basis, { [lesson.path]: lastPassing(lesson) })) download();
+    if (applyChanges('undo', basis, { [lesson.path]: passingVersion(lesson) })) download();
   });
-  const now = isCaughtUp(lesson) ? 'is caught up' : 'fails';
+  const now = isReplaced ? 'is caught up' : 'fails';
   return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but ${now} now. `, restore);
 }
 

@@ -1,6 +1,8 @@
 import { appendFileSync, cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
+import { writeReleaseList } from '../../release/release-list.ts';
 import { ROOT, rumor, rumorHere } from '../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
 import { workshopCopy } from '../support/terminal.ts';
@@ -99,6 +101,10 @@ test('reports an unusable temporary folder', async () => {
 test('the slides are built from sources that are not in UTF-8, and a conflict in one is named', async () => {
   const root = workshopCopy();
   for (const part of ['slides', 'test/mistakes']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
+  writeReleaseList(
+    root,
+    filesBelow(root).filter((name) => !name.includes('node_modules/')),
+  );
   appendFileSync(join(root, 'slides/theme.css'), '/* Grüße */\n', 'latin1');
   const solution = join(root, 'solutions/03-merge/merge.ts');
   writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}`, 'utf16le');
