@@ -282,7 +282,7 @@ test('stored code is not overwritten while its backup does not fit', async () =>
     };`);
   await replaceCode(page, '// my only copy');
   await choose(page, '#reset');
-  await page.click('text=Restore the starter');
+  await page.click('button:text-is("Restore the starter")');
   await replaceCode(page, '// typed after the reset');
   await expectText(page, '#warning', 'full');
   expect(await page.evaluate((key) => localStorage.getItem(key), STEP_KEY)).toContain('// my only copy');

@@ -62,7 +62,7 @@ test('the same edits and catch-ups give the same standings and files in both edi
   // Only the browser marks an edited solution as caught up, and offers to make the step the learner's own.
   await expectText(page, '#caught-up', 'earn no points');
   await page.click('text=Make it your own');
-  await page.click('text=Restore the starter');
+  await page.click('button:text-is("Restore the starter")');
   await edit(1, own(1));
   await expectBoth('done', 'done', 'caught up', 'open');
 
