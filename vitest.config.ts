@@ -42,19 +42,20 @@ const CHEAP = 'explain|explain-score|gradescope|node-shims|protocol-listing|regr
 
 /** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
 const INSTRUCTOR = [
-  'test/unit/{grade,classroom}/[^.]*.test.ts',
+  'test/unit/{grade,distribution}/[^.]*.test.ts',
+  'test/unit/verify/before-class.test.ts',
   `test/unit/grade/{archives,hand-in,report,sandbox,submissions}/!(.*|${CHEAP}).test.ts`,
   'test/unit/grade/gradebook/lms.test.ts',
   'test/unit/grade/scoring/{authorship,course-helpers,gap-credit,inconclusive,rubrics}.test.ts',
-  `test/unit/classroom/{deck,kit}/**/!(.*|${CHEAP}).test.ts`,
+  `test/unit/{deck,distribution/kit}/**/!(.*|${CHEAP}).test.ts`,
 ];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
 const PROGRAMS = [
   'test/unit/**/[^.]*.program.test.ts',
   // These also start processes or run long simulations.
-  'test/unit/authoring/bench/{bare-loop,fuzz-*}.test.ts',
-  'test/unit/authoring/verify/{command,picture}.test.ts',
+  'test/unit/bench/{bare-loop,fuzz-*}.test.ts',
+  'test/unit/verify/{command,picture}.test.ts',
   'test/unit/cli/usage.test.ts',
   'test/unit/cluster/liar.test.ts',
   'test/unit/course/source/earlier-files.test.ts',
@@ -64,12 +65,12 @@ const PROGRAMS = [
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
   'canvas/{run,tour}',
-  'classroom/live/reconnecting-relay',
+  'room/reconnecting-relay',
   'course/traffic-chart',
   'explore/hunt/{hunt,record-events}',
   'learner/language/rules',
   'learner/take-home/{application-recipes,protocol,store-contract}',
-  'learner/watch/{close-up,draw,experiment,keys,layout,ordering}',
+  'watch/{close-up,draw,experiment,keys,layout,ordering}',
   'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
   'sim/theory',
   'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',

@@ -4,8 +4,8 @@ import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository, sections, timetables } from 'virtual:course';
-import { partOf, planClass } from '../src/classroom/deck/timetable.ts';
-import { parseActName, type Part } from '../src/classroom/live/slide-state.ts';
+import { partOf, planClass } from '../src/deck/timetable.ts';
+import { Act, type Part } from '../src/room/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
 import { GossipPlayground } from './element/gossip-playground.ts';
 import { GossipReplicas } from './element/gossip-replicas.ts';
@@ -33,6 +33,7 @@ import { showBoardInSpeakerView } from './stage/speaker-board.ts';
 import { Tally } from './stage/vote-tally.ts';
 import { Theme } from './stage/theme.ts';
 import { Windows } from './stage/windows.ts';
+import { readValue } from '../src/platform/schema.ts';
 
 const DIGIT_1 = 49;
 /** The keys of the answers a, b and c. */
@@ -198,7 +199,7 @@ function connectToRoom(): RoomDisplay {
   const send = (command: object): void => void link.findRoom().then(() => link.send(command));
   const demonstrations = new Map<Element, DemonstrationSlide>();
   for (const slide of deck.getSlides()) {
-    const act = parseActName(slide.querySelector<HTMLElement>('[data-room]')?.dataset['room']);
+    const act = readValue(Act, slide.querySelector<HTMLElement>('[data-room]')?.dataset['room']);
     if (act === undefined) continue;
     // The room's own keys share the poll of a demonstration's first slide.
     const isRepeat = [...demonstrations.values()].some((each) => each.act === act);

@@ -1,9 +1,9 @@
-import { minutesOf, PATHS, type Path, type Slide } from '../src/classroom/deck/slide-format.ts';
+import { minutesOf, PATHS, type Path, type Slide } from '../src/deck/slide-format.ts';
 import { withKeys } from './shortcut-notes.ts';
 import { withQuestion, type Questions } from './question.ts';
 
-// Instructors keep their sections.ts from older releases, which imports these from here.
-export { minutesOf, PATHS, slidesOf, type Path, type Slide } from '../src/classroom/deck/slide-format.ts';
+// Instructors edit sections.ts, which imports these from here.
+export { minutesOf, PATHS, slidesOf, type Path, type Slide } from '../src/deck/slide-format.ts';
 
 /** What a slide can say that stands elsewhere: what the lessons ask, and where the repository is. */
 export interface Course {

@@ -66,8 +66,7 @@ export class Comparison {
     const parent = ranges[0]?.slice(0, -1);
     if (ranges.length < 2 || !this.#unanswered.delete(parent!)) return;
     this.#retry.noteProgress();
-    // Older software does not hash tombstones, so its matching hashes prove nothing about them.
-    const differing = packet.tombstones === undefined ? ranges : this.#sync.differingRanges(packet);
+    const differing = this.#sync.differingRanges(packet);
     for (const range of differing) this.#unanswered.add(range);
     this.#ask(differing);
   }

@@ -13,8 +13,8 @@ import { MAX_PAYLOAD_BYTES } from './datagram.ts';
 
 type RangeHashes = Readonly<Record<string, number>>;
 /**
- * The sender's hashes for some ranges of its Merkle tree. Tombstones are hashed separately, because older software
- * leaves them out, along with that field. A range without tombstones has no entry there.
+ * The sender's hashes for some ranges of its Merkle tree. Tombstones are hashed separately, because they expire.
+ * A range without tombstones has no entry there.
  */
 export type Hashes = { readonly type: 'hashes'; readonly hashes: RangeHashes; readonly tombstones?: RangeHashes };
 /** A digest of one range. */

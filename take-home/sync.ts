@@ -73,11 +73,11 @@ export class Sync {
     else this.#startWithLivePeer();
   }
 
-  differingRanges({ hashes, tombstones }: Hashes): string[] {
+  differingRanges({ hashes, tombstones = {} }: Hashes): string[] {
     this.#indexMembers();
     return Object.keys(hashes).filter((range) => {
       if (hashes[range] !== this.#tree.hashOf(range)) return true;
-      return tombstones !== undefined && (tombstones[range] ?? 0) !== this.#tombstones.hashOf(range);
+      return (tombstones[range] ?? 0) !== this.#tombstones.hashOf(range);
     });
   }
 
@@ -139,7 +139,7 @@ export class Sync {
       outbox.send(peer, statusPing(node.id));
       return;
     }
-    transport.warnOnce('too many keys for a member that runs older software: some values may never arrive');
+    transport.warnOnce('too many keys for a member of node rumor cluster: some values may never arrive');
     const slices = subranges(ROOT);
     const slice = slices[this.#nextSlice++ % slices.length]!;
     this.sendDelta(peer, { type: 'delta', updates: this.updatesIn(slice), wanted: recordKeys(peer) });

@@ -16,7 +16,7 @@ import type { Column } from '../src/explore/lab/result-sheets.ts';
 import type { Scorecard } from '../src/explore/scorecard/designs.ts';
 import type { RunFault } from '../src/runner/jobs/job.ts';
 import type { StepOutcome } from '../src/runner/tests/outcome.ts';
-import type { Line } from '../src/terminal/line.ts';
+import type { Line } from '../src/platform/text/line.ts';
 import type { Sequence } from '../src/view/sequence/diagram.ts';
 import type { Decision } from '../src/course/claims/decision.ts';
 import type { Figure } from '../src/course/claims/measures.ts';

@@ -1,9 +1,9 @@
 import { el, setText } from '../../src/canvas/draw/controls.ts';
-import { ACTS, type ActName } from '../../src/classroom/live/acts/acts.ts';
-import { MAX_RUMOR_LENGTH } from '../../src/classroom/live/notice.ts';
-import '../../src/classroom/live/page/class-picture.css';
-import { ClassPicture } from '../../src/classroom/live/page/class-picture.ts';
-import type { View } from '../../src/classroom/live/projector-view.ts';
+import { ACTS, type ActName } from '../../src/room/acts/acts.ts';
+import { MAX_RUMOR_LENGTH } from '../../src/room/notice.ts';
+import '../../src/room/page/class-picture.css';
+import { ClassPicture } from '../../src/room/page/class-picture.ts';
+import type { View } from '../../src/room/projector-view.ts';
 import { splitQuestion } from '../question.ts';
 import './demonstration.css';
 import { Tally } from './vote-tally.ts';

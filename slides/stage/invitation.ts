@@ -1,8 +1,8 @@
 /** Shows how to join the room: in full in a `data-invitation` element, and in small on exercises and polls. */
 import type { RevealApi } from 'reveal.js';
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
-import type { View } from '../../src/classroom/live/projector-view.ts';
-import { ANONYMOUS } from '../../src/classroom/live/view-types.ts';
+import type { View } from '../../src/room/projector-view.ts';
+import { ANONYMOUS } from '../../src/room/view-types.ts';
 
 /** A phone that scans the code at once has connected by then. */
 const ISOLATED_AFTER_MS = 45_000;

@@ -1,5 +1,5 @@
 import type { RevealApi } from 'reveal.js';
-import type { View } from '../../src/classroom/live/projector-view.ts';
+import type { View } from '../../src/room/projector-view.ts';
 import type { DemonstrationSlide } from './demonstration-slide.ts';
 import { Invitation } from './invitation.ts';
 import type { Tally } from './vote-tally.ts';

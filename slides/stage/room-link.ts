@@ -1,6 +1,6 @@
-import { Caller } from '../../src/classroom/live/channel/caller.ts';
-import type { DeckAnswer } from '../../src/classroom/live/projector-view.ts';
-import type { SlideState } from '../../src/classroom/live/slide-state.ts';
+import { Caller } from '../../src/room/channel/caller.ts';
+import type { DeckAnswer } from '../../src/room/projector-view.ts';
+import type { SlideState } from '../../src/room/slide-state.ts';
 
 declare const SERVED: boolean;
 

@@ -1,8 +1,8 @@
 import type { RevealApi } from 'reveal.js';
-import { breakNear } from '../../src/classroom/deck/timetable.ts';
-import { Confirmation, STILL_RUNNING } from '../../src/classroom/live/confirmation.ts';
-import type { DeckAnswer, View } from '../../src/classroom/live/projector-view.ts';
-import type { Part, SlideState } from '../../src/classroom/live/slide-state.ts';
+import { breakNear } from '../../src/deck/timetable.ts';
+import { Confirmation, STILL_RUNNING } from '../../src/room/confirmation.ts';
+import type { DeckAnswer, View } from '../../src/room/projector-view.ts';
+import type { Part, SlideState } from '../../src/room/slide-state.ts';
 import { SHOWN, type GossipSim } from '../element/gossip-sim.ts';
 import type { DemonstrationSlide } from './demonstration-slide.ts';
 import { directionOf, isShortcut, KEYS, type KeyPress } from './keys.ts';
@@ -136,7 +136,7 @@ export class RoomSlides implements RoomClient {
     return (view.poll?.id === id ? view.replay?.length : undefined) ?? view.replays[id];
   }
 
-  #describe(): Omit<SlideState, 'changedAt'> & Pick<RoomState, 'words'> {
+  #describe(): Omit<SlideState, 'classId' | 'changedAt'> & Pick<RoomState, 'words'> {
     const { slide, stage, words } = this.#state;
     // The title slide is shown while people arrive, so it is not timed.
     let part = slide === 0 ? undefined : this.#slide.dataset['part'];

@@ -1,4 +1,4 @@
-import { MAX_RUMOR_LENGTH } from '../../src/classroom/live/notice.ts';
+import { MAX_RUMOR_LENGTH } from '../../src/room/notice.ts';
 import { isShortcut, KEYS, type KeyPress } from './keys.ts';
 
 /** Any letter starts typing a demonstration's rumor. Digits still count hands, and a clicker's keys still work. */

@@ -1,6 +1,6 @@
 import { button, el, setText } from '../../src/canvas/draw/controls.ts';
-import type { PollView } from '../../src/classroom/live/projector-view.ts';
-import { canAsk, type Asked } from '../../src/classroom/live/slide-state.ts';
+import type { PollView } from '../../src/room/projector-view.ts';
+import { canAsk, type Asked } from '../../src/room/slide-state.ts';
 import type { Shared } from './windows.ts';
 
 interface Votes {

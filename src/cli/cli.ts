@@ -1,9 +1,9 @@
 import { finishInterruptedChange } from '../platform/fs/change-together.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { fileTrouble, FileTrouble } from '../platform/fs/file-errors.ts';
-import { Refusal } from '../platform/refusal.ts';
+import { Refusal, UsageError } from '../platform/refusal.ts';
 import { endWithReader } from '../terminal/signals.ts';
-import { describeUnused, helpOf, parse, UsageError, type Commands } from '../terminal/usage.ts';
+import { describeUnused, helpOf, parse, type Commands } from '../terminal/usage.ts';
 import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
 import { overview } from './overview.ts';
 import { charsetProblem } from '../terminal/charset.js';

@@ -94,8 +94,8 @@ async function runCommand(argv) {
 
 /** A conflict may keep the rest of `update` from loading. The advice replaces files, so it needs a backup. */
 async function adviseOnConflicts() {
-  const { describeManualConflicts } = await import('../learner/git/conflicts.js');
-  const { backUpWork } = await import('../learner/git/back-up-work.js');
+  const { describeManualConflicts } = await import('../update/git/conflicts.js');
+  const { backUpWork } = await import('../update/git/back-up-work.js');
   const advice = describeManualConflicts(ROOT);
   try {
     if (advice !== undefined) backUpWork(ROOT);

@@ -3,7 +3,7 @@ import type { NodeId, Update } from '../gossip/types.ts';
 import { isDown, lastStored, liveNodes, opinionOf, valueIn } from '../recording/reading.ts';
 import type { Frame, Recording } from '../recording/recording.ts';
 import { compareUpdates } from '../recording/values.ts';
-import { plural } from '../terminal/line.ts';
+import { plural } from '../platform/text/line.ts';
 import type { Deed } from './script.ts';
 import { updatesText, updateText, valueText } from '../host/node/notation.ts';
 

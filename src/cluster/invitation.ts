@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { UsageError } from '../terminal/usage.ts';
+import { UsageError } from '../platform/refusal.ts';
 
 /** Letters and digits that nobody takes for another one when they stand on a wall; 32 of them, 5 bits each. */
 const LETTERS = 'abcdefghijkmnpqrstuvwxyz23456789';

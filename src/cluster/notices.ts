@@ -1,4 +1,4 @@
-import { printableName } from '../terminal/printable.ts';
+import { printableName } from '../platform/text/printable.ts';
 import type { Dropping } from './ipc-messages.ts';
 
 const REASONS: Readonly<Record<Dropping['why'], string | undefined>> = {

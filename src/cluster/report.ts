@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { printableName } from '../terminal/printable.ts';
+import { printableName } from '../platform/text/printable.ts';
 import type { Cluster } from './cluster.ts';
 import type { Others } from './look.ts';
 import type { PlayedRound } from './play-script.ts';

@@ -5,7 +5,8 @@ import { findPeople, type Found, type Submission } from './submissions/take-in.t
 import { judge, openBench, type Bench } from './scoring/judge.ts';
 import { inLanes } from './scoring/lanes.ts';
 import type { Report, Shard } from './report/report.ts';
-import { noteFields, type SubmissionResult } from './result.ts';
+import { noteFields } from './result.ts';
+import type { SubmissionResult } from './result-format.ts';
 import type { Store } from './scoring/result-cache.ts';
 import { findTwins } from './scoring/same-files.ts';
 import { describePossibleDuplicates, findPossibleDuplicates } from './submissions/possible-duplicates.ts';

@@ -1,5 +1,5 @@
 import { ALL_STEPS, type Step } from '../course/content/steps.ts';
-import { UsageError } from '../terminal/usage.ts';
+import { UsageError } from '../platform/refusal.ts';
 
 /** Parses the value of `--steps`, such as `1-5` or `1,3-5`. */
 export function parseStepRanges(text: string): readonly Step[] {

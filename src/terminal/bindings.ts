@@ -1,6 +1,6 @@
 /** A screen declares its keys once, as bindings. Its dispatch, menu and help, and the manual, all come from them. */
-import { join, line, type Line } from './line.ts';
-import { wrap } from './wrap.ts';
+import { join, line, type Line } from '../platform/text/line.ts';
+import { wrap } from '../platform/text/wrap.ts';
 
 export const DIGITS = Array.from('0123456789');
 

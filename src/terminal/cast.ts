@@ -1,4 +1,4 @@
-import type { Line, Size } from './line.ts';
+import type { Line, Size } from '../platform/text/line.ts';
 import { painter } from './paint.ts';
 import { CLEAR_ALL, framed } from './screen.ts';
 

@@ -1,4 +1,4 @@
-import { join, line, type Line, type Style } from './line.ts';
+import { join, line, type Line, type Style } from '../platform/text/line.ts';
 
 /** One curve. Areas reach from the ground up to it; those that come later lie in front. */
 export interface Series {

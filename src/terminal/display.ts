@@ -1,5 +1,5 @@
 import { colourLevel, wantsPlain } from './colour.ts';
-import type { Line } from './line.ts';
+import type { Line } from '../platform/text/line.ts';
 import { paint } from './paint.ts';
 
 /** What the place we print to can do. */

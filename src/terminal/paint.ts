@@ -1,6 +1,6 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import type { ColourLevel } from './colour.ts';
-import type { Line, Style } from './line.ts';
+import type { Line, Style } from '../platform/text/line.ts';
 
 /** A colour with 16 million, and the nearest of 256 that can be read as well. */
 export interface Colour {

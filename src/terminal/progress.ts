@@ -1,4 +1,4 @@
-import { firstColumns } from './width.ts';
+import { firstColumns } from '../platform/text/width.ts';
 
 /** What is said where a verdict or a picture takes long because other programs have the processor. */
 export const BUSY = 'this machine is busy';

@@ -1,8 +1,8 @@
 import type { Host, Output } from './io.ts';
-import { line, type Line, type Size, type Style } from './line.ts';
+import { line, type Line, type Size, type Style } from '../platform/text/line.ts';
 import { showsBlanks, type Painter } from './paint.ts';
 import { ENDINGS, RESUMED, signalSelf, SUSPENDING } from './signals.ts';
-import { isSimple } from './width.ts';
+import { isSimple } from '../platform/text/width.ts';
 
 const CSI = '\x1b[';
 /** Mode 2004 is bracketed paste, which `keys.ts` relies on. */

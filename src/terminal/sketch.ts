@@ -1,5 +1,5 @@
 /** A drawing surface for lines and text. Lines use Braille, which has 2 by 4 dots in a cell, or else ASCII. */
-import type { Line, Style } from './line.ts';
+import type { Line, Style } from '../platform/text/line.ts';
 
 /** In cells from the top left corner. The middle of the first cell is 0.5, 0.5. */
 export interface Point {

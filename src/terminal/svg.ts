@@ -1,6 +1,6 @@
-import type { Line, Span, Style } from './line.ts';
+import type { Line, Span, Style } from '../platform/text/line.ts';
 import { PALETTE } from './paint.ts';
-import { columnsOf } from './width.ts';
+import { columnsOf } from '../platform/text/width.ts';
 import type { TimedFrame } from './cast.ts';
 
 /** The size of one character, in pixels. */

@@ -1,11 +1,6 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
-import { Refusal } from '../platform/refusal.ts';
+import { UsageError } from '../platform/refusal.ts';
 import { COUNT, describeRefusal, readNumber, type Quantity } from '../platform/text/read-number.ts';
-
-/** Something was asked for that does not exist or makes no sense. The message is one clear sentence. */
-export class UsageError extends Refusal {
-  override readonly name = 'UsageError';
-}
 
 /** A flag, in the form `node:util` parses, with what the help says about it. */
 export interface Flag {

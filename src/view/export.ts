@@ -1,7 +1,7 @@
 import { toCast, type TimedFrame } from '../terminal/cast.ts';
-import type { Line, Size } from '../terminal/line.ts';
+import type { Line, Size } from '../platform/text/line.ts';
 import { toMovingSvg, toSvg } from '../terminal/svg.ts';
-import { ascii } from '../terminal/line.ts';
+import { ascii } from '../platform/text/line.ts';
 import type { Recording } from '../recording/recording.ts';
 import { drawPlayer } from './layout/frame.ts';
 import { advance, cueOf, openPlayer, seek, stillFor, type Player } from './playing/player.ts';

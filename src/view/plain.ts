@@ -1,7 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
 import { lossIn, outageIn } from '../sim/changes.ts';
-import { inline, textOf } from '../terminal/line.ts';
+import { inline, textOf } from '../platform/text/line.ts';
 import type { Recording, Frame } from '../recording/recording.ts';
 import { decays, isDown, messagesOf } from '../recording/reading.ts';
 import { contextOf } from '../recording/views/scene.ts';

@@ -97,10 +97,7 @@ test('a course is upgraded from 3aec7061 between two assignments', async () => {
   const upgrade = await instructor.run('update', '--from', old.root);
   expect(upgrade.stdout).toContain('your handouts have no solutions');
   expect(upgrade.stdout).toMatch(/The tests changed for steps 01, /);
-  expect(upgrade.stdout.match(/^ {2}\w+ +\S+$/gm)).toEqual([
-    '  added    docs/exam.md',
-    '  edited   slides/content/opening.md',
-  ]);
+  expect(upgrade.stdout).toContain('If you have slides or notes there, copy them manually.');
   for (const name of ['docs/exam.md', 'docs/syllabus.md']) instructor.write(name, 'Text\n');
   edition.git('remote', 'add', 'origin', 'https://ines:secret@git.example.org/course.git');
   const published = await instructor.run('publish', folder, '--solutions', '1', '--include', 'docs/syllabus.md');

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { releaseOf } from '../../src/platform/release.js';
-import { UsageError } from '../../src/terminal/usage.ts';
+import { UsageError } from '../../src/platform/refusal.ts';
 
 const VERSION = /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)$/;
 /** The lock file has the workshop's name and version twice. */

@@ -2,16 +2,15 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { archiveSolution } from '../../src/authoring/verify/solution-archive.ts';
-import { repositoryFiles } from '../../src/classroom/kit/repository-files.ts';
-import { COURSE_FILE } from '../../src/classroom/publish/course.ts';
-import { addedFiles } from '../../src/classroom/publish/release-files.ts';
-import { validateCourse } from '../../src/classroom/publish/validate-course.ts';
+import { archiveSolution } from '../../src/verify/solution-archive.ts';
+import { repositoryFiles } from '../../src/distribution/repository-files.ts';
+import { COURSE_FILE } from '../../src/distribution/course.ts';
+import { addedFiles } from '../../src/distribution/release-files.ts';
+import { validateCourse } from '../../src/distribution/validate-course.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import { Refusal } from '../../src/platform/refusal.ts';
-import { UsageError } from '../../src/terminal/usage.ts';
+import { Refusal, UsageError } from '../../src/platform/refusal.ts';
 import { nextVersion, writeVersion } from './raise-version.ts';
 import { writeReleaseList } from './release-list.ts';
 

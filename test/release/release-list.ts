@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RELEASE_LIST } from '../../src/course/source/edition.ts';
+import { RELEASE_LIST } from '../../src/course/source/file-lists.ts';
 import { checksum } from '../../src/platform/fs/checksum.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 

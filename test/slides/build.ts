@@ -1,9 +1,9 @@
 import { pathToFileURL } from 'node:url';
 import type { TestProject } from 'vitest/node';
 import { chromium, type BrowserServer } from 'playwright-core';
-import { browserFlags } from '../../src/classroom/deck/browser.ts';
-import { buildDeck } from '../../src/classroom/deck/build.ts';
-import { Handout } from '../../src/classroom/handout/handout.ts';
+import { browserFlags } from '../../src/deck/browser.ts';
+import { buildDeck } from '../../src/deck/build.ts';
+import { Handout } from '../../src/distribution/handout/handout.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { testBrowser } from './driver.ts';
 

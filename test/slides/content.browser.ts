@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { deckOf, pathIn, SECTIONS } from '../../slides/sections.ts';
 import { minutesOf, slidesOf, textOf, type Path } from '../../slides/slides.ts';
-import { repositoryOf } from '../../src/classroom/deck/repository.ts';
+import { repositoryOf } from '../../src/distribution/repository.ts';
 import { questionsOf } from '../../src/course/content/questions.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 

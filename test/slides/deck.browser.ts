@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { deckOf, SECTIONS } from '../../slides/sections.ts';
-import { printDeck } from '../../src/classroom/deck/pdf.ts';
+import { printDeck } from '../../src/deck/pdf.ts';
 import { axeIn, faultsOfSlides } from './axe.ts';
 import { lowContrast } from './contrast.ts';
 import { checkCaption, type Moment } from './caption-claims.ts';

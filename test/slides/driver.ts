@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { findBrowser } from '../../src/classroom/deck/browser.ts';
+import { findBrowser } from '../../src/deck/browser.ts';
 
 /** Lets test/web use the browser driver that is installed in this folder. */
 export { chromium, type Browser, type Page } from 'playwright-core';

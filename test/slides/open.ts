@@ -1,7 +1,7 @@
 import { chromium, type Browser, type Page } from 'playwright-core';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import type { GossipWalkthrough } from '../../slides/element/gossip-walkthrough.ts';
-import { browserFlags, findBrowser } from '../../src/classroom/deck/browser.ts';
+import { browserFlags, findBrowser } from '../../src/deck/browser.ts';
 import { withTimeLimits } from './time-limits.ts';
 
 const browserPath = findBrowser();

@@ -111,7 +111,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
       await cp(join(ROOT, name), join(folder, name), { recursive: true });
     }
     await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');
-    const build = "import('./src/classroom/deck/build.ts').then(({ buildDeck }) => buildDeck())";
+    const build = "import('./src/deck/build.ts').then(({ buildDeck }) => buildDeck())";
     await promisify(execFile)(process.execPath, ['--import', 'tsx', '--eval', build], { cwd: folder });
 
     await show(PROBE, pathToFileURL(join(folder, 'dist/private-slides/index.html')).href);

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { copyWorkshop, openVitest, VITEST_FINISHED } from '../../src/authoring/bench/watchers.ts';
+import { copyWorkshop, openVitest, VITEST_FINISHED } from '../../bench/watchers.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { pickStep } from '../../src/course/content/pick-step.ts';
 import { fileOf } from '../../src/course/content/steps.ts';

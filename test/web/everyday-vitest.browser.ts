@@ -55,7 +55,7 @@ async function inWatchMode({ root }: Workshop) {
 
 async function inBrowser(workshop: Workshop) {
   const build =
-    "Promise.all([import('./web/build/build.ts'), import('./src/classroom/handout/handout.ts')]).then(" +
+    "Promise.all([import('./web/build/build.ts'), import('./src/distribution/handout/handout.ts')]).then(" +
     "async ([web, { Handout }]) => fs.writeFileSync('out.js', await web.buildRunner(new Handout(process.cwd()))))";
   symlinkSync(join(ROOT, 'web', 'node_modules'), join(workshop.root, 'web', 'node_modules'), 'junction');
   execFileSync(process.execPath, ['--import', 'tsx', '-e', build], { cwd: workshop.root });

@@ -10,8 +10,8 @@ import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildRunner } from '../../web/build/build.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
-import { Handout } from '../../src/classroom/handout/handout.ts';
-import { limitsOf } from '../../src/classroom/handout/limits.ts';
+import { Handout } from '../../src/distribution/handout/handout.ts';
+import { limitsOf } from '../../src/distribution/handout/limits.ts';
 import { expectText } from './expect-text.ts';
 import { buildInto, choose, contentsOf, launch, replaceCode } from './support.ts';
 

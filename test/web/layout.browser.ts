@@ -3,7 +3,7 @@ import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
-import { Handout } from '../../src/classroom/handout/handout.ts';
+import { Handout } from '../../src/distribution/handout/handout.ts';
 import { articlesIn } from '../../web/build/content.ts';
 import { expectText } from './expect-text.ts';
 import { launch, replaceCode } from './support.ts';

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, test } from 'vitest';
-import { judgeRight, judgeStarter, messageProblems, seenFailure } from '../../src/authoring/verify/judge.ts';
+import { judgeRight, judgeStarter, messageProblems, seenFailure } from '../../src/verify/judge.ts';
 import type { Observation } from '../../src/course/incidents/investigation.ts';
-import { mayCrash } from '../../src/authoring/verify/runs.ts';
-import { compareQuote, quotesIn } from '../../src/authoring/verify/quotes/quotes.ts';
+import { mayCrash } from '../../src/verify/runs.ts';
+import { compareQuote, quotesIn } from '../../src/verify/quotes/quotes.ts';
 import { starterOf, todosOf } from '../../src/course/content/gaps.ts';
 import { readDocument } from '../../src/course/content/markdown.ts';
 import { readText, solutionOf } from '../../src/course/content/material.ts';

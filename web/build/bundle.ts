@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import type { Handout } from '../../src/classroom/handout/handout.ts';
+import type { Handout } from '../../src/distribution/handout/handout.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 

@@ -13,15 +13,15 @@ import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Article, Files, Lesson } from '../protocol.ts';
 import { readAll, Reference } from './reference.ts';
-import type { Handout } from '../../src/classroom/handout/handout.ts';
-import { readCourse } from '../../src/classroom/publish/course.ts';
-import { startersToPublish } from '../../src/classroom/publish/edition-files.ts';
+import type { Handout } from '../../src/distribution/handout/handout.ts';
+import { readCourse } from '../../src/distribution/course.ts';
+import { startersToPublish } from '../../src/distribution/publish/edition-files.ts';
 import { readManifest } from '../../src/course/source/edition.ts';
 import type { Walkthrough } from '../../src/recording/walkthrough.ts';
 import { problemIn, readWalkthrough } from '../../src/course/content/walkthroughs.ts';
 import { loadCode } from '../../src/course/source/load-code.ts';
 import { currentTests } from '../../src/course/content/test-files.ts';
-import { checksum } from '../../src/classroom/publish/release-files.ts';
+import { checksum } from '../../src/platform/fs/checksum.ts';
 
 /** Each subfolder of incidents/ with a README.md is an article. Its JSON files are scenarios that it can quote. */
 const ARTICLE = /^(incidents\/[^/]+)\/README\.md$/;

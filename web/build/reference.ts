@@ -1,6 +1,6 @@
 import { join, relative } from 'node:path';
-import type { Handout } from '../../src/classroom/handout/handout.ts';
-import { recordDemos } from '../../src/classroom/publish/record-demos.ts';
+import type { Handout } from '../../src/distribution/handout/handout.ts';
+import { recordDemos } from '../../src/distribution/publish/record-demos.ts';
 import { whyOf } from '../../src/course/content/hints.ts';
 import { earlierSolutionsOf, hasSolutions, STANDALONE_FILES } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';

@@ -13,7 +13,6 @@ type Pane = SidePanel | 'code' | 'result';
 export interface Place {
   readonly pane: Pane;
   readonly panel: string;
-  /** Missing in entries from earlier versions, where the simulation was a panel of the result. */
   readonly side?: SidePanel;
 }
 
@@ -112,8 +111,7 @@ function defaultSize(name: keyof typeof SIZES): number {
 }
 
 function sizeOf(name: keyof typeof SIZES): number {
-  // Earlier versions stored one height for each panel beside the code.
-  return load(`size:${name}`, name === 'result' ? load('size:besideRun', defaultSize(name)) : defaultSize(name));
+  return load(`size:${name}`, defaultSize(name));
 }
 
 function applySizes(): void {

@@ -23,7 +23,7 @@ import { setUpPlayground } from './playground.ts';
 import { setUpRoom } from './room.ts';
 import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
-import { adoptImportedSteps, hasUnsavedWork, load, save, workOn } from './store.ts';
+import { hasUnsavedWork, load, save, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
 import { showCaughtUpNotice } from './caught-up.ts';
 import { shownStanding, surveySteps } from './testing.ts';
@@ -34,6 +34,7 @@ import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
 import { beginVisit, moveOn } from './guide/visit.ts';
 import { refreshSuccess } from './panels.ts';
 import { renderWalkthrough } from './lesson/walkthrough.ts';
+import { migrateStorage } from './migrate-storage.ts';
 
 const links = lessons.map(({ number, title }) =>
   el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
@@ -239,7 +240,7 @@ addEventListener('beforeunload', (event) => {
   if (hasUnsavedWork()) event.preventDefault();
 });
 restoreSavedWork();
-adoptImportedSteps();
+migrateStorage();
 setUpTheme();
 setUpLayout();
 setUpMenus();

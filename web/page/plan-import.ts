@@ -4,7 +4,8 @@ import { isUnwritten } from '../../src/course/content/gap-state.ts';
 import { dependenciesOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';
-import { isCaughtUp, isStarter, lessonOf, workOn, type Snapshot, type Work } from './store.ts';
+import { isCaughtUp, isStarter, lessonOf, workOn } from './store.ts';
+import type { Snapshot, Work } from './stored-items.ts';
 import { tryStep } from './testing.ts';
 
 /** A caught-up step ranks above a failing one, and below one that the learner finished. Passing tests add to each. */

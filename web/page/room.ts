@@ -1,13 +1,13 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
-import { encodeSolved, validateName } from '../../src/classroom/live/badge.ts';
-import { SHARING_NOTICE } from '../../src/classroom/live/board/sharing-notice.ts';
-import { NO_SEAT, pollSeat } from '../../src/classroom/live/hosted-client.ts';
-import type { SeatAnswer, SeatRequest } from '../../src/classroom/live/hosted-client.ts';
-import { Device } from '../../src/classroom/live/page/device.ts';
-import { NewsPanel } from '../../src/classroom/live/page/news-panel.ts';
-import { currentTicket, followTicketLinks } from '../../src/classroom/live/page/ticket.ts';
+import { validateName } from '../../src/room/badge.ts';
+import { SHARING_NOTICE } from '../../src/room/board/sharing-notice.ts';
+import { NO_SEAT, pollSeat } from '../../src/room/hosted-client.ts';
+import type { SeatAnswer, SeatRequest } from '../../src/room/hosted-client.ts';
+import { Device } from '../../src/room/page/device.ts';
+import { NewsPanel } from '../../src/room/page/news-panel.ts';
+import { currentTicket, followTicketLinks } from '../../src/room/page/ticket.ts';
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
 import type { Lesson } from '../protocol.ts';
@@ -43,10 +43,10 @@ export function setUpRoom(openLesson: () => Lesson | undefined): void {
 function request(): SeatRequest {
   const { seat, badge } = device;
   if (badge.name === '') return NO_SEAT;
-  const steps = lessons.filter(isSolved).map(({ number }) => number);
+  const solved = lessons.filter(isSolved).map(({ number }) => number);
   return {
     seat,
-    badge: { ...badge, ...encodeSolved(steps) },
+    badge: { ...badge, solved },
     progress: { status: status && statusAt(status, Date.now()) },
   };
 }

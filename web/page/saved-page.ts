@@ -19,18 +19,13 @@ import {
   saveWork,
   workOn,
 } from './store.ts';
-import type { Snapshot, Work } from './store.ts';
+import { SavedWork, Work, type Snapshot } from './stored-items.ts';
+import { readJson, readValue } from '../../src/platform/schema.ts';
 
 const FILE_NAME = 'rumor-has-it.html';
 const DATA_ID = 'saved-work';
 /** The seat and the invitation belong to the classroom. */
 const LEFT_BEHIND = /^(room-|restored:)/;
-
-interface SavedWork {
-  readonly time: number;
-  readonly items: Readonly<Record<string, unknown>>;
-  readonly others: Snapshot;
-}
 
 /** A step whose code differs between the file and the browser, with the time of each version's last edit. */
 interface Conflict {
@@ -70,9 +65,9 @@ export function savePage(): void {
 
 /** Restores each saved copy once, so that opening it again keeps the work done since. */
 export function restoreSavedWork(): void {
-  const json = document.getElementById(DATA_ID)?.textContent;
-  if (!json) return;
-  const { time, items, others } = JSON.parse(json) as SavedWork;
+  const saved = readJson(SavedWork, document.getElementById(DATA_ID)?.textContent);
+  if (saved === undefined) return;
+  const { time, items, others } = saved;
   const restoredKey = `restored:${time}`;
   if (load(restoredKey, false)) return;
 
@@ -84,7 +79,8 @@ export function restoreSavedWork(): void {
       if (!(key in stored) && !lessons.some((each) => editTimeKey(each) === key)) save(key, value);
       continue;
     }
-    const work = value as Work;
+    const work = readValue(Work, value);
+    if (work === undefined) continue;
     const { source } = workOn(lesson);
     const fileTime = Number(items[editTimeKey(lesson)] ?? time);
     if (isStarter(lesson, source)) {

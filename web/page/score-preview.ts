@@ -1,7 +1,8 @@
 /** Scores saved work by the grader's rules. */
 import { workers } from 'generated:page';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
-import { isDoneHere, mark, type Marked, type TestResult } from '../../src/grade/result.ts';
+import { isDoneHere, mark } from '../../src/grade/result.ts';
+import type { Marked, TestResult } from '../../src/grade/result-format.ts';
 import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
 import { scoreAttempt } from '../../src/grade/scoring/gap-credit.ts';
 import type { Trouble } from '../../src/runner/tests/outcome.ts';

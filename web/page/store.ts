@@ -1,30 +1,15 @@
 /** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
+import * as v from 'valibot';
 import { restoreComments } from '../../src/course/source/withheld-comments.ts';
 import { resemblesAttempt } from '../../src/course/source/resembles-attempt.ts';
 import { lessons } from 'generated:page';
 import type { Step } from '../../src/course/content/steps.ts';
-import type { StepRecord } from '../../src/course/content/submission-record.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
-import { PREFIX, VERSION } from './storage-format.ts';
+import { decodeItem, encodeItem, sameTypeAs, STORAGE_PREFIX } from '../../src/platform/storage-item.ts';
+import { Backups, Snapshot, Work } from './stored-items.ts';
 
-const OTHER_FILES = 'other-files';
-
-export interface Work extends StepRecord {
-  readonly source: string;
-}
-
-/** Keyed by the step file's path. */
-export type Snapshot = Readonly<Record<string, Work>>;
-
-interface Backup {
-  readonly reason: string;
-  readonly time: number;
-  readonly steps: Snapshot;
-  readonly others?: Snapshot;
-  /** These steps were offered by a saved page, and never replaced the browser's. */
-  readonly isDeclined?: boolean;
-}
+export const OTHER_FILES = 'other-files';
 
 const unsaved = new Map<string, unknown>();
 /** Damaged items, and items from a newer format, are never overwritten. */
@@ -32,27 +17,35 @@ const unreadable = new Set<string>();
 /** Items that were replaced without a stored backup. What is stored for them is the only durable copy. */
 const withoutBackup = new Set<string>();
 
-export function load<T>(key: string, fallback: T, isValid = (value: T) => typeof value === typeof fallback): T {
+export function load<T>(key: string, fallback: T, schema: v.GenericSchema<unknown, T> = sameTypeAs(fallback)): T {
   if (unsaved.has(key)) return unsaved.get(key) as T;
-  let text: string | null = null;
   try {
-    text = localStorage.getItem(PREFIX + key);
+    const text = localStorage.getItem(STORAGE_PREFIX + key);
     if (text === null) return fallback;
-    const { version, value } = JSON.parse(text) as { version: unknown; value: T };
-    if (version === VERSION && isValid(value)) return value;
+    const value = decodeItem(schema, text);
+    if (value !== undefined) return value;
+    unreadable.add(key);
   } catch {
-    // Reported below.
+    // Storage is blocked, which the first save reports.
   }
-  if (text !== null) unreadable.add(key);
   updateWarning();
   return fallback;
+}
+
+export function remove(key: string): void {
+  unsaved.delete(key);
+  try {
+    localStorage.removeItem(STORAGE_PREFIX + key);
+  } catch {
+    // Storage is blocked, so it holds no such item.
+  }
 }
 
 export function save(key: string, value: unknown): void {
   unsaved.set(key, value);
   try {
     if (!unreadable.has(key) && !withoutBackup.has(key)) {
-      localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
+      localStorage.setItem(STORAGE_PREFIX + key, encodeItem(value));
       unsaved.delete(key);
     }
   } catch {
@@ -65,12 +58,12 @@ export function save(key: string, value: unknown): void {
 export function allItems(): Record<string, unknown> {
   const keys = [...unsaved.keys()];
   try {
-    const ours = Object.keys(localStorage).filter((key) => key.startsWith(PREFIX));
-    keys.push(...ours.map((key) => key.slice(PREFIX.length)));
+    const ours = Object.keys(localStorage).filter((key) => key.startsWith(STORAGE_PREFIX));
+    keys.push(...ours.map((key) => key.slice(STORAGE_PREFIX.length)));
   } catch {
     // Without storage, every item is among the unsaved ones.
   }
-  const items = keys.map((key) => [key, load<unknown>(key, undefined, () => true)] as const);
+  const items = keys.map((key) => [key, load<unknown>(key, undefined, v.unknown())] as const);
   return Object.fromEntries(items.filter(([key]) => unsaved.has(key) || !unreadable.has(key)));
 }
 
@@ -87,12 +80,8 @@ export function hasUnsavedWork(): boolean {
   return lessons.some(({ path }) => unsaved.has(path));
 }
 
-export function isWork({ source }: Work): boolean {
-  return typeof source === 'string';
-}
-
 export function workOn({ path, starter }: Lesson): Work {
-  return load<Work>(path, { source: starter, caughtUp: false }, isWork);
+  return load<Work>(path, { source: starter, caughtUp: false }, Work);
 }
 
 /** A catch-up ends if the learner puts their own attempt back, which the grader recognizes too. */
@@ -108,13 +97,12 @@ export function saveWork(lesson: Lesson, work: Work, time = Date.now()): void {
   save(lesson.path, work);
 }
 
-/** Work from earlier versions of the page has no such item. */
 export function editTimeKey({ number }: Lesson): string {
   return `edited:${number}`;
 }
 
 function seenStarters({ number }: Lesson): string[] {
-  return load<string[]>(`starters:${number}`, [], (all) => all.every((each) => typeof each === 'string'));
+  return load(`starters:${number}`, [], v.array(v.string()));
 }
 
 /** The next build may not know this starter, and merging a correction needs it as the base. */
@@ -152,25 +140,7 @@ export function unreadableSteps(): Lesson[] {
 
 /** Imported helper files, which the page keeps but cannot edit. */
 export function otherFiles(): Snapshot {
-  return load<Snapshot>(OTHER_FILES, {}, (all) => Object.values(all).every(isWork));
-}
-
-/** Earlier versions of the page kept step 09 among the other files. */
-export function adoptImportedSteps(): void {
-  const { steps, others } = separateSteps(otherFiles());
-  if (Object.keys(steps).length === 0) return;
-  const isStarted = Object.keys(steps).some((path) => workOn(lessonAt(path)!).source !== lessonAt(path)!.starter);
-  if (isStarted) return void replaceWork('import', currentFiles(), steps, others);
-  for (const [path, work] of Object.entries(steps)) save(path, work);
-  if (!hasUnsavedWork()) save(OTHER_FILES, others);
-}
-
-function separateSteps(files: Snapshot): { steps: Snapshot; others: Snapshot } {
-  const entries = Object.entries(files);
-  return {
-    steps: Object.fromEntries(entries.filter(([path]) => lessonAt(path))),
-    others: Object.fromEntries(entries.filter(([path]) => !lessonAt(path))),
-  };
+  return load<Snapshot>(OTHER_FILES, {}, Snapshot);
 }
 
 export function allWork(): Snapshot {
@@ -181,12 +151,8 @@ export function currentFiles(): Files {
   return Object.fromEntries(Object.entries(allWork()).map(([path, { source }]) => [path, source]));
 }
 
-export function backups(): Backup[] {
-  return load<Backup[]>('backups', [], Array.isArray).map((backup) => {
-    if (backup.others === undefined) return backup;
-    const { steps, others } = separateSteps(backup.others);
-    return { ...backup, steps: { ...steps, ...backup.steps }, others };
-  });
+export function backups(): Backups {
+  return load('backups', [], Backups);
 }
 
 /** A saved page offers its work only once, so Undo keeps whatever the learner declines. */

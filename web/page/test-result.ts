@@ -5,7 +5,7 @@ import { locateTest } from '../../src/course/content/declared-tests.ts';
 import { FURTHER_CASE, type Explanation } from '../../src/runner/tests/explanation.ts';
 import { hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';
 import { headingOf, type TestOutcome } from '../../src/runner/tests/outcome.ts';
-import { textOf, type Line } from '../../src/terminal/line.ts';
+import { textOf, type Line } from '../../src/platform/text/line.ts';
 import type { Files, Lesson, TestReport } from '../protocol.ts';
 import { openTestEvents } from './debugger/failure-events.ts';
 import { showDialog, withInlineCode } from './dom.ts';

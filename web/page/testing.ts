@@ -1,6 +1,6 @@
 /** Tests steps, and keeps the results from which the shared model tells their standings. */
 import { lessons, workers } from 'generated:page';
-import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
+import type { Step } from '../../src/course/content/steps.ts';
 import {
   classifyFile,
   isFinished,
@@ -8,26 +8,16 @@ import {
   standingOf,
   type Results,
   type Standing,
-  type Tested,
+  Tested,
   type Written,
 } from '../../src/learner/model/standing.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
-import { line } from '../../src/terminal/line.ts';
+import { line } from '../../src/platform/text/line.ts';
 import { createHash } from '../platform/util.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import {
-  currentFiles,
-  isCaughtUp,
-  isWork,
-  lessonAt,
-  lessonOf,
-  load,
-  save,
-  startersOf,
-  workOn,
-  type Work,
-} from './store.ts';
+import { currentFiles, isCaughtUp, lessonAt, lessonOf, load, save, startersOf, workOn } from './store.ts';
+import { Work } from './stored-items.ts';
 import { CancelledError, TimeoutError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
@@ -77,9 +67,7 @@ export async function tryStep({ number }: Step, files: Files, runner = backgroun
 
 /** Lessons ask learners to break working code, so the last version of their own that passed is kept. */
 export function lastPassing(lesson: Lesson): Work {
-  const stored = load<Work>(`last-pass:${lesson.number}`, workOn(lesson), isWork);
-  // Earlier versions of the page also stored the reference solution here.
-  return stored.caughtUp ? workOn(lesson) : stored;
+  return load(`last-pass:${lesson.number}`, workOn(lesson), Work);
 }
 
 /** Tests the steps whose results are out of date, until `stopSurvey` or the next survey. */
@@ -127,23 +115,12 @@ export function writtenSteps(): readonly Written[] {
   return steps;
 }
 
-/**
- * Earlier versions of the page stored only the source that passed. Such a result counts until the step is tested again,
- * unless an earlier step has no pass.
- */
 export function testResults(): Results {
-  const files = writtenSteps();
-  const hadPassed = (step: Step): boolean =>
-    files[step.number - 1]!.file === 'reference' || load(`passed:${step.number}`, '') === workOn(lessonOf(step)).source;
-  function earlierResult(step: Step): Tested | undefined {
-    const isSound = [step, ...dependenciesOf(step)].every(hadPassed);
-    return isSound ? { of: files[step.number - 1]!.fingerprint, passed: true } : undefined;
-  }
-  return Object.fromEntries(lessons.map((lesson) => [lesson.number, storedResult(lesson) ?? earlierResult(lesson)]));
+  return Object.fromEntries(lessons.map((lesson) => [lesson.number, storedResult(lesson)]));
 }
 
 function storedResult({ number }: Lesson): Tested | undefined {
-  return load<Tested | undefined>(`tested:${number}`, undefined, (value) => typeof value?.of === 'string');
+  return load<Tested | undefined>(`tested:${number}`, undefined, Tested);
 }
 
 function checksum(text: string): string {

@@ -9,7 +9,7 @@ import { exportZip } from './archive.ts';
 import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDialog } from './dom.ts';
 import { stepsAheadOf } from './plan-import.ts';
 import { currentFiles, isCaughtUp, isPreviewed, lessonAt, otherFiles, unreadableSteps, workOn } from './store.ts';
-import type { Snapshot, Work } from './store.ts';
+import type { Snapshot, Work } from './stored-items.ts';
 import { lastPassing, testStep } from './testing.ts';
 import { WorkerClient } from './worker-client.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';

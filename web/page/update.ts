@@ -2,14 +2,15 @@
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { originOf } from '../../src/course/source/starter-origin.ts';
-import { mergeStepFile, tellLeft, type Merged } from '../../src/learner/progress/merge-starter.ts';
+import { mergeStepFile, tellLeft, type Merged } from '../../src/update/starters/merge-starter.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { byId, showDialog, waitInDialog } from './dom.ts';
 import { language } from './editor/language.ts';
 import { on } from './events.ts';
 import { bestRun } from './score-preview.ts';
-import { currentFiles, isStarter, rememberStarter, startersOf, workOn, type Work } from './store.ts';
+import { currentFiles, isStarter, rememberStarter, startersOf, workOn } from './store.ts';
+import type { Work } from './stored-items.ts';
 
 const TITLE = 'Update the provided code';
 const banner = el('div', { id: 'update', class: 'notice', role: 'status' });

@@ -3,7 +3,7 @@ import type { CreateReplica } from '../../src/course/challenge/json-node.ts';
 import { withPrivateModules, type ModuleHost } from '../../src/course/challenge/private-modules.ts';
 import { fileOf, exportsOf, kindOf } from '../../src/course/content/steps.ts';
 import type * as LoadCode from '../../src/course/source/load-code.ts';
-import { UsageError } from '../../src/terminal/usage.ts';
+import { UsageError } from '../../src/platform/refusal.ts';
 import { createLoader, evaluate, resolveImport } from '../worker/learner-code.ts';
 import { patienceSeconds } from './heartbeat.ts';
 import { stopIfEndless } from './loop-limit.ts';

@@ -7,7 +7,7 @@ import { TOUR_NODES, tourDemoFile, trialsFile } from '../../src/canvas/model/tou
 import { measureTrial } from '../../src/canvas/model/trial.ts';
 import { SEEDS, type Decision } from '../../src/course/claims/decision.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
-import { replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
+import { replayNodes } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { textOfPart } from '../page/late-parts.ts';
 import { unpack } from '../page/worker-client.ts';
@@ -41,7 +41,7 @@ async function createRun(
   createNode: CreateNode | undefined = solutions[settings.step],
 ): Promise<Run> {
   const run = new Run(settings, () => []);
-  run.load(createNode ?? replayNodes((await loadRecording(tourDemoFile(settings))) as NodeRecording));
+  run.load(createNode ?? replayNodes(await loadRecording(tourDemoFile(settings))));
   return run;
 }
 

@@ -1,9 +1,10 @@
 /** The little that the first screen and the tour keep. The workshop's store has not loaded yet when they start. */
-import { PREFIX, VERSION } from '../page/storage-format.ts';
+import * as v from 'valibot';
+import { decodeItem, encodeItem, STORAGE_PREFIX } from '../../src/platform/storage-item.ts';
 
 export function recall(key: string): unknown {
   try {
-    return JSON.parse(localStorage.getItem(PREFIX + key) ?? '{}').value;
+    return decodeItem(v.unknown(), localStorage.getItem(STORAGE_PREFIX + key));
   } catch {
     return undefined;
   }
@@ -11,7 +12,7 @@ export function recall(key: string): unknown {
 
 export function remember(key: string, value: unknown): void {
   try {
-    localStorage.setItem(PREFIX + key, JSON.stringify({ version: VERSION, value }));
+    localStorage.setItem(STORAGE_PREFIX + key, encodeItem(value));
   } catch {
     // Everything works without storage, and the address still has the tour's place.
   }

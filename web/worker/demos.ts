@@ -1,6 +1,6 @@
 /** Plays the recordings that replace unreleased solutions. */
 import type { Step } from '../../src/course/content/steps.ts';
-import { demoFile, replayNodes, type NodeRecording } from '../../src/course/source/recorded-nodes.ts';
+import { demoFile, replayNodes } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { existsSync, readText } from '../platform/files.ts';
@@ -11,7 +11,7 @@ export function hasDemo(step: Step, scenario: Scenario): boolean {
 }
 
 export function loadDemo(step: Step, scenario: Scenario): CreateNode {
-  return replayNodes(readDemo(demoFile(step, scenario)) as NodeRecording);
+  return replayNodes(readDemo(demoFile(step, scenario)));
 }
 
 export function readDemo(file: string): unknown {

@@ -10,7 +10,8 @@ import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/r
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
 import { measureDesigns, type Scorecard } from '../../src/explore/scorecard/designs.ts';
-import { parse, UsageError, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
+import { parse, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
+import { UsageError } from '../../src/platform/refusal.ts';
 import type { Author, Exploration, HuntInspection } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { captureConsole } from './learner-code.ts';

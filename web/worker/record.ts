@@ -10,7 +10,8 @@ import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/co
 import { guarded } from '../../src/runner/jobs/guard.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { workloadOf } from '../../src/sim/clients/workloads.ts';
-import { parse, UsageError } from '../../src/terminal/usage.ts';
+import { parse } from '../../src/terminal/usage.ts';
+import { UsageError } from '../../src/platform/refusal.ts';
 import { trialsFile } from '../../src/canvas/model/tour.ts';
 import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../src/course/claims/decision.ts';
 import type { Observation, Query } from '../../src/course/incidents/investigation.ts';

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 /** Hyphens, dashes and minus signs that are not the one on the keyboard. */
 const DASH = '[\\u2010-\\u2015\\u2212]';

@@ -1,19 +1,19 @@
 import { join } from 'node:path';
 import { loadClusterCode } from '../../cluster/code.ts';
 import { MOST_NODES } from '../../sim/knobs.ts';
-import { bench as measureAll } from '../../authoring/bench/bench.ts';
-import { measureAllFrames, renderFrames } from '../../authoring/bench/frames.ts';
-import { besiege, renderSiege } from '../../authoring/bench/fuzz-datagrams.ts';
-import { measureLoop, renderLoop } from '../../authoring/bench/watch-latency.ts';
-import { fuzzAll, renderFuzzReport } from '../../authoring/bench/fuzz-parsers.ts';
-import { compareWithSerf, renderComparison, SERF_SIZES } from '../../authoring/bench/serf/compare.ts';
-import { measureVirtual, renderVirtual, VIRTUAL_SIZES } from '../../authoring/bench/serf/virtual.ts';
+import { bench as measureAll } from '../../../bench/bench.ts';
+import { measureAllFrames, renderFrames } from '../../../bench/frames.ts';
+import { besiege, renderSiege } from '../../../bench/fuzz-datagrams.ts';
+import { measureLoop, renderLoop } from '../../../bench/watch-latency.ts';
+import { fuzzAll, renderFuzzReport } from '../../../bench/fuzz-parsers.ts';
+import { compareWithSerf, renderComparison, SERF_SIZES } from '../../../bench/serf/compare.ts';
+import { measureVirtual, renderVirtual, VIRTUAL_SIZES } from '../../../bench/serf/virtual.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
-import { Refusal } from '../../platform/refusal.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import { Refusal, UsageError } from '../../platform/refusal.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
 
 /** Answers with what was measured, and writes it for a reader on the way. */
 type Section = (args: Arguments, code: string, write: (text: string) => void) => Promise<unknown>;

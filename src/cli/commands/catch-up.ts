@@ -6,7 +6,8 @@ import { onlyStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { describeKept, tellChange } from '../../learner/progress/change-summary.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 export const catchUp: Command = {
   name: 'catch-up',

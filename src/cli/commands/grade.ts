@@ -11,7 +11,7 @@ import { findSubmissions } from '../../grade/submissions/find-submissions.ts';
 import { mergeShards } from '../../grade/report/merge-shards.ts';
 import { renderCsv } from '../../grade/report/csv.ts';
 import { feedbackFiles, renderFeedback } from '../../grade/report/feedback.ts';
-import type { SubmissionResult } from '../../grade/result.ts';
+import type { SubmissionResult } from '../../grade/result-format.ts';
 import { describeUndelivered, writeFeedback, ZIP } from '../../grade/report/deliver-feedback.ts';
 import { renderHtml } from '../../grade/report/html.ts';
 import { renderJson } from '../../grade/report/json.ts';
@@ -26,13 +26,14 @@ import { formatStepRanges, parseStepRanges } from '../../grade/step-ranges.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { progressBar } from '../../terminal/progress.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { expandStars } from '../arguments/shell-repairs.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 import { renderGradescope, renderGradescopeFailure } from '../../grade/report/gradescope.ts';
 import { readManifest } from '../../course/source/edition.ts';
-import { readCourse } from '../../classroom/publish/course.ts';
-import { validateCourse } from '../../classroom/publish/validate-course.ts';
+import { readCourse } from '../../distribution/course.ts';
+import { validateCourse } from '../../distribution/validate-course.ts';
 
 export const grade: Command = {
   name: 'grade',

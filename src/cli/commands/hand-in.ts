@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
+import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
 import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
@@ -10,14 +10,15 @@ import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
-import { printableName } from '../../terminal/printable.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import { printableName } from '../../platform/text/printable.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { userName } from '../arguments/user-name.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { checkRepository } from '../../learner/git/repository-state.ts';
+import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const handIn: Command = {
   name: 'hand-in',

@@ -17,8 +17,9 @@ import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { reusableResults, saveResults, type ListedResult, type TestRun } from '../../learner/progress/listed-results.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { styledSolution } from '../../course/content/variants.ts';
 
 /** Broken at blanks on a terminal, which would break it in the middle of a word. */

@@ -10,12 +10,13 @@ import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { tellAbout } from '../../runner/playback/show-run.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { line, textOf, type Line } from '../../terminal/line.ts';
+import { line, textOf, type Line } from '../../platform/text/line.ts';
 import { toSvg } from '../../terminal/svg.ts';
 import { processIo } from '../../terminal/io.ts';
 import { openFailure } from '../../view/events/navigation.ts';
 import { showEvents } from '../../view/events/show.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 const COLUMNS = 80;
 

@@ -30,8 +30,9 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
 import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { line, type Line } from '../../terminal/line.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import { line, type Line } from '../../platform/text/line.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 /** With one of these, the command prints its answer instead of opening the viewer. */
 const PRINTING_FLAGS = ['show', 'sort', 'node', 'answer', 'why', 'hint', 'remedy', 'play', 'explain', 'question'];
@@ -115,7 +116,7 @@ function codeOf(args: Arguments): string {
 }
 
 async function openViewer(all: readonly Incident[], code: string, first?: Investigation): Promise<never> {
-  const { runIncidentViewer } = await import('../../learner/watch/incident-viewer.ts');
+  const { runIncidentViewer } = await import('../../watch/incident-viewer.ts');
   return runIncidentViewer(all, code, first);
 }
 

@@ -1,17 +1,17 @@
 import { join, relative, resolve } from 'node:path';
-import { buildEdition } from '../../classroom/browser/edition.ts';
-import { KIT_NAME, makeKit } from '../../classroom/kit/kit.ts';
+import { buildEdition } from '../../distribution/browser-edition.ts';
+import { KIT_NAME, makeKit } from '../../distribution/kit/kit.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
-import { readCourse, saveCourse } from '../../classroom/publish/course.ts';
-import { editionFiles } from '../../classroom/publish/edition-files.ts';
-import { enforceCourse } from '../../classroom/handout/builds.ts';
-import { Handout } from '../../classroom/handout/handout.ts';
-import { limitsOf } from '../../classroom/handout/limits.ts';
-import { handoutNotes } from '../../classroom/handout/notes.ts';
-import { checkStaleExclusions, chosenPaths, PATH_FLAGS } from '../../classroom/handout/path-flags.ts';
-import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
-import { validateCourse } from '../../classroom/publish/validate-course.ts';
+import { readCourse, saveCourse } from '../../distribution/course.ts';
+import { editionFiles } from '../../distribution/publish/edition-files.ts';
+import { enforceCourse } from '../../distribution/handout/builds.ts';
+import { Handout } from '../../distribution/handout/handout.ts';
+import { limitsOf } from '../../distribution/handout/limits.ts';
+import { handoutNotes } from '../../distribution/handout/notes.ts';
+import { checkStaleExclusions, chosenPaths, PATH_FLAGS } from '../../distribution/handout/path-flags.ts';
+import { describeStarterGains } from '../../distribution/publish/starter-changes.ts';
+import { validateCourse } from '../../distribution/validate-course.ts';
 
 export const kit: Command = {
   name: 'kit',

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { wantsPlain } from '../../terminal/colour.ts';
-import { textOf } from '../../terminal/line.ts';
+import { textOf } from '../../platform/text/line.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { stepsOf } from '../../explore/lab/experiments/experiment.ts';
 import { EXPERIMENTS } from '../../explore/lab/experiments/experiments.ts';
@@ -15,9 +15,10 @@ import { SOURCE } from '../../explore/lab/tables.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import { tellPrinted } from '../../terminal/printable.ts';
+import { tellPrinted } from '../../platform/text/printable.ts';
 
 /**
  * `--json` prints one object:

@@ -14,9 +14,10 @@ import { record } from '../../runner/playback/record.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { printsUtf8 } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { join, line, type Line } from '../../terminal/line.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { join, line, type Line } from '../../platform/text/line.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 
 const COLUMNS = 80;

@@ -7,14 +7,14 @@ import { describeOffer, lookAt, offeredSteps } from '../../learner/progress/writ
 import { loadProgress, saveProgress } from '../../learner/progress/store.ts';
 import { reusableResults, saveResults, type TestRun } from '../../learner/progress/listed-results.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
-import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
+import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
-import { checkRepository } from '../../learner/git/repository-state.ts';
+import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const list: Command = {
   name: 'list',

@@ -1,28 +1,29 @@
 import { resolve } from 'node:path';
-import { withdrawBuilds, writePackage } from '../../classroom/handout/builds.ts';
-import { Handout } from '../../classroom/handout/handout.ts';
-import { limitsOf } from '../../classroom/handout/limits.ts';
-import { handoutNotes } from '../../classroom/handout/notes.ts';
-import { hasCourseRules, PACKAGE_RULES } from '../../classroom/handout/package-rules.ts';
+import { withdrawBuilds, writePackage } from '../../distribution/handout/builds.ts';
+import { Handout } from '../../distribution/handout/handout.ts';
+import { limitsOf } from '../../distribution/handout/limits.ts';
+import { handoutNotes } from '../../distribution/handout/notes.ts';
+import { hasCourseRules, PACKAGE_RULES } from '../../distribution/handout/package-rules.ts';
 import {
   checkStaleExclusions,
   chosenPaths,
   PATH_FLAGS,
   refuseAlwaysPacked,
-} from '../../classroom/handout/path-flags.ts';
-import { COURSE_FILE, readCourse, saveCourse, describeRelease } from '../../classroom/publish/course.ts';
-import { parseHintLimit, stillReleased } from '../../classroom/publish/course.ts';
-import { describeChangedTests } from '../../classroom/publish/changed-tests.ts';
-import { editionFiles, previousFolderOf } from '../../classroom/publish/edition-files.ts';
-import { inspectTarget, writeEdition } from '../../classroom/publish/write-edition.ts';
+} from '../../distribution/handout/path-flags.ts';
+import { COURSE_FILE, readCourse, saveCourse, describeRelease } from '../../distribution/course.ts';
+import { parseHintLimit, stillReleased } from '../../distribution/course.ts';
+import { describeChangedTests } from '../../distribution/publish/changed-tests.ts';
+import { editionFiles, previousFolderOf } from '../../distribution/publish/edition-files.ts';
+import { inspectTarget, writeEdition } from '../../distribution/publish/write-edition.ts';
 import type { HintLimit } from '../../course/content/hints.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { changeTogether } from '../../platform/fs/change-together.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
-import { describeStarterGains } from '../../classroom/publish/starter-changes.ts';
-import { validateCourse } from '../../classroom/publish/validate-course.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import { describeStarterGains } from '../../distribution/publish/starter-changes.ts';
+import { validateCourse } from '../../distribution/validate-course.ts';
 import { readManifest, type Manifest } from '../../course/source/edition.ts';
 
 const NO_ADDRESS =

@@ -4,7 +4,8 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { describeTestSource } from '../../course/source/edited-tests.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
 
 export const reset: Command = {

@@ -1,13 +1,14 @@
 import { relative } from 'node:path';
-import { findBrokenSimulations } from '../../classroom/deck/broken-simulations.ts';
-import { enforceCourse } from '../../classroom/handout/builds.ts';
-import { Handout } from '../../classroom/handout/handout.ts';
-import { describeUndeclared } from '../../classroom/handout/notes.ts';
-import { describeRelease } from '../../classroom/publish/course.ts';
+import { findBrokenSimulations } from '../../deck/broken-simulations.ts';
+import { enforceCourse } from '../../distribution/handout/builds.ts';
+import { Handout } from '../../distribution/handout/handout.ts';
+import { describeUndeclared } from '../../distribution/handout/notes.ts';
+import { describeRelease } from '../../distribution/course.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { parentGone } from '../../platform/process/background-command.ts';
-import { UsageError, type Arguments, type Command } from '../../terminal/usage.ts';
+import type { Arguments, Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 
 const COMMANDS = ['serve', 'build', 'pdf'];
@@ -52,7 +53,7 @@ async function serveUntilStopped(port: number): Promise<number> {
   if (BLOCKED_PORTS.includes(port)) throw new UsageError(`--port ${port}: browsers block this port; choose another`);
   // The browser asks for files by their addresses, and Vite writes a "%" into those as it stands.
   if (ROOT.includes('%')) throw new UsageError(`cannot serve the slides from a path that contains "%": ${ROOT}; move the folder, or run node rumor slides build`);
-  const { serve } = await import('../../classroom/deck/serve.ts');
+  const { serve } = await import('../../deck/serve.ts');
   const { url, server } = await serve(port);
   say(`Slides          ${url}   (press S for speaker view)`);
   say(`90-minute path  ${url}?path=90`);
@@ -70,15 +71,15 @@ async function serveUntilStopped(port: number): Promise<number> {
 }
 
 async function build(handout: Handout | undefined): Promise<number> {
-  const { buildDeck } = await import('../../classroom/deck/build.ts');
+  const { buildDeck } = await import('../../deck/build.ts');
   say(`Wrote ${here(await buildDeck(handout))}. Double-click to open it; it works offline.`);
   describeLimits(handout);
   return 0;
 }
 
 async function print(handout: Handout | undefined, path: string): Promise<number> {
-  const { printDeck } = await import('../../classroom/deck/pdf.ts');
-  const { BrowserTrouble } = await import('../../classroom/deck/devtools.ts');
+  const { printDeck } = await import('../../deck/pdf.ts');
+  const { BrowserTrouble } = await import('../../deck/devtools.ts');
   try {
     say(`Wrote ${here(await printDeck(handout, path))}: every slide, each followed by its notes.`);
     describeLimits(handout);

@@ -4,13 +4,13 @@ import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
-import { showOnce } from '../../learner/watch/once.ts';
+import { showOnce } from '../../watch/once.ts';
 import { commandWords } from '../../learner/editor/editor-call.ts';
-import { refreshStarters } from '../../learner/progress/refresh-starters.ts';
+import { refreshStarters } from '../../update/starters/refresh-starters.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
 import type { Arguments, Command } from '../../terminal/usage.ts';
-import { checkRepository } from '../../learner/git/repository-state.ts';
+import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const start: Command = {
   name: 'start',
@@ -32,7 +32,7 @@ export const start: Command = {
     refreshStarters(ROOT);
     const display = displayOf({ plain: args.on('plain') });
     if (display.keys && !args.on('once')) {
-      const { runWatchMode } = await import('../../learner/watch/watch-mode.ts');
+      const { runWatchMode } = await import('../../watch/watch-mode.ts');
       return runWatchMode({
         code,
         step,

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { announceRenumbering } from '../../learner/progress/renumbered-steps.ts';
+import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isBegun } from '../../course/source/partial-step.ts';
 import { ALL_STEPS, dependenciesOf, featuredScenario, kindOf, type Step } from '../../course/content/steps.ts';
@@ -27,10 +27,10 @@ import { TestRunner } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
-import { checkRepository } from '../../learner/git/repository-state.ts';
+import { checkRepository } from '../../update/git/repository-state.ts';
 import { takeawayOf } from '../../course/content/takeaways.ts';
 import { phaseOf } from '../../learner/model/phase.ts';
-import { drawTakeaway } from '../../learner/watch/screen/takeaway.ts';
+import { drawTakeaway } from '../../watch/screen/takeaway.ts';
 
 /** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
 const ADVICE_WAIT_MS = 1000;

@@ -2,7 +2,7 @@ import { join, relative, resolve } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
-import { Refusal } from '../../platform/refusal.ts';
+import { Refusal, UsageError } from '../../platform/refusal.ts';
 import { APPLICATIONS_STEP, exportsOf, STEPS } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
@@ -10,7 +10,7 @@ import { reusableResults } from '../../learner/progress/listed-results.ts';
 import { loadProgress, STATE_FILE } from '../../learner/progress/store.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { lookThrough, rowOf, testSteps } from '../../learner/progress/test-steps.ts';
-import { outdated } from '../../learner/progress/update.ts';
+import { outdated } from '../../update/starters/update.ts';
 import { installOffline } from '../../learner/take-home/offline-install.ts';
 import {
   commit,
@@ -24,11 +24,11 @@ import { appendResults, MeasurementError } from '../../learner/take-home/readme-
 import { required, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { printStatus, progressBar, tellBusy } from '../../terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 import { failureLines } from '../../runner/tests/render-outcome.ts';
 import { displayOf } from '../../terminal/display.ts';
-import type { Line } from '../../terminal/line.ts';
+import type { Line } from '../../platform/text/line.ts';
 
 /** The README's means are over as many runs as those in lesson 04. */
 const TRIALS = 50;

@@ -9,7 +9,8 @@ import { NPM } from '../../platform/process/npm-command.js';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
 /**
@@ -21,7 +22,7 @@ const PROJECTS: Readonly<Record<string, readonly string[]>> = {
   steps: [],
   solutions: [],
   slides: [],
-  'src/classroom/live/page': [],
+  'src/room/page': [],
   web: ['web'],
   'test/slides': ['test/slides'],
   'test/web': ['web', 'test/slides'],

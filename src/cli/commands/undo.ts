@@ -5,7 +5,8 @@ import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf } from '../../course/content/steps.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import { UsageError, type Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 export const undo: Command = {
   name: 'undo',

@@ -1,7 +1,7 @@
-import { checkClaims } from '../../authoring/verify/claims/check-claims.ts';
-import { soak } from '../../authoring/verify/soak.ts';
-import { verify as verifyAll, type Report } from '../../authoring/verify/verify.ts';
-import { asJson, tellReport } from '../../authoring/verify/report.ts';
+import { checkClaims } from '../../verify/claims/check-claims.ts';
+import { soak } from '../../verify/soak.ts';
+import { verify as verifyAll, type Report } from '../../verify/verify.ts';
+import { asJson, tellReport } from '../../verify/report.ts';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { workingCompiler } from '../../course/source/compiler.ts';
 import { solutionOf } from '../../course/content/material.ts';
@@ -9,7 +9,8 @@ import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { progressBar, type Progress } from '../../terminal/progress.ts';
-import { UsageError, type Arguments, type Command, type Commands } from '../../terminal/usage.ts';
+import type { Arguments, Command, Commands } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { numberingProblems } from '../../course/content/step-problems.ts';
 
 const MOST_SEEDS = 99_999;

@@ -1,9 +1,9 @@
 /** Decides whether a room continues its last class, or starts a new one. */
-import { forNewClass, resumeSession, type Session } from '../../classroom/live/session.ts';
-import { loadSummary, Summary, type ClassChoice, type SummaryOptions } from '../../classroom/live/summary.ts';
+import { forNewClass, resumeSession, type Session } from '../../room/session.ts';
+import { loadSummary, Summary, type ClassChoice, type SummaryOptions } from '../../room/summary.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { askWhichClass } from './prompts.ts';
 
 export interface ClassRequest extends Partial<Pick<Session, 'secret' | 'port'>> {

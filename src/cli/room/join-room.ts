@@ -3,19 +3,20 @@ import { codeFolder } from '../../course/source/code-folder.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { STEPS } from '../../course/content/steps.ts';
-import { joinWithOwnCode, type RoomConnection } from '../../classroom/live/join-room.ts';
-import { joinHosted } from '../../classroom/live/join-hosted.ts';
-import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
-import { isComplete, whyIgnored, type MixedCode } from '../../classroom/live/mixed-code.ts';
-import { FAULT_DURATION_MS } from '../../classroom/live/notice.ts';
-import { checkCode, describeIncompatibleRoom } from '../../classroom/live/admission.ts';
-import { parseAddress, parseJoinCode } from '../../classroom/live/invitation.ts';
-import { ticketIn } from '../../classroom/live/join-client.ts';
-import type { PeerCounts } from '../../classroom/live/member-messages.ts';
+import { joinWithOwnCode, type RoomConnection } from '../../room/join-room.ts';
+import { joinHosted } from '../../room/join-hosted.ts';
+import { sanitizeName, validateName } from '../../room/badge.ts';
+import { isComplete, whyIgnored, type MixedCode } from '../../room/mixed-code.ts';
+import { FAULT_DURATION_MS } from '../../room/notice.ts';
+import { checkCode, describeMismatch } from '../../room/admission.ts';
+import { parseAddress, parseJoinCode } from '../../room/invitation.ts';
+import { ticketIn } from '../../room/join-client.ts';
+import type { PeerCounts } from '../../room/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { printableName } from '../../terminal/printable.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
-import { UsageError, type Arguments } from '../../terminal/usage.ts';
+import type { Arguments } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { askName, defaultName } from './prompts.ts';
 import { NewsRelay } from './news-relay.ts';
@@ -87,7 +88,8 @@ async function findRoom(words: readonly string[]): Promise<{ address: string; se
   }
   if (check?.result === 'refused')
     throw new UsageError('the second part of the code is wrong; compare it with the slide');
-  if (check?.result === 'incompatible') throw new UsageError(describeIncompatibleRoom(check.address));
+  const mismatch = check && describeMismatch(check);
+  if (mismatch !== undefined) throw new UsageError(mismatch);
   // The room may open later.
   if (given !== undefined) return given;
   if (check !== undefined && parseAddress(first) === undefined) {

@@ -1,5 +1,5 @@
-import { guessFor, type News } from '../../classroom/live/notice.ts';
-import { readRoomFile, writeRoomFile, type RoomNews } from '../../learner/watch/room/news-file.ts';
+import { guessFor, type News } from '../../room/notice.ts';
+import { readRoomFile, writeRoomFile, type RoomNews } from '../../watch/room/news-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 
 const OWNER = { root: ROOT, pid: process.pid };

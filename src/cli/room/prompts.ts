@@ -1,14 +1,14 @@
 /** The questions that an instructor answers to open a room, and a learner to join one. */
 import { createInterface } from 'node:readline/promises';
-import { checkCode, describeIncompatibleRoom } from '../../classroom/live/admission.ts';
-import { sanitizeName, validateName } from '../../classroom/live/badge.ts';
-import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
-import { parseJoinCode } from '../../classroom/live/invitation.ts';
-import { ticketIn } from '../../classroom/live/join-client.ts';
-import type { ClassChoice } from '../../classroom/live/summary.ts';
-import type { Membership } from '../../learner/watch/room/membership.ts';
-import { printableName } from '../../terminal/printable.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { checkCode, describeMismatch } from '../../room/admission.ts';
+import { sanitizeName, validateName } from '../../room/badge.ts';
+import { SHARING_NOTICE } from '../../room/board/sharing-notice.ts';
+import { parseJoinCode } from '../../room/invitation.ts';
+import { ticketIn } from '../../room/join-client.ts';
+import type { ClassChoice } from '../../room/summary.ts';
+import type { Membership } from '../../watch/room/membership.ts';
+import { printableName } from '../../platform/text/printable.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { userName } from '../arguments/user-name.ts';
 
 const EXAMPLE = 'A code looks like this: 192.168.1.5 k7f3-9qmx-2wtb';
@@ -69,8 +69,7 @@ export async function askToJoin(): Promise<Membership | undefined> {
       const name = await askName();
       return name === undefined ? undefined : { address, secret: check.secret, name };
     }
-    if (result === 'incompatible') say(describeIncompatibleRoom(address));
-    else say(ticketIn(typed) === undefined ? WRONG_CODE : FOR_BROWSERS);
+    say(describeMismatch(check) ?? (ticketIn(typed) === undefined ? WRONG_CODE : FOR_BROWSERS));
   }
   return undefined;
 }

@@ -1,16 +1,15 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
-import { encodeSolved } from '../../classroom/live/badge.ts';
-import type { RoomConnection, JoinOptions } from '../../classroom/live/join-room.ts';
-import { REPORT_INTERVAL, type ReportReceipt } from '../../classroom/live/board/reporting.ts';
-import { Caller } from '../../classroom/live/channel/caller.ts';
-import { originOf } from '../../classroom/live/invitation.ts';
+import type { RoomConnection, JoinOptions } from '../../room/join-room.ts';
+import { REPORT_INTERVAL, type ReportReceipt } from '../../room/board/reporting.ts';
+import { Caller } from '../../room/channel/caller.ts';
+import { originOf } from '../../room/invitation.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
-import { readRoomLink, writeRoomLink } from '../../learner/watch/room/help-request.ts';
-import { writeRoomFile } from '../../learner/watch/room/news-file.ts';
-import { readStatus } from '../../learner/watch/files/status-file.ts';
+import { readRoomLink, writeRoomLink } from '../../watch/room/help-request.ts';
+import { writeRoomFile } from '../../watch/room/news-file.ts';
+import { readStatus } from '../../watch/files/status-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { SHARING_NOTICE } from '../../classroom/live/board/sharing-notice.ts';
+import { SHARING_NOTICE } from '../../room/board/sharing-notice.ts';
 
 export const WHAT_IS_SHARED = [
   'Leave this running, and keep working with npm start in another terminal. Press ! there to ask for help.',
@@ -87,7 +86,7 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
     if (link?.pid === process.pid && link.wantsHelp !== wantsHelp) toggleHelp();
     else report();
     const steps = solvedSteps(ROOT, code);
-    if (steps.join() !== announced) attending.updateBadge(encodeSolved(steps));
+    if (steps.join() !== announced) attending.updateBadge({ solved: steps });
     announced = steps.join();
   }
 

@@ -1,8 +1,8 @@
-import type { ActName } from '../../classroom/live/acts/acts.ts';
-import type { Room } from '../../classroom/live/open-room.ts';
-import type { View } from '../../classroom/live/projector-view.ts';
+import type { ActName } from '../../room/acts/acts.ts';
+import type { Room } from '../../room/open-room.ts';
+import type { View } from '../../room/projector-view.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { printableName } from '../../terminal/printable.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import { tellLostHost } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 

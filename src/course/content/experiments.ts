@@ -4,8 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { Refusal } from '../../platform/refusal.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { Refusal, UsageError } from '../../platform/refusal.ts';
 import { isMet, parseClaim, parseCondition, parseReading, type Condition, type Reading } from '../claims/claims.ts';
 import { isDecision, SEEDS, type Decision, type Goal } from '../claims/decision.ts';
 import type { Figure } from '../claims/measures.ts';

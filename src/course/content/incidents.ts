@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../gossip/types.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
 import { filesIn, readText } from './material.ts';
 

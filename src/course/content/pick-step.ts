@@ -1,5 +1,5 @@
 import { ALL_STEPS, STEPS, type Step } from './steps.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 /** The step that `text` names: `3`, `03` or `03-merge`. */
 export function pickStep(text: string | undefined, steps: readonly Step[] = STEPS): Step {

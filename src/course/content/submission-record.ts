@@ -1,81 +1,72 @@
 /** The part of a submission that says which steps were caught up. It is self-reported, like the code itself. */
+import * as v from 'valibot';
 import { liveTodos } from './gap-state.ts';
+import { ifValid, listOf, readJson, type Shape } from '../../platform/schema.ts';
 
 /** Relative to `steps/`. */
 export const RECORD_FILE = 'submission.json';
 const VERSION = 1;
 
-export interface StepRecord {
-  readonly caughtUp: boolean;
+const MAX_NAME_LENGTH = 60;
+
+export const StepRecord = v.object({
+  caughtUp: v.boolean(),
   /** The learner's file as it was before catching up. */
-  readonly attempt?: string;
-}
+  attempt: v.optional(v.string()),
+});
+export type StepRecord = Shape<typeof StepRecord>;
 
 /** Keyed by step file, such as `02-push/push.ts`. A step with no entry has no known history. */
 export type SubmissionRecord = ReadonlyMap<string, StepRecord>;
 
-/** Who packed a submission. Versions before 0.5.0 neither write nor read it. */
-export interface Learner {
-  readonly name: string;
+/** Who packed a submission. */
+const Learner = v.object({
+  name: v.pipe(
+    v.string(),
+    v.transform((name) => name.trim().slice(0, MAX_NAME_LENGTH)),
+  ),
   /** A random ID of the learner's folder or browser. */
-  readonly copy: string;
+  copy: v.pipe(v.string(), v.nonEmpty()),
   /** When it was packed, in ISO 8601 and UTC. */
-  readonly time: string;
-}
+  time: v.string(),
+});
+export type Learner = Shape<typeof Learner>;
 
-const MAX_NAME_LENGTH = 60;
+const Release = v.pipe(v.string(), v.regex(/^\d[\w.+-]{0,30}$/));
 
-interface RecordOptions {
+const RecordFile = v.object({
+  version: v.literal(VERSION),
   /** A tracked record is updated by every command that replaces step files, so it already reflects all backups. */
-  readonly tracked?: true;
+  tracked: ifValid(v.literal(true)),
   /** The step files whose solutions the student edition contained. A complete copy records none. */
-  readonly solutions?: readonly string[] | undefined;
-  /** The version of the workshop that packed the submission. Version 0.1.0 neither writes nor reads it. */
-  readonly release?: string;
-  readonly learner?: Learner | undefined;
-}
+  solutions: ifValid(listOf(v.string())),
+  /** The version of the workshop that packed the submission. */
+  release: ifValid(Release),
+  learner: ifValid(Learner),
+  steps: v.pipe(
+    v.record(v.string(), StepRecord),
+    v.transform((steps): SubmissionRecord => new Map(Object.entries(steps))),
+  ),
+});
+type RecordFile = Shape<typeof RecordFile>;
+type RecordOptions = Omit<RecordFile, 'version' | 'steps'>;
 
 export function serializeRecord(record: SubmissionRecord, options: RecordOptions = {}): string {
   return `${JSON.stringify({ version: VERSION, ...options, steps: Object.fromEntries(record) }, null, 2)}\n`;
 }
 
-/** Returns undefined if the text is not a valid record of this version. */
-export function parseRecord(text: string): SubmissionRecord | undefined {
-  try {
-    const { version, steps } = JSON.parse(text) as { version: unknown; steps: Record<string, StepRecord> };
-    const entries = Object.entries(steps);
-    return version === VERSION && entries.every(([, entry]) => isValid(entry)) ? new Map(entries) : undefined;
-  } catch {
-    return undefined;
-  }
+/** Undefined if the text is not a valid record of this version. */
+export function readRecord(text: string | undefined): RecordFile | undefined {
+  return readJson(RecordFile, text);
 }
 
-export function isTracked(text: string): boolean {
-  return parseRecord(text) !== undefined && (JSON.parse(text) as { tracked?: unknown }).tracked === true;
+export function parseRecord(text: string | undefined): SubmissionRecord | undefined {
+  return readRecord(text)?.steps;
 }
 
-export function solutionsIn(text: string): string[] | undefined {
-  if (parseRecord(text) === undefined) return undefined;
-  const { solutions } = JSON.parse(text) as { solutions?: unknown };
-  return Array.isArray(solutions) ? solutions.filter((file) => typeof file === 'string') : undefined;
-}
-
-export function learnerIn(text: string): Learner | undefined {
-  if (parseRecord(text) === undefined) return undefined;
-  const { name, copy, time } = Object((JSON.parse(text) as { learner?: unknown }).learner) as Record<string, unknown>;
-  const isValid = typeof name === 'string' && typeof copy === 'string' && typeof time === 'string' && copy !== '';
-  return isValid ? { name: name.trim().slice(0, MAX_NAME_LENGTH), copy, time } : undefined;
-}
-
-/** The workshop's version, from the text of a record or of the workshop's package.json. */
-export function releaseIn(text: string): string | undefined {
-  try {
-    const { name, version, release } = JSON.parse(text) as Record<string, unknown>;
-    const found = name === 'rumor-has-it' ? version : release;
-    return typeof found === 'string' && /^\d[\w.+-]{0,30}$/.test(found) ? found : undefined;
-  } catch {
-    return undefined;
-  }
+/** The version in the workshop's package.json, which a submitted checkout has. */
+export function releaseInPackage(text: string | undefined): string | undefined {
+  return readJson(v.object({ name: v.literal('rumor-has-it'), version: Release }), text)?.version;
 }
 
 /**
@@ -83,23 +74,19 @@ export function releaseIn(text: string): string | undefined {
  * sides changed an entry, the attempt with fewer unwritten gaps is kept, because it can earn more points.
  */
 export function mergeRecords(mine: string, base: string, theirs: string): string {
-  const [local, before, incoming] = [parseRecord(mine), parseRecord(base), parseRecord(theirs)];
-  const merged = new Map(local);
-  for (const [file, entry] of incoming ?? []) {
+  const [local, before, incoming] = [readRecord(mine), parseRecord(base), readRecord(theirs)];
+  const merged = new Map(local?.steps);
+  for (const [file, entry] of incoming?.steps ?? []) {
     const own = merged.get(file);
     const old = before?.get(file) ?? { caughtUp: false };
     const isUnchanged = ({ caughtUp, attempt }: StepRecord) => caughtUp === old.caughtUp && attempt === old.attempt;
     if (own === undefined || isUnchanged(own)) merged.set(file, entry);
     else if (!isUnchanged(entry) && unwrittenGaps(entry) < unwrittenGaps(own)) merged.set(file, entry);
   }
-  const tracked = isTracked(mine) || isTracked(theirs) ? true : undefined;
-  return serializeRecord(merged, { tracked, solutions: solutionsIn(theirs) ?? solutionsIn(mine) });
+  const tracked = local?.tracked ?? incoming?.tracked;
+  return serializeRecord(merged, { tracked, solutions: incoming?.solutions ?? local?.solutions });
 }
 
 function unwrittenGaps({ attempt }: StepRecord): number {
   return attempt === undefined ? Infinity : liveTodos(attempt).length;
-}
-
-function isValid({ caughtUp, attempt }: StepRecord): boolean {
-  return typeof caughtUp === 'boolean' && (attempt === undefined || typeof attempt === 'string');
 }

@@ -1,7 +1,7 @@
 /** One attempt at an incident: its evidence, the learner's diagnosis, and the remedies that they have tried. */
 import type { NodeId } from '../../gossip/types.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { isMet, type Reading } from '../claims/claims.ts';
 import type { Figure } from '../claims/measures.ts';
 import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';

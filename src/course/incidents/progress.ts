@@ -1,18 +1,21 @@
 /** How far a learner has come in an incident. Each edition stores it, and anything may have changed it there. */
+import * as v from 'valibot';
 import { MAX_VARIANT } from './variants.ts';
+import { Count, Integer, listOf, readValue, validEntries, type Shape } from '../../platform/schema.ts';
 
 const STAGES = ['diagnosis', 'follow-up', 'remedies'] as const;
 export type Stage = (typeof STAGES)[number];
 
-export interface IncidentProgress {
-  readonly variant: number;
-  readonly stage: Stage;
-  readonly hints: number;
+export const IncidentProgress = v.object({
+  variant: v.pipe(Integer, v.minValue(1), v.maxValue(MAX_VARIANT)),
+  stage: v.picklist(STAGES),
+  hints: v.fallback(Count, 0),
   /** The incident's own figures, which identify the code that the remedies ran on. */
-  readonly baseline: string;
+  baseline: v.fallback(v.string(), ''),
   /** The figures of each remedy that was tried, by its letter. */
-  readonly tried: Readonly<Record<string, readonly string[]>>;
-}
+  tried: validEntries(listOf(v.string())),
+});
+export type IncidentProgress = Shape<typeof IncidentProgress>;
 
 /** Has an entry for each variant that was opened, such as `2/3`, and a copy of the latest one, such as `2`. */
 export interface IncidentStorage {
@@ -22,7 +25,7 @@ export interface IncidentStorage {
 
 /** Without a variant, this is the progress of the one that was open last. */
 export function loadProgress(storage: IncidentStorage, number: number, variant?: number): IncidentProgress | undefined {
-  return parseProgress(storage.load(variant === undefined ? String(number) : `${number}/${variant}`));
+  return readValue(IncidentProgress, storage.load(variant === undefined ? String(number) : `${number}/${variant}`));
 }
 
 export function saveProgress(storage: IncidentStorage, number: number, progress: IncidentProgress): void {
@@ -37,21 +40,5 @@ export function mergeProgress(now: IncidentProgress, stored = now): IncidentProg
     stage: STAGES.findLast((stage) => [now.stage, stored.stage].includes(stage))!,
     hints: Math.max(now.hints, stored.hints),
     tried: stored.baseline === now.baseline ? { ...stored.tried, ...now.tried } : now.tried,
-  };
-}
-
-/** Undefined if it makes no sense. */
-export function parseProgress(stored: unknown): IncidentProgress | undefined {
-  const { variant, stage, hints, baseline, tried } = Object(stored) as Record<string, unknown>;
-  const isCount = (value: unknown): value is number => Number.isInteger(value) && Number(value) >= 0;
-  const known = STAGES.find((each) => each === stage);
-  if (!isCount(variant) || variant < 1 || variant > MAX_VARIANT || known === undefined) return undefined;
-  const figures = Object.entries(Object(tried) as object).filter(([, each]) => Array.isArray(each));
-  return {
-    variant,
-    stage: known,
-    hints: isCount(hints) ? hints : 0,
-    baseline: String(baseline),
-    tried: Object.fromEntries(figures),
   };
 }

@@ -1,6 +1,6 @@
 /** The sizing exercise after the overload: three predictions about the learner's code, and three for memberlist. */
 import { KILOBYTES_PER_SECOND, PER_SECOND, SECONDS, type Quantity } from '../../platform/text/read-number.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.ts';
 import { HEADINGS, type IncidentPage } from './pages.ts';
 import type { Table } from './tables.ts';

@@ -10,7 +10,8 @@ import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
-import { UsageError, type Arguments, type Flag, type Flags } from '../../terminal/usage.ts';
+import type { Arguments, Flag, Flags } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { suggestSimilarFile } from '../source/misplaced-files.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */

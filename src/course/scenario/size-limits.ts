@@ -2,7 +2,7 @@ import { TOO_MANY_EFFECTS } from '../../host/node/validate-effects.ts';
 import { refuse } from '../../sim/checks.ts';
 import { firstRoundOver, workOf } from '../../sim/membership-load.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { kindOf, type Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
 import { checkKeys } from './key-limits.ts';

@@ -6,7 +6,8 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { SOLUTION_STYLES, styledSolution, type SolutionStyle } from '../content/variants.ts';
 import { truePath } from '../../platform/fs/true-path.js';
-import { UsageError, type Flag } from '../../terminal/usage.ts';
+import type { Flag } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { notReleased } from './edition.ts';
 import { insteadOf, suggestSimilarFile } from './misplaced-files.ts';
 

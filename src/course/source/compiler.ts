@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import module from 'node:module';
 import path, { dirname, join } from 'node:path';
 import url, { pathToFileURL } from 'node:url';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { REINSTALL_ADVICE } from './esbuild.ts';
 
 /** The TypeScript compiler: a program, and the arguments that come first. */

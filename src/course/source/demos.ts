@@ -5,10 +5,10 @@ import { gunzipSync } from 'node:zlib';
 import type { CreateNode } from '../../gossip/types.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import type { Step } from '../content/steps.ts';
 import { notReleased } from './edition.ts';
-import { demoFile, replayNodes, type NodeRecording } from './recorded-nodes.ts';
+import { demoFile, replayNodes } from './recorded-nodes.ts';
 
 export function requireDemo(step: Step, scenario: Scenario): string {
   const file = join(ROOT, demoFile(step, scenario));
@@ -18,5 +18,5 @@ export function requireDemo(step: Step, scenario: Scenario): string {
 
 export function loadDemo(step: Step, scenario: Scenario): CreateNode {
   const text = gunzipSync(readFileSync(requireDemo(step, scenario))).toString();
-  return replayNodes(JSON.parse(text) as NodeRecording);
+  return replayNodes(JSON.parse(text));
 }

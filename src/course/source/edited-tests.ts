@@ -7,7 +7,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
 import { ALL_STEPS, checksFileOf, testFileOf, type Step } from '../content/steps.ts';
-import { CHECKSUMS_FILE, RELEASE_LIST } from './edition.ts';
+import { CHECKSUMS_FILE, editionChecksums, releaseFiles } from './file-lists.ts';
 
 /** A download has no history to restore a test from. */
 const COPIES = '.workshop/course-tests';
@@ -88,17 +88,11 @@ function copyOf(published: string): string {
   return `${COPIES}/${published}.txt`;
 }
 
-/** From a student edition's list, or else from the release's. Both have one line per file. */
+/** From a student edition's list, or else from the release's. */
 function publishedChecksums(root: string, steps: readonly Step[]): Map<string, string> {
-  const list = readIfThere(join(root, CHECKSUMS_FILE)) ?? readIfThere(join(root, RELEASE_LIST)) ?? '';
-  const lines = list.split('\n');
-  const checksums = new Map<string, string>();
-  for (const file of steps.flatMap((step) => [testFileOf(step), checksFileOf(step)])) {
-    const line = lines.find((each) => each.includes(`"${file}"`) || each.trimEnd().endsWith(` ${file}`));
-    const sum = line?.match(/\b[0-9a-f]{16}\b/)?.[0];
-    if (sum !== undefined) checksums.set(file, sum);
-  }
-  return checksums;
+  const list = existsSync(join(root, CHECKSUMS_FILE)) ? editionChecksums(root) : releaseFiles(root);
+  const files = steps.flatMap((step) => [testFileOf(step), checksFileOf(step)]);
+  return new Map(files.flatMap((file) => (list.has(file) ? [[file, list.get(file)!]] : [])));
 }
 
 function findOriginal(root: string, file: string, published: string): string | undefined {

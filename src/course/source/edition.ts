@@ -4,43 +4,43 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { starterOf } from '../content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
 import { fileOf, labelOf, ALL_STEPS, type Step } from '../content/steps.ts';
 import { restoreComments } from './withheld-comments.ts';
+import { Integer, isNewerThan, listOf, readJson, readValue, type Shape } from '../../platform/schema.ts';
 
 export const EDITION_FOLDER = 'edition';
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
-/** The checksum of each file as it was last published. */
-export const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
-/** The checksum of each file in the release that this copy began as. */
-export const RELEASE_LIST = 'src/classroom/publish/release-files.txt';
 export const MANIFEST_SCHEMA = 'rumor-has-it/student-edition';
 export const MANIFEST_VERSION = 1;
 
-export interface PublishedStep {
+const PublishedStep = v.object({
   /** The current starter, then earlier ones. `update` finds the one that a learner's file began as. */
-  readonly starters: readonly string[];
+  starters: listOf(v.string()),
   /** The title of every test, in order. */
-  readonly tests: readonly string[];
+  tests: listOf(v.string()),
   /** The required tests that also pass for code that does nothing. */
-  readonly baseline: readonly string[];
+  baseline: listOf(v.string()),
   /** The folders that earlier editions had this step in, before it was renumbered. */
-  readonly formerFolders?: readonly string[];
-}
+  formerFolders: v.optional(listOf(v.string())),
+});
+export type PublishedStep = Shape<typeof PublishedStep>;
 
-export interface Manifest {
-  readonly schema: typeof MANIFEST_SCHEMA;
-  readonly version: typeof MANIFEST_VERSION;
+const Manifest = v.object({
+  schema: v.literal(MANIFEST_SCHEMA),
+  version: v.optional(v.literal(MANIFEST_VERSION), MANIFEST_VERSION),
   /** Solutions are included up to this step; 0 means none. */
-  readonly released: number;
+  released: Integer,
   /** Where `update --pull` fetches the course from. Absent until the edition's folder has a remote. */
-  readonly repository?: string;
+  repository: v.optional(v.string()),
   /** By step folder. */
-  readonly steps: Readonly<Record<string, PublishedStep>>;
-}
+  steps: v.record(v.string(), PublishedStep),
+});
+export type Manifest = Shape<typeof Manifest>;
 
 class ManifestError extends Refusal {}
 
@@ -55,21 +55,13 @@ export function readManifest(root: string): Manifest | undefined {
 }
 
 function parseManifest(text: string): Manifest {
-  const damaged = new ManifestError(`${MANIFEST_FILE} is damaged: restore it from git, or download the workshop again`);
-  let data: Partial<Manifest>;
-  try {
-    data = Object(JSON.parse(text)) as Partial<Manifest>;
-  } catch {
-    throw damaged;
-  }
-  if (Number(data.version) > MANIFEST_VERSION) {
+  const stored = readJson(v.unknown(), text);
+  if (isNewerThan(MANIFEST_VERSION, stored)) {
     throw new ManifestError(`${MANIFEST_FILE} was written by a newer version of the workshop: use that version`);
   }
-  const isComplete = (step: PublishedStep | null): boolean =>
-    [step?.starters, step?.tests, step?.baseline].every(Array.isArray);
-  if (data.schema !== MANIFEST_SCHEMA || !Number.isInteger(data.released) || !data.steps) throw damaged;
-  if (!Object.values(data.steps).every(isComplete)) throw damaged;
-  return data as Manifest;
+  const manifest = readValue(Manifest, stored);
+  if (manifest !== undefined) return manifest;
+  throw new ManifestError(`${MANIFEST_FILE} is damaged: restore it from git, or download the workshop again`);
 }
 
 /** Every known version of a step's solution, the current one first. Empty while it is not released. */

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CreateNode } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { describeEsbuildFailure } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { fileOf, exportsOf, kindOf, type Step } from '../content/steps.ts';

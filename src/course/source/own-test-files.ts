@@ -7,7 +7,7 @@ import { helpersOf, isFile } from './imported-files.ts';
 import { isOwnTest } from './test-names.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { CHECKSUMS_FILE, RELEASE_LIST } from './edition.ts';
+import { editionChecksums, releaseFiles } from './file-lists.ts';
 
 export const EXAMPLES_FILE = 'examples.test.ts';
 
@@ -31,8 +31,7 @@ export function hasOwnTests(root: string, code: string, step: Step): boolean {
   const folder = resolve(root, code);
   return ownTestsOf(folder, step).some((name) => {
     const sum = checksum(Buffer.from(readIfThere(join(folder, step.folder, name)) ?? ''));
-    const isListed = (line: string): boolean => line.includes(`steps/${step.folder}/${name}`) && line.includes(sum);
-    return ![RELEASE_LIST, CHECKSUMS_FILE].some((list) => readIfThere(join(root, list))?.split('\n').some(isListed));
+    return ![releaseFiles, editionChecksums].some((list) => list(root).get(`steps/${step.folder}/${name}`) === sum);
   });
 }
 

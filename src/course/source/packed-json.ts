@@ -2,15 +2,18 @@
  * A compact form of repetitive JSON. A recording repeats the same updates and property names across megabytes, and
  * gzip finds repeats only within 32 kB.
  */
+import * as v from 'valibot';
+import { listOf, type Shape } from '../../platform/schema.ts';
 
 /** A string is an index into the table. An array starts with the index of its property names, or of `null`. */
 export type PackedValue = number | boolean | null | string | PackedValue[];
 
-export interface PackedJson {
+export const PackedJson = v.object({
   /** The JSON of each distinct string, update and list of property names. */
-  readonly table: readonly string[];
-  readonly root: PackedValue;
-}
+  table: listOf(v.string()),
+  root: v.custom<PackedValue>(Array.isArray),
+});
+export type PackedJson = Shape<typeof PackedJson>;
 
 /** Packs values as they occur, so that they need not be copied first. */
 export class JsonPacker {

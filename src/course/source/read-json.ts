@@ -1,4 +1,4 @@
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { tryTransform } from './esbuild.ts';
 import { conflictIn, CONFLICT_MARKER } from './conflict-markers.ts';

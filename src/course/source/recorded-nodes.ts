@@ -2,6 +2,7 @@
  * Records what nodes did in one simulation, and plays it back without their code. The simulator is deterministic,
  * so the same scenario calls the recorded nodes in the same order.
  */
+import * as v from 'valibot';
 import type { Belief, CreateNode, Effect, GossipNode, NodeId, StoringNode, Update } from '../../gossip/types.ts';
 import { PLAYBACK } from '../../host/node/wrapped.ts';
 import { KNOB_DEFAULTS } from '../../sim/knobs.ts';
@@ -10,7 +11,7 @@ import { Simulation } from '../../sim/simulate.ts';
 import { writtenKeys } from '../../sim/steady-writes.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './edition.ts';
-import { JsonPacker, unpackJson, type PackedJson, type PackedValue } from './packed-json.ts';
+import { JsonPacker, unpackJson, PackedJson, type PackedValue } from './packed-json.ts';
 
 /** What one call returned, and the visible state that it changed. */
 interface Call {
@@ -22,8 +23,15 @@ interface Call {
 
 /** The calls of each node, in order of creation. Each list starts with the node's initial state. */
 type Calls = readonly (readonly Call[])[];
-/** Editions that were published by an older version hold unpacked calls. */
-export type NodeRecording = PackedJson | Calls;
+
+/** A recording is packed. The first editions hold the calls themselves. */
+const NodeRecording = v.union([
+  v.pipe(
+    PackedJson,
+    v.transform((packed) => unpackJson(packed) as Calls),
+  ),
+  v.custom<Calls>(Array.isArray),
+]);
 
 export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
 
@@ -117,8 +125,8 @@ function areSame(beliefs: ReadonlyMap<NodeId, Belief>, earlier: Call['beliefs'])
 }
 
 /** The result serves one simulation of the recorded scenario. */
-export function replayNodes(recording: NodeRecording): CreateNode {
-  const nodes = 'table' in recording ? (unpackJson(recording) as Calls) : recording;
+export function replayNodes(recording: unknown): CreateNode {
+  const nodes = v.parse(NodeRecording, recording);
   let created = 0;
   return ({ id }) => {
     const calls = nodes[created++] ?? [];

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { isFullyWritten } from '../content/gap-state.ts';
 import { hasSolutions } from '../content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, STORE_STEP, type Step } from '../content/steps.ts';

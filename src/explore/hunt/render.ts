@@ -1,6 +1,6 @@
 import type { Step } from '../../course/content/steps.ts';
-import { line, type Line } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { line, type Line } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { explanation } from '../../runner/tests/render-outcome.ts';
 import { explanationText } from '../../runner/tests/explanation.ts';
 import { drawSequence } from '../../view/sequence/diagram.ts';

@@ -1,6 +1,7 @@
 /** The command line of `lab`, which the terminal and the browser edition both accept. */
 import type { Decay } from '../../gossip/types.ts';
-import { UsageError, type Arguments, type Flags } from '../../terminal/usage.ts';
+import type { Arguments, Flags } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { demersExperiment } from './experiments/demers.ts';
 import type { Experiment } from './experiments/experiment.ts';
 import { EXPERIMENTS } from './experiments/experiments.ts';

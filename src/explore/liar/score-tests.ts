@@ -8,9 +8,9 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import type { OwnTest } from '../../runner/tests/own-tests.ts';
 import { ownFailureLines } from '../../runner/tests/render-own-tests.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
-import { join as joinLine, line, plural, type Line } from '../../terminal/line.ts';
+import { join as joinLine, line, plural, type Line } from '../../platform/text/line.ts';
 import { tellBusy } from '../../terminal/progress.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { mistakeOf } from './liar-code.ts';
 import { choicesOf, liarsOf } from './liars.ts';
 

@@ -1,5 +1,5 @@
-import { ascii, inline, line, type Line } from '../../terminal/line.ts';
-import { padTo } from '../../terminal/width.ts';
+import { ascii, inline, line, type Line } from '../../platform/text/line.ts';
+import { padTo } from '../../platform/text/width.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { knownByAll, sharesOf } from '../../recording/reading.ts';
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { CHALLENGE } from '../../course/content/steps.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
-import { inline, line, type Line } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { inline, line, type Line } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import type { Scorecard, ScorecardJob } from './child.ts';
 import type { ScorecardOptions } from './designs.ts';
 import { SCORECARD_KEY, scorecardRows } from './rows.ts';

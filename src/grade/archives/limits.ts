@@ -66,7 +66,7 @@ const OF_A_REPOSITORY = new Set(['solutions', 'test']);
 export const IGNORED = new Set([...NEVER_ENTERED, ...OF_A_REPOSITORY]);
 
 /** What the workshop and its tools put at the top of a checkout, beside `steps` and `solutions`. */
-export const OF_THE_WORKSHOP = /^(\..*|edition|src|test|slides|web|take-home|dist|coverage|rumor\.js|vitest\.config\.ts|.*\.zip)$/;
+export const OF_THE_WORKSHOP = /^(\..*|bench|edition|src|test|slides|web|take-home|dist|coverage|rumor\.js|vitest\.config\.ts|.*\.zip)$/;
 
 const ARCHIVE = /\.(zip|tar|tar\.gz|tgz)$/i;
 

@@ -1,5 +1,5 @@
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 /** A CSV cell's value and its range in the file, including any quotes. */
 export interface Cell {

@@ -1,4 +1,4 @@
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import type { Cell } from './csv-editor.ts';
 import { maximumIn, withPlainSpaces, type MaximumRows } from './maximum-rows.ts';
 

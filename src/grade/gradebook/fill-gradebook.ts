@@ -1,7 +1,8 @@
 import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
-import { plural } from '../../terminal/line.ts';
-import { UsageError } from '../../terminal/usage.ts';
-import { isLowerBound, type SubmissionResult } from '../result.ts';
+import { plural } from '../../platform/text/line.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import { isLowerBound } from '../result.ts';
+import type { SubmissionResult } from '../result-format.ts';
 import { withPointsColumn } from './add-column.ts';
 import { detectColumns, NO, type Columns } from './detect-columns.ts';
 import { padRow, parseCsv, type Cell, type Table } from './csv-editor.ts';

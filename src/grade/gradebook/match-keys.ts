@@ -1,4 +1,4 @@
-import type { SubmissionResult } from '../result.ts';
+import type { SubmissionResult } from '../result-format.ts';
 import type { Cell } from './csv-editor.ts';
 import type { Columns } from './detect-columns.ts';
 

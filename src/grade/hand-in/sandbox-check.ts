@@ -11,7 +11,8 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { dependenciesOf, fileOf, type Step } from '../../course/content/steps.ts';
 import { required, type Trouble } from '../../runner/tests/outcome.ts';
 import type { SecondOpinion } from '../../runner/tests/runner.ts';
-import { isDoneHere, type StepResult } from '../result.ts';
+import { isDoneHere } from '../result.ts';
+import type { StepResult } from '../result-format.ts';
 import { findRiskyFeatures } from '../sandbox/unsupported-apis.ts';
 import { canSealRealm } from '../sandbox/isolation.ts';
 

@@ -7,16 +7,8 @@ import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
 import { describePoints, explainTests, listTests, POINTS_RULE } from '../report/explain-score.ts';
-import {
-  countedRun,
-  isDoneHere,
-  isLowerBound,
-  POINTS,
-  pointsOf,
-  sum,
-  type StepResult,
-  type SubmissionResult,
-} from '../result.ts';
+import { countedRun, isDoneHere, isLowerBound, POINTS, pointsOf, sum } from '../result.ts';
+import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
 import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';

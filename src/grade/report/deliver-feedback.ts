@@ -8,8 +8,8 @@ import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { zip } from '../../platform/fs/zip-writer.ts';
-import { plural } from '../../terminal/line.ts';
-import { printableName } from '../../terminal/printable.ts';
+import { plural } from '../../platform/text/line.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import type { FillResult } from '../gradebook/fill-gradebook.ts';
 import { FEEDBACK_TITLE, stepsIn, type FeedbackFile } from './feedback.ts';
 

@@ -1,13 +1,6 @@
 /** How a step's tests become its points. */
-import {
-  countedRun,
-  POINTS,
-  shareOfPoints,
-  type GapResult,
-  type Marked,
-  type StepResult,
-  type TestResult,
-} from '../result.ts';
+import { countedRun, POINTS, shareOfPoints } from '../result.ts';
+import type { GapResult, Marked, StepResult, TestResult } from '../result-format.ts';
 import type { Report } from './report.ts';
 import { listText } from '../../platform/text/list.ts';
 
@@ -53,10 +46,7 @@ export function describePoints({ points, atLeast }: Marked): string {
 /** For the instructor's reports: `9 of 15 tests pass; beyond the baseline of 5, that is 4 of 10: 4 of 10 points`. */
 export function explainScore(step: StepResult): string {
   const run = countedRun(step);
-  const { passed, of, baseline } = run.criteria ?? {
-    ...run.required,
-    baseline: run.tests.filter((test) => test.baseline).length,
-  };
+  const { passed, of, baseline } = run.criteria;
   const earned = Math.max(0, passed - baseline);
   let summary = explainTests(run);
   if (run.gaps !== undefined && run.points !== shareOfPoints(earned, of - baseline)) {

@@ -2,9 +2,10 @@
 import { labelOf } from '../../course/content/steps.ts';
 import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import type { Grade, GradebookRow } from '../gradebook/fill-gradebook.ts';
-import { countedRun, isLowerBound, pointsOf, type Marked, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, isLowerBound, pointsOf } from '../result.ts';
+import type { Marked, StepResult, SubmissionResult } from '../result-format.ts';
 import { describePoints, explainTests, isPartial, POINTS_RULE } from './explain-score.ts';
 import { failureOf, mostPoints, submittedAt, type Report } from './report.ts';
 import { studentViewOf } from './student-view.ts';

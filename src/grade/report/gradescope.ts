@@ -1,5 +1,6 @@
-import { UsageError } from '../../terminal/usage.ts';
-import { countedRun, POINTS, pointsOf, sum, type StepResult, type SubmissionResult } from '../result.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import { countedRun, POINTS, pointsOf, sum } from '../result.ts';
+import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { isPartial, listTests, POINTS_RULE } from './explain-score.ts';
 import { notesOn, stepFeedback } from './feedback.ts';
 import type { Report } from './report.ts';

@@ -1,4 +1,5 @@
-import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, pointsOf } from '../result.ts';
+import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
 import { describeReleases, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
 

@@ -1,4 +1,5 @@
-import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { countedRun, pointsOf } from '../result.ts';
+import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { explainScore } from './explain-score.ts';
 import type { Report } from './report.ts';
 

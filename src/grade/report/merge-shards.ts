@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs';
+import * as v from 'valibot';
 import { decode } from '../../platform/fs/text-encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { classifyTodo } from '../../host/failure/failure.ts';
-import { UsageError } from '../../terminal/usage.ts';
-import type { Report, Shard } from './report.ts';
-import type { Marked, SubmissionResult, TestResult } from '../result.ts';
+import { UsageError } from '../../platform/refusal.ts';
+import type { Report } from './report.ts';
+import { SubmissionResult } from '../result-format.ts';
 import { findTwins, fingerprintsOfSolutions } from '../scoring/same-files.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
+import { readJson, type Shape } from '../../platform/schema.ts';
 
 /** The fields of the `--json` output that merging needs. */
-interface ShardReport {
-  readonly schema?: string;
-  /** Version 0.1.0 did not write it. */
-  readonly release?: string;
-  readonly steps: readonly { readonly number: number }[];
-  readonly submissions: readonly SubmissionResult[];
-  readonly passedOver?: readonly string[];
-  readonly shard?: Shard;
-}
+const ShardReport = v.object({
+  schema: v.literal('rumor-has-it/grade'),
+  release: v.optional(v.string(), 'unknown'),
+  steps: v.array(v.object({ number: v.number() })),
+  submissions: v.array(SubmissionResult),
+  passedOver: v.optional(v.array(v.string())),
+  shard: v.optional(v.object({ index: v.number(), of: v.number() })),
+});
 
 /** Combines shard reports into the report that a single run would have produced. */
 export function mergeShards(files: readonly string[]): Report {
@@ -47,45 +47,23 @@ export function mergeShards(files: readonly string[]): Report {
     results,
     twins: findTwins(steps, results, fingerprintsOfSolutions(steps)),
     passedOver: first!.passedOver,
-    release: [...new Set(reports.map(({ release = '0.1.0' }) => release))].join(' and '),
+    release: [...new Set(reports.map(({ release }) => release))].join(' and '),
   };
 }
 
-function readShardReport(file: string): ShardReport {
-  const report = readJson(file);
-  if (report?.schema !== 'rumor-has-it/grade' || !hasRequiredFields(report))
-    throw new UsageError(
-      `${file} is not a grader report; --merge takes the output of \`node rumor grade … --shard 1/3 --json\``,
-    );
-  return report;
+function readShardReport(file: string): Shape<typeof ShardReport> {
+  // `npm run` prints its own lines first.
+  const report = readJson(ShardReport, textOf(file).replace(/^\s*(> .*\s+)+/, ''));
+  if (report !== undefined) return report;
+  throw new UsageError(
+    `${file} is not a grader report; --merge takes the output of \`node rumor grade … --shard 1/3 --json\``,
+  );
 }
 
-/** Older graders wrote no totals, and a script may have removed any field. */
-function hasRequiredFields({ steps, submissions }: ShardReport): boolean {
-  const all = <T>(list: readonly T[] | undefined, isValid: (each: Partial<T>) => boolean): boolean =>
-    Array.isArray(list) && list.every((each) => isValid(Object(each) as Partial<T>));
-  const isRun = (run?: Marked): boolean => all(run?.tests, ({ title }) => typeof title === 'string');
-  const isRow = (row: Partial<SubmissionResult>): boolean =>
-    typeof row.name === 'string' &&
-    row.total !== undefined &&
-    typeof row.points?.own === 'number' &&
-    all(row.steps, ({ own, reference }) => isRun(own) && isRun(reference));
-  return all(steps, ({ number }) => typeof number === 'number') && all(submissions, isRow);
-}
-
-/** Older reports have a failure only as text. */
-function withFailure(_key: string, value: Partial<TestResult> | null): unknown {
-  return typeof value?.message === 'string'
-    ? { ...value, failure: value.failure ?? classifyTodo(value.message) }
-    : value;
-}
-
-function readJson(file: string): ShardReport | undefined {
+function textOf(file: string): string {
   try {
-    // `npm run` prints its own lines first.
-    return JSON.parse(decode(readFileSync(file)).replace(/^\s*(> .*\s+)+/, ''), withFailure) as ShardReport;
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
+    return decode(readFileSync(file));
+  } catch {
     throw new UsageError(`${file}: ${suggestSimilarFile(file) ?? 'the file does not exist or cannot be read'}`);
   }
 }

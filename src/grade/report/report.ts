@@ -1,5 +1,6 @@
 import type { Step } from '../../course/content/steps.ts';
-import { POINTS, pointsOf, type Marked, type Share, type SubmissionResult } from '../result.ts';
+import { POINTS, pointsOf } from '../result.ts';
+import type { Marked, Share, SubmissionResult } from '../result-format.ts';
 import type { Twins } from '../scoring/same-files.ts';
 import { reachedTodo } from '../scoring/rubric-score.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -40,7 +41,7 @@ export function describeReleases(report: Report): string {
   const submitted = [...others].map(([release, names]) => {
     const who = names.length > MAX_NAMES ? `${names.length} submissions` : names.join(', ');
     if (release !== undefined) return `Submitted from version ${release}: ${who}.`;
-    return `No version is named by ${who}. Version 0.1.0 could leave a file out, so ask about any missing step.`;
+    return `No version is named by ${who}.`;
   });
   return [`Graded with version ${grader}.`, ...submitted].join(' ');
 }
@@ -99,11 +100,11 @@ export function furtherOf({ steps }: SubmissionResult): Share {
 }
 
 /** What whoever enters the points should know of this row first. */
-export function notesOf({ note, notes, problem, steps }: SubmissionResult): string[] {
+export function notesOf({ notes = [], problem, steps }: SubmissionResult): string[] {
   const caughtUp = steps.filter(({ state }) => state === 'caught-up').map(({ folder }) => folder.slice(0, 2));
   const unread = problem === undefined ? steps.filter((step) => pointsOf(step) === null).map(({ folder }) => folder.slice(0, 2)) : [];
   return [
-    ...(notes?.map(({ text }) => text) ?? (note === undefined ? [] : [note])),
+    ...notes.map(({ text }) => text),
     ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),
     ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be scored, so assign the points manually`]),
   ];

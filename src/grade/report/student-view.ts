@@ -4,7 +4,7 @@
  */
 import { INFINITE_LOOP } from '../sandbox/explain.ts';
 import { reachedTodo } from '../scoring/rubric-score.ts';
-import type { Marked, StepResult, TestResult } from '../result.ts';
+import type { Marked, StepResult, TestResult } from '../result-format.ts';
 
 const LEFT_OUT = 'The message is left out, because it could quote the solution of an earlier step.';
 const REACHED_TODO = 'It reaches a gap that is not written yet.';

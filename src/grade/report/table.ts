@@ -1,6 +1,7 @@
-import { line, type Line } from '../../terminal/line.ts';
-import { columnsOf, padTo } from '../../terminal/width.ts';
-import { countedRun, pointsOf, type StepResult, type SubmissionResult } from '../result.ts';
+import { line, type Line } from '../../platform/text/line.ts';
+import { columnsOf, padTo } from '../../platform/text/width.ts';
+import { countedRun, pointsOf } from '../result.ts';
+import type { StepResult, SubmissionResult } from '../result-format.ts';
 import type { Twins } from '../scoring/same-files.ts';
 import { BASELINE_RULE, describePoints, explainScore, explainTests, isPartial, listTests } from './explain-score.ts';
 import { describeReleases, furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';

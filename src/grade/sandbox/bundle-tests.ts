@@ -6,7 +6,7 @@ import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 /** Everything of ours that goes into a cell. */
 export interface Kit {

@@ -1,10 +1,10 @@
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import type { Compiled } from './compile.ts';
 import { FURTHER, SKIPPED } from '../../runner/tests/outcome.ts';
-import { printableName } from '../../terminal/printable.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import type { CellResult, CellTest } from './run-cell.ts';
 import { explanationText, partOf } from '../../runner/tests/explanation.ts';
-import type { RunResult, TestResult } from '../result.ts';
+import type { RunResult, TestResult } from '../result-format.ts';
 import { describeError } from '../../host/failure/describe.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
 import { classifySandboxError } from './classify-errors.ts';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 import { constants } from 'node:vm';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { killWhenOrphaned } from './orphan-guard.ts';
 
 /** How much memory a cell may take: objects, and everything together. */

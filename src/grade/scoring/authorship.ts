@@ -3,7 +3,7 @@ import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/step
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { Note } from '../result.ts';
+import type { Note } from '../result-format.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import type { Submission } from '../submissions/take-in.ts';
 import { normalised } from './same-files.ts';

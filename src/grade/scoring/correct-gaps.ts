@@ -6,7 +6,7 @@ import { mentions } from '../../course/content/code-outline.ts';
 import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { blankText } from '../../course/content/without-comments.ts';
 import { withFallbacks } from '../../course/source/fallbacks.ts';
-import type { RunResult } from '../result.ts';
+import type { RunResult } from '../result-format.ts';
 import type { RunTests } from './rubric-score.ts';
 
 /** Every subset of five gaps, which is the most that a step should have. */

@@ -1,7 +1,8 @@
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { currentStarter } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { isDoneHere, type StepResult } from '../result.ts';
+import { isDoneHere } from '../result.ts';
+import type { StepResult } from '../result-format.ts';
 import { describeSandboxFailure } from '../../host/failure/describe.ts';
 import type { Submission } from '../submissions/take-in.ts';
 

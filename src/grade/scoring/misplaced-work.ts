@@ -5,7 +5,8 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { MOST_FILES } from '../archives/limits.ts';
-import { isDoneHere, type Note, type StepResult } from '../result.ts';
+import { isDoneHere } from '../result.ts';
+import type { Note, StepResult } from '../result-format.ts';
 import { compileAll } from '../sandbox/compile.ts';
 import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';
 import type { OtherFile } from '../submissions/read-steps.ts';
@@ -86,7 +87,7 @@ async function filterLearnerFiles(all: readonly OtherFile[], copies: SolutionVer
   });
 }
 
-const WORKSHOP_ENTRY = /^(docs|edition|slides|src|take-home|test|web|rumor\.js|vitest\.config\.ts|[A-Z]+\.md)$/;
+const WORKSHOP_ENTRY = /^(bench|docs|edition|slides|src|take-home|test|web|rumor\.js|vitest\.config\.ts|[A-Z]+\.md)$/;
 
 /** Does the workshop have a file at this path? A learner's own `docs/report.pdf` is not one. */
 export function isWorkshopFile({ path }: OtherFile): boolean {

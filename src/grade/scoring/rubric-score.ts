@@ -6,7 +6,8 @@ import { startOfBlock } from '../../course/content/code-outline.ts';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { findTodos, type Todo } from '../../course/content/gaps.ts';
 import { blankComments } from '../../course/content/without-comments.ts';
-import { isDoneHere, mark, POINTS, type Marked, type RunResult, type TestResult } from '../result.ts';
+import { isDoneHere, mark, POINTS } from '../result.ts';
+import type { Marked, RunResult, TestResult } from '../result-format.ts';
 import { emptyValueOf } from './empty-value.ts';
 import type { Rubric } from './rubrics.ts';
 

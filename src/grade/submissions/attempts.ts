@@ -1,7 +1,7 @@
 /** Combines a learner's repeated or partial uploads. For each file, the latest version with work in it counts. */
 import { isUnwritten } from '../../course/content/gap-state.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { printableName } from '../../terminal/printable.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import { NoStepsError } from './ungraded-files.ts';
 import { NO_STEPS } from './part.ts';

@@ -1,11 +1,12 @@
 /** Decides which submissions with similar names come from one learner, by the identity that each zip records. */
-import { learnerIn, RECORD_FILE, type Learner } from '../../course/content/submission-record.ts';
+import { readRecord, RECORD_FILE, type Learner } from '../../course/content/submission-record.ts';
 import type { Entry } from '../archives/entry.ts';
 import { MOST_OF_A_PERSON } from '../archives/limits.ts';
 import { zipEntries } from '../archives/zip.ts';
 import { ownerKey, sharedFolder } from './group-by-name.ts';
 import type { Part } from './part.ts';
 import type { Person } from './person.ts';
+import { decode } from '../../platform/fs/text-encoding.ts';
 
 export interface Upload {
   readonly part: Part;
@@ -16,7 +17,7 @@ export interface Upload {
 export function learnerOf(content: Part['content']): Learner | undefined {
   try {
     const record = recordOf(content);
-    return record && learnerIn(record.bytes(MOST_OF_A_PERSON).toString());
+    return record && readRecord(decode(record.bytes(MOST_OF_A_PERSON)))?.learner;
   } catch {
     // Reading the submission reports what is wrong with it.
     return undefined;

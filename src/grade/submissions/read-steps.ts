@@ -5,7 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
-import { learnerIn, parseRecord, RECORD_FILE, releaseIn, solutionsIn, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { RECORD_FILE, readRecord, releaseInPackage, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
 
 /** What one person wrote. */
@@ -85,16 +85,16 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   const notes = instead.flatMap(([name, { path }]) => (files.has(name) ? [`${name} was read from ${path}`] : []));
   notes.push(...fenced.map((name) => `${name} was read from inside its Markdown code fence`));
   const recordEntry = other?.([found[0]?.root, RECORD_FILE].filter(Boolean).join('/'));
-  const recordText = (recordEntry && readRecord(recordEntry)) ?? '';
-  const record = parseRecord(recordText);
+  const recordText = (recordEntry && textOfRecord(recordEntry)) ?? '';
+  const { steps: record, solutions, learner, release: packedBy } = readRecord(recordText) ?? {};
   if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
   // A Git submission has no packed record, but comes with its package.json.
   const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
-  const release = releaseIn((manifest && readRecord(manifest)) ?? '') ?? releaseIn(recordText);
-  return { files, unread, notes, record, solutions: solutionsIn(recordText), release, originals, copy: learnerIn(recordText)?.copy };
+  const release = releaseInPackage(manifest && textOfRecord(manifest)) ?? packedBy;
+  return { files, unread, notes, record, solutions, release, originals, copy: learner?.copy };
 }
 
-function readRecord(entry: Entry): string | undefined {
+function textOfRecord(entry: Entry): string | undefined {
   try {
     const bytes = entry.bytes(MOST_OF_A_PERSON);
     return bytes.length > MOST_OF_A_PERSON ? undefined : bytes.toString();

@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path';
-import { printableName } from '../../terminal/printable.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import type { Handed } from './find-submissions.ts';
 import { IntakeError, withoutExtension } from '../archives/limits.ts';
 import { NoStepsError, estimateAuthorCount } from './ungraded-files.ts';

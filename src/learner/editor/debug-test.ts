@@ -5,7 +5,7 @@ import { firstFailure, isDone, type StepOutcome } from '../../runner/tests/outco
 import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
 import { displayOf } from '../../terminal/display.ts';
-import { line } from '../../terminal/line.ts';
+import { line } from '../../platform/text/line.ts';
 
 /** Evaluating expressions at a breakpoint uses CPU time, which must not count as an infinite loop. */
 const CPU_SECONDS_WHILE_DEBUGGING = 3600;

@@ -1,4 +1,4 @@
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { onWindows, type Invocation } from './windows-program.ts';
 
 const WORD = /(?:[^\s"']|"[^"]*"|'[^']*')+/g;

@@ -1,6 +1,6 @@
 /** Draws an incident's dashboard as rows of text. */
 import { formatValue, peakOf, type Chart, type Dashboard } from '../../course/incidents/dashboard.ts';
-import { inline, join, line, type Line, type Style } from '../../terminal/line.ts';
+import { inline, join, line, type Line, type Style } from '../../platform/text/line.ts';
 
 export interface Layout {
   readonly columns: number;

@@ -1,8 +1,8 @@
 /** Lays out an incident's pages as terminal text, for both the `incident` command and watch mode. */
 import type { IncidentPage } from '../../course/incidents/pages.ts';
 import type { Table } from '../../course/incidents/tables.ts';
-import { inline, line, type Line } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { inline, line, type Line } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { drawDashboard, type Layout } from './charts.ts';
 
 /** Everything but the title. */

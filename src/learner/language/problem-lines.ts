@@ -19,8 +19,8 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { withoutReason } from '../../runner/tests/explanation.ts';
 import { gapToHint } from '../../runner/tests/hint-choice.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
-import { line, type Line } from '../../terminal/line.ts';
-import { printable } from '../../terminal/printable.ts';
+import { line, type Line } from '../../platform/text/line.ts';
+import { printable } from '../../platform/text/printable.ts';
 
 /** One line per problem, most relevant first. */
 export interface ProblemLines {

@@ -1,6 +1,8 @@
 /** Decides whether a step is done. Each edition supplies its own files and test results. */
+import * as v from 'valibot';
 import { dependenciesOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
+import type { Shape } from '../../platform/schema.ts';
 
 /** `unknown`: the step's tests have not run on the current files. */
 export type Standing = 'done' | 'caught up' | 'open' | 'unknown';
@@ -15,10 +17,8 @@ export interface Written {
 }
 
 /** A test result, with the fingerprint of the files that were tested. */
-export interface Tested {
-  readonly of: string;
-  readonly passed: boolean;
-}
+export const Tested = v.object({ of: v.string(), passed: v.boolean() });
+export type Tested = Shape<typeof Tested>;
 
 /** By step number. */
 export type Results = Readonly<Record<number, Tested | undefined>>;

@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
@@ -11,15 +12,25 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { ABOUT, backupNames, BACKUPS, nextFolder, numberOf, pathInBackup, readAbout } from './backup-folders.js';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { ifValid, validItems, type Shape } from '../../platform/schema.ts';
+
+/** A backup's `about.json`. The first backups have none. */
+const About = v.object({
+  /** The command that replaced the files, such as `reset`. */
+  why: v.fallback(v.string(), 'unknown'),
+  /** The backup that an undo restored. */
+  undid: ifValid(v.string()),
+  /** The step that the learner was at, if the command led to another. */
+  at: ifValid(v.picklist(ALL_STEPS.map(({ number }) => number))),
+  /** Present if the backup has more than step files. Paths are relative to the root. */
+  files: validItems(v.string()),
+});
 
 /** What a backup was made for. */
-export interface Reason {
-  /** What replaced the files: `reset`. */
-  readonly why: string;
-  /** The backup that was brought back then, when it was an undo that walked to it. */
-  readonly undid?: string;
-  /** The step that the learner was at, where what replaced the files led to another one. */
-  readonly at?: number;
+export type Reason = Omit<Shape<typeof About>, 'files'>;
+
+export function aboutBackup(root: string, name: string): Shape<typeof About> {
+  return v.parse(About, readAbout(root, name));
 }
 
 export interface Backup extends Reason {
@@ -84,7 +95,7 @@ function pathOfStep(step: Step): string {
 }
 
 function othersIn(root: string, name: string): string[] {
-  const files = [readAbout(root, name).files].flat().filter((file) => typeof file === 'string');
+  const files = aboutBackup(root, name).files;
   // The catch-up history is restored step by step, with the step files.
   const managed = [...ALL_STEPS.map(pathOfStep), `steps/${RECORD_FILE}`];
   return files
@@ -101,10 +112,9 @@ export function bytesIn(root: string, { name }: Backup, step: Step): Buffer {
   return readFileSync(join(root, BACKUPS, name, fileOf(step)));
 }
 
-/** A backup of an older version says nothing about itself. */
 function reasonIn(root: string, name: string): Reason {
-  const { why, undid, at } = readAbout(root, name);
-  return { why: typeof why === 'string' ? why : 'unknown', undid: typeof undid === 'string' ? undid : undefined, at: ALL_STEPS.find(({ number }) => number === at)?.number };
+  const { why, undid, at } = aboutBackup(root, name);
+  return { why, undid, at };
 }
 
 /** A folder with the next number. The time in its name is for people. */

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { isTracked, parseRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
+import { parseRecord, readRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/fs/text-encoding.ts';
@@ -14,12 +14,20 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { finishInterruptedChange } from '../../platform/fs/change-together.ts';
 import { isDeferring, replaceFile } from '../../platform/fs/replace-file.ts';
-import { backUp, BACKUPS, backupsIn, bytesIn, restoredBackup, type Backup, type Reason } from './backups.ts';
+import {
+  backUp,
+  BACKUPS,
+  backupsIn,
+  bytesIn,
+  restoredBackup,
+  aboutBackup,
+  type Backup,
+  type Reason,
+} from './backups.ts';
 import { standingsOf } from '../model/standing.ts';
 import { activeSteps, lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
-import { readAbout } from './backup-folders.js';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
 /** In a backup, the record as it was before the change, which undo restores. */
@@ -27,9 +35,8 @@ const PREVIOUS_RECORD = 'record-before.json';
 
 /** The current record. It is empty in a folder that the workshop has never run in. */
 export function catchUpHistory(root: string): SubmissionRecord {
-  const text = readIfThere(join(root, 'steps', RECORD_FILE)) ?? '';
-  const stored = parseRecord(text);
-  const backups = isTracked(text) ? [] : backupsIn(root);
+  const { steps: stored, tracked } = readRecord(readIfThere(join(root, 'steps', RECORD_FILE))) ?? {};
+  const backups = tracked ? [] : backupsIn(root);
   if (stored === undefined && backups.length === 0 && !existsSync(join(root, STATE_FILE))) return new Map();
 
   const files = lookAt(root, 'steps');
@@ -166,7 +173,7 @@ function advance(state: StepRecord, { why }: Reason, attempt: () => string | und
 
 /** A step's record as it was when the backup `name` was made. */
 function recordIn(root: string, name: string, step: Step): StepRecord {
-  const hasCopy = [readAbout(root, name).files].flat().includes(`steps/${RECORD_FILE}`);
+  const hasCopy = aboutBackup(root, name).files.includes(`steps/${RECORD_FILE}`);
   const stored = parseRecord(readIfThere(join(root, BACKUPS, name, hasCopy ? RECORD_FILE : PREVIOUS_RECORD)) ?? '');
   if (stored !== undefined) return stored.get(fileOf(step)) ?? OWN_WORK;
   const changes = backupsIn(root).filter(({ steps }) => steps.includes(step));

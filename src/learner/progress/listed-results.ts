@@ -1,5 +1,6 @@
 /** The test results that `list`, `hint` and `take-home` reuse. Losing them only costs time. */
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { SOLUTION_STYLES } from '../../course/content/variants.ts';
@@ -7,23 +8,25 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
-import { isFinished, standingOf, type Tested, type Written } from '../model/standing.ts';
+import { isFinished, standingOf, Tested, type Written } from '../model/standing.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { lookAt } from './written-files.ts';
 import { howFar } from './test-steps.ts';
+import { readJson, validEntries, type Shape } from '../../platform/schema.ts';
 
 /** Apart from the saved progress, which `list` must not create: its absence marks a first start. */
 const RESULTS_FILE = '.workshop/list.json';
 
-export interface ListedResult extends Tested {
+const ListedResult = v.object({
+  ...Tested.entries,
   /** Such as `5 of 9 tests pass`. */
-  readonly summary: string;
-  /** Results from earlier releases lack this, and the fields below. */
-  readonly outcome?: StepOutcome;
-  readonly hadSolution?: boolean;
+  summary: v.string(),
+  outcome: v.optional(v.custom<StepOutcome>((outcome) => v.is(v.object({ tests: v.array(v.object({})) }), outcome))),
+  hadSolution: v.optional(v.boolean()),
   /** The gap that `hint` chose for this outcome; null if it found none. */
-  readonly hintGap?: string | null;
-}
+  hintGap: v.nullish(v.string()),
+});
+export type ListedResult = Shape<typeof ListedResult>;
 
 export interface TestRun extends Pick<ListedResult, 'hintGap'> {
   readonly outcome: StepOutcome;
@@ -77,8 +80,8 @@ export function isKnownToPass(root: string, code: string, step: number): boolean
 }
 
 /** Once a solution is released, it stands in for open gaps and helps to choose hints. */
-function appliesNow(root: string, step: number, { summary, hadSolution }: ListedResult): boolean {
-  return typeof summary === 'string' && (hadSolution === undefined || hadSolution === hasSolutions(root, step));
+function appliesNow(root: string, step: number, { hadSolution }: ListedResult): boolean {
+  return hadSolution === undefined || hadSolution === hasSolutions(root, step);
 }
 
 /** Saves the results of runs on `steps/`. `files` is how that folder looked before them. */
@@ -103,10 +106,6 @@ export function saveResults(root: string, files: readonly Written[], runs: reado
   }
 }
 
-function readResults(root: string): Record<number, ListedResult> {
-  try {
-    return { ...JSON.parse(readIfThere(join(root, RESULTS_FILE)) ?? '') };
-  } catch {
-    return {};
-  }
+function readResults(root: string): Readonly<Record<number, ListedResult>> {
+  return readJson(validEntries(ListedResult), readIfThere(join(root, RESULTS_FILE))) ?? {};
 }

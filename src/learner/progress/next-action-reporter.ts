@@ -3,7 +3,7 @@ import { ALL_STEPS, fileOf, testFileOf } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { withoutReason } from '../../runner/tests/explanation.ts';
 import { FURTHER, type StepTestMeta } from '../../runner/tests/outcome.ts';
-import { textOf } from '../../terminal/line.ts';
+import { textOf } from '../../platform/text/line.ts';
 import { checkLanguage } from '../language/check-language.ts';
 import { problemLines } from '../language/problem-lines.ts';
 

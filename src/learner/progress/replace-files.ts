@@ -10,7 +10,7 @@ import { solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
 import type { SubmissionRecord } from '../../course/content/submission-record.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { ABOUT } from './backup-folders.js';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { addRecordToGit, trackChange } from './catch-up-history.ts';

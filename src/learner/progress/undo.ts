@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Step } from '../../course/content/steps.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
 import { replace, type Change } from './replace-files.ts';
 import { lookAt } from './written-files.ts';

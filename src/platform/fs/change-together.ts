@@ -5,20 +5,24 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import * as v from 'valibot';
 import { Refusal } from '../refusal.ts';
 import { fileTrouble, FileTrouble } from './file-errors.ts';
 import { deferWrites, deleteFile, draftOf, isDeferring, replaceFile } from './replace-file.ts';
 import { slashed } from './slashed.ts';
+import { readJson, type Shape } from '../schema.ts';
+import { readIfThere } from './files.ts';
 
 export const JOURNAL = '.workshop/unfinished-change.json';
 const VERSION = 1;
 
-interface Journal {
-  readonly version: number;
-  readonly pid: number;
+const Journal = v.object({
+  version: v.literal(VERSION),
+  pid: v.number(),
   /** `file` is relative to the root, `before` is a checksum, and `after` is Base64. A missing file has neither. */
-  readonly writes: readonly { readonly file: string; readonly before?: string; readonly after?: string }[];
-}
+  writes: v.array(v.object({ file: v.string(), before: v.optional(v.string()), after: v.optional(v.string()) })),
+});
+type Journal = Shape<typeof Journal>;
 
 interface Write {
   readonly file: string;
@@ -113,12 +117,7 @@ export function finishInterruptedChange(root: string): boolean {
 }
 
 function readJournal(file: string): Journal | undefined {
-  try {
-    const journal = JSON.parse(readFileSync(file, 'utf8')) as Journal;
-    return journal.version === VERSION ? journal : undefined;
-  } catch {
-    return undefined;
-  }
+  return readJson(Journal, readIfThere(file));
 }
 
 /** A command in another terminal may be in the middle of this change. Repeating its writes does no harm. */

@@ -67,7 +67,7 @@ type PageVerdict = keyof typeof PAGE_CATEGORIES;
 /** No design can show a write that is still in flight, so only a replica that has them all is wrong. */
 export function pageVerdict({ clients }: Frame, node: number): PageVerdict {
   if (clients === undefined || clients.shown[node] === clients.truth) return 'right';
-  return clients.behind?.includes(node) ? 'behind' : 'wrong';
+  return clients.behind.includes(node) ? 'behind' : 'wrong';
 }
 
 /** What each replica shows, in words. Undefined unless the run has an application. */

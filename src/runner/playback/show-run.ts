@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { processIo } from '../../terminal/io.ts';
-import { line, textOf, type Line } from '../../terminal/line.ts';
+import { line, textOf, type Line } from '../../platform/text/line.ts';
 import { opensViewer, playFilm, type PlayOptions, type Inspect, type Played, type Rerun } from '../../view/playing/show.ts';
 import { openRun, type Destination } from '../../view/events/navigation.ts';
 import { showEvents, type RecordedEvents } from '../../view/events/show.ts';
@@ -16,7 +16,7 @@ import { record, type RecordedRun } from './record.ts';
 import { keepSpareRecorder } from './spare-recorder.ts';
 import { classifyMissingName } from '../../host/failure/failure.ts';
 import { adviceOnMissing } from '../../course/source/lost-import.ts';
-import { tellPrinted } from '../../terminal/printable.ts';
+import { tellPrinted } from '../../platform/text/printable.ts';
 import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 import { firstFailure, type StepOutcome } from '../tests/outcome.ts';
 

@@ -3,7 +3,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
-import { UsageError } from '../../terminal/usage.ts';
+import { UsageError } from '../../platform/refusal.ts';
 import type { Outcome } from '../jobs/job.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
 

@@ -5,7 +5,7 @@ import type { Frame } from '../../course/source/stack-location.ts';
 import type { Ending } from './guarded-worker.ts';
 import type { EarlyFailure } from './heartbeat.ts';
 import type { FailureDetails, TestOutcome, Trouble } from './outcome.ts';
-import { printable } from '../../terminal/printable.ts';
+import { printable } from '../../platform/text/printable.ts';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { classifyMissingName, classifyTodo } from '../../host/failure/failure.ts';
 import { describeError, describeTestFailure } from '../../host/failure/describe.ts';

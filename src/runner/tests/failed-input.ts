@@ -1,7 +1,7 @@
 /** What belongs to the input that a failing test reports: the lines it printed, and the events of its nodes. */
 import type { NodeHistory } from '../../recording/events/history.ts';
-import { plural } from '../../terminal/line.ts';
-import { printable } from '../../terminal/printable.ts';
+import { plural } from '../../platform/text/line.ts';
+import { printable } from '../../platform/text/printable.ts';
 import { firstFailure, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /** The `play` command that shows a failure, if it happened in a simulation. */

@@ -2,7 +2,7 @@
 import type { TestCase } from 'vitest/node';
 import type { Place } from '../../course/source/stack-location.ts';
 import type { NodeHistory } from '../../recording/events/history.ts';
-import { printable } from '../../terminal/printable.ts';
+import { printable } from '../../platform/text/printable.ts';
 import { classify, type VitestError } from './explain.ts';
 
 /** The simulation in which a test failed. */

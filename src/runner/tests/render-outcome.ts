@@ -1,14 +1,14 @@
-import { join, line, plural, type Line, textOf } from '../../terminal/line.ts';
+import { join, line, plural, type Line, textOf } from '../../platform/text/line.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationText, FURTHER_CASE, INDENT, partOf, type Explanation } from './explanation.ts';
 import { firstFailure, furtherTasks, headingOf, isDone, openFurther, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 import { printedFor } from './failed-input.ts';
-import { MOST_LINES, printable, tellPrinted } from '../../terminal/printable.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { MOST_LINES, printable, tellPrinted } from '../../platform/text/printable.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import type { Failure } from '../../host/failure/failure.ts';
-import { columnsOf, firstColumns } from '../../terminal/width.ts';
+import { columnsOf, firstColumns } from '../../platform/text/width.ts';
 import { UNBREAKABLE } from '../../host/node/notation.ts';
 import { listText } from '../../platform/text/list.ts';
 

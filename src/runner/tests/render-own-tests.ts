@@ -1,5 +1,5 @@
-import { join, line, plural, type Line } from '../../terminal/line.ts';
-import { tellPrinted } from '../../terminal/printable.ts';
+import { join, line, plural, type Line } from '../../platform/text/line.ts';
+import { tellPrinted } from '../../platform/text/printable.ts';
 import { ownFailures, type OwnResults, type OwnTest } from './own-tests.ts';
 
 const MAX_DIFF_LINES = 20;

@@ -22,7 +22,7 @@ import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from 
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import { wantsWarmUp } from '../jobs/job.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
-import { printable } from '../../terminal/printable.ts';
+import { printable } from '../../platform/text/printable.ts';
 import {
   FURTHER,
   isDone,

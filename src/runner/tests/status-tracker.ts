@@ -60,7 +60,7 @@ function tryingTime({ failingSince, editedAt, tryingMs }: TrackedStatus, isEdit:
   return tryingMs + now - Math.max(editedAt, failingSince);
 }
 
-function summarize(outcome: StepOutcome, isCaughtUp: boolean): Omit<StepStatus, 'idleSeconds'> {
+function summarize(outcome: StepOutcome, isCaughtUp: boolean): Omit<StepStatus, 'idleSeconds' | 'effort'> {
   const tests = required(outcome);
   const passed = tests.filter((test) => test.passed).length;
   const failure = firstFailure(outcome)?.title;

@@ -17,15 +17,15 @@ export interface ClientReport {
   readonly truth: string;
   /** By node. Undefined for a node that is down. */
   readonly shown: readonly (string | undefined)[];
-  /** The live nodes that lack a write which another has. Absent from recordings of earlier releases. */
-  readonly behind?: readonly NodeId[];
+  /** The live nodes that lack a write which another has. */
+  readonly behind: readonly NodeId[];
   readonly events: readonly { readonly node: NodeId; readonly text: string }[];
   readonly tally?: Workload<unknown>['tally'];
   /** The keys that the application has written, and whether the live replicas agree on all of them. */
   readonly keys: number;
   readonly isConverged: boolean;
-  /** The size of the keys and values on one replica. Absent from recordings of earlier releases. */
-  readonly bytes?: number;
+  /** The size of the keys and values on one replica. */
+  readonly bytes: number;
 }
 
 /** Runs an application on every node of one simulation, and sends it the users' requests. */

@@ -1,8 +1,18 @@
 /** Draws cards in the terminal: as boxes, or each in a single row where a window is too low for that. */
 import { cardTitle, isChanged, joinedEntries, type Card, type CardEntry } from '../../recording/cards/card.ts';
-import { beside, fit, inline, join, line, widthOf, type Line, type Size, type Style } from '../../terminal/line.ts';
-import { columnsOf } from '../../terminal/width.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import {
+  beside,
+  fit,
+  inline,
+  join,
+  line,
+  widthOf,
+  type Line,
+  type Size,
+  type Style,
+} from '../../platform/text/line.ts';
+import { columnsOf } from '../../platform/text/width.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { symbolOf } from '../panels/glyphs.ts';
 
 const BORDER_ROWS = 2;

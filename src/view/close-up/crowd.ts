@@ -1,6 +1,6 @@
 /** Draws a whole cluster's messages of one round. */
 import { describeCrowd, type Crowd } from '../../recording/walkthrough.ts';
-import { line, type Line, type Size } from '../../terminal/line.ts';
+import { line, type Line, type Size } from '../../platform/text/line.ts';
 import { Sketch, traceCurve, type Point } from '../../terminal/sketch.ts';
 
 /** In fewer rows, even a few lines would fill the ring. */

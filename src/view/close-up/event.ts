@@ -1,8 +1,8 @@
 /** Draws one recorded event of the learner's node: its card, what reached it, and what it sent to whom. */
 import { withPast, type Card } from '../../recording/cards/card.ts';
 import { asWalkthrough, exchangesIn, type Exchange, type FailingEvent } from '../../recording/events/failing-event.ts';
-import { ascii, beside, inline, join, line, type Line, type Size } from '../../terminal/line.ts';
-import { wrapLine } from '../../terminal/wrap.ts';
+import { ascii, beside, inline, join, line, type Line, type Size } from '../../platform/text/line.ts';
+import { wrapLine } from '../../platform/text/wrap.ts';
 import { drawBox, drawInRow, fitsIn, flow, naturalSize, onlyChanges, strokesOf } from './cards.ts';
 import { drawMessages } from './walkthrough.ts';
 

@@ -1,9 +1,9 @@
 /** Draws step 10's replicas side by side: what each shows its user, and below that its keys. */
 import type { CardEntry } from '../../recording/cards/card.ts';
 import { keyEntries, replicaTitle, type ReplicaFrame } from '../../recording/replicas/frame.ts';
-import { beside, cut, inline, join, line, textOf, type Line, type Size } from '../../terminal/line.ts';
-import { columnsOf } from '../../terminal/width.ts';
-import { wrapLine } from '../../terminal/wrap.ts';
+import { beside, cut, inline, join, line, textOf, type Line, type Size } from '../../platform/text/line.ts';
+import { columnsOf } from '../../platform/text/width.ts';
+import { wrapLine } from '../../platform/text/wrap.ts';
 import { boxRows, drawBox, strokesOf } from './cards.ts';
 
 const MAX_COLUMNS = 48;

@@ -1,6 +1,6 @@
 import { describeTraffic, scaleOf, type TrafficChart } from '../../recording/traffic-chart.ts';
 import { chart, type Series } from '../../terminal/chart.ts';
-import { join, line, type Line, type Size } from '../../terminal/line.ts';
+import { join, line, type Line, type Size } from '../../platform/text/line.ts';
 import { symbolOf } from '../panels/glyphs.ts';
 import { flow } from './cards.ts';
 

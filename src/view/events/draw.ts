@@ -1,7 +1,7 @@
 /** Draws a node's events: as a page with the current one expanded, or as plain text. */
 import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../recording/events/history.ts';
-import { ascii, cut, cutMark, inline, join, line, type Line, type Size, type Style } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { ascii, cut, cutMark, inline, join, line, type Line, type Size, type Style } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { drawHelp } from '../panels/help.ts';
 import { EVENT_KEYS, eventRows, fieldRows, rowsOf, suggestionsOf, type EventPage, type Row } from './page.ts';
 import { matchingIndexes } from './filter.ts';

@@ -10,7 +10,7 @@ import { drawEvents, plainEvents } from './draw.ts';
 import { currentEvent, keepPlace, refuse, withHistory, type Destination, type Navigation } from './navigation.ts';
 import { pressInEvents, type EventPage } from './page.ts';
 import { withOutdatedMark, type FollowSaves } from '../playing/follow-saves.ts';
-import { printable } from '../../terminal/printable.ts';
+import { printable } from '../../platform/text/printable.ts';
 
 export interface RecordedEvents {
   readonly navigation: Navigation;

@@ -1,4 +1,4 @@
-import type { Line } from '../../terminal/line.ts';
+import type { Line } from '../../platform/text/line.ts';
 
 /** The picture of a frame. It arranges panels in the rows that the frame gives it. */
 export interface Body {

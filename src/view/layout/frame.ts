@@ -1,8 +1,8 @@
 /** Divides the rows of a frame between its picture and the text around it. */
 import type { Recording } from '../../recording/recording.ts';
 import { fitMenu } from '../../terminal/bindings.ts';
-import { cut, cutMark, inline, line, type Line, type Size, type Style } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { cut, cutMark, inline, line, type Line, type Size, type Style } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { figuresOf, frameContext, type FrameContext, type FrameOptions } from '../panels/context.ts';
 import { figureRow } from '../panels/figures.ts';
 import { header } from '../panels/header.ts';

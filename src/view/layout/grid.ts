@@ -1,5 +1,5 @@
 /** The pictures of whole rounds: the grid, the timeline, the list of messages, the bars and the member table. */
-import { beside, join, line, type Line } from '../../terminal/line.ts';
+import { beside, join, line, type Line } from '../../platform/text/line.ts';
 import { chartBlock, rasterBlock, type FrameContext } from '../panels/context.ts';
 import { drawGrid, planGrid } from '../panels/grid.ts';
 import { legendColumn, legendRow } from '../panels/legend.ts';

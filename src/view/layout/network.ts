@@ -1,8 +1,8 @@
 /** Arranges the network with its legend, and with the timeline and the chart where they fit. */
 import type { Recording } from '../../recording/recording.ts';
 import { sceneOf } from '../../recording/views/scene.ts';
-import { beside, cut, join, line, widthOf, type Line, type Size } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { beside, cut, join, line, widthOf, type Line, type Size } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { header, roundLabel } from '../panels/header.ts';
 import { legendBars, legendColumn, legendRow } from '../panels/legend.ts';
 import { drawMemberTable } from '../panels/member-table.ts';
@@ -14,7 +14,7 @@ import { drawNetwork, restsOnOutcome, type NetworkPanel } from '../panels/networ
 import type { Body } from './body.ts';
 import { comparedFigures } from '../../recording/story/gain.ts';
 import { spotlightCards } from '../../recording/story/spotlight.ts';
-import { columnsOf } from '../../terminal/width.ts';
+import { columnsOf } from '../../platform/text/width.ts';
 import { drawCards } from '../close-up/cards.ts';
 import type { Entry } from '../panels/glyphs.ts';
 

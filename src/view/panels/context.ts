@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { chart } from '../../terminal/chart.ts';
-import { cut, cutMark, line, widthOf, type Line, type Size } from '../../terminal/line.ts';
+import { cut, cutMark, line, widthOf, type Line, type Size } from '../../platform/text/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { isDown, opinionOf, strongestBelief } from '../../recording/reading.ts';
 import { contextOf, type Focus } from '../../recording/views/scene.ts';

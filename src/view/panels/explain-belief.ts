@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { cut, line, type Line, type Size } from '../../terminal/line.ts';
+import { cut, line, type Line, type Size } from '../../platform/text/line.ts';
 import { drawSequence } from '../sequence/diagram.ts';
 import { traceBelief } from '../sequence/trace-belief.ts';
 import { BELIEF_CODES, type Recording } from '../../recording/recording.ts';

@@ -1,5 +1,5 @@
 import type { Axes, Series } from '../../terminal/chart.ts';
-import { cut, line, join, type Line } from '../../terminal/line.ts';
+import { cut, line, join, type Line } from '../../platform/text/line.ts';
 import type { Recording } from '../../recording/recording.ts';
 import type { Figure, Curves } from '../topics/topic.ts';
 import { VIEWS } from '../../recording/views/views.ts';

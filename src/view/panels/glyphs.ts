@@ -5,7 +5,7 @@ import { CRASHED, FRESH, STATE_BITS, type Recording } from '../../recording/reco
 import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
 import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Category, Context } from '../../recording/views/view.ts';
-import { inline, type Span, type Style } from '../../terminal/line.ts';
+import { inline, type Span, type Style } from '../../platform/text/line.ts';
 import { groupOf } from '../../recording/views/values.ts';
 import { escaped, updateLabels, valueText } from '../../host/node/notation.ts';
 

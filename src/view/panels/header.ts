@@ -1,6 +1,6 @@
 import type { Recording, Frame } from '../../recording/recording.ts';
 import type { FrameOptions } from './context.ts';
-import { ascii, cut, join, line, type Line } from '../../terminal/line.ts';
+import { ascii, cut, join, line, type Line } from '../../platform/text/line.ts';
 import { decays, finalRound } from '../../recording/reading.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { lossIn, outageIn } from '../../sim/changes.ts';

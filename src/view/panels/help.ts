@@ -1,7 +1,7 @@
 /** The page that lists a screen's keys. */
 import { helpLines, type KeyHelp } from '../../terminal/bindings.ts';
-import { cut, line, type Line, type Size } from '../../terminal/line.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { cut, line, type Line, type Size } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { CHARSET_HELP } from '../../terminal/colour.ts';
 
 /** `page` counts from 0, and wraps around. */

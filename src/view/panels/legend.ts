@@ -1,5 +1,5 @@
 import type { Entry, Key } from './glyphs.ts';
-import { cut, fit, join, line, widthOf, type Line, type Style } from '../../terminal/line.ts';
+import { cut, fit, join, line, widthOf, type Line, type Style } from '../../platform/text/line.ts';
 
 const MIN_BAR_COLUMNS = 8;
 const MAX_BAR_COLUMNS = 60;

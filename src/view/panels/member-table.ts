@@ -1,6 +1,6 @@
 /** The live cluster view: one row per process, with its real state apart from what it believes. */
 import type { NodeId } from '../../gossip/types.ts';
-import { beside, cut, cutMark, fit, join, line, type Line } from '../../terminal/line.ts';
+import { beside, cut, cutMark, fit, join, line, type Line } from '../../platform/text/line.ts';
 import { BELIEF_CODES } from '../../recording/recording.ts';
 import { beliefsAbout, isDown } from '../../recording/reading.ts';
 import { symbolOf, valueTags } from './glyphs.ts';

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
-import { ascii, cut, join, line, widthOf, type Line } from '../../terminal/line.ts';
+import { ascii, cut, join, line, widthOf, type Line } from '../../platform/text/line.ts';
 import { messagesOf, type Listed } from '../../recording/reading.ts';
 import { topicOf } from '../topics/topics.ts';
 

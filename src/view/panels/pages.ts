@@ -1,6 +1,6 @@
 import { pagesIn, pageVerdict } from '../../recording/views/clients.ts';
-import { beside, join, line, type Line } from '../../terminal/line.ts';
-import { columnsOf } from '../../terminal/width.ts';
+import { beside, join, line, type Line } from '../../platform/text/line.ts';
+import { columnsOf } from '../../platform/text/width.ts';
 import { drawBox, flow } from '../close-up/cards.ts';
 import { inOneRow } from '../close-up/replicas.ts';
 import type { FrameContext } from './context.ts';

@@ -1,6 +1,6 @@
 /** Step 01's visualization: how often each node was picked, as bars against the fair share. */
 import type { NodeId } from '../../gossip/types.ts';
-import { join, line, type Line, type Span } from '../../terminal/line.ts';
+import { join, line, type Line, type Span } from '../../platform/text/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { shareOf, sharesOf } from '../../recording/reading.ts';
 import { symbolOf } from './glyphs.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { join, line, textOf, type Line, type Span } from '../../terminal/line.ts';
+import { join, line, textOf, type Line, type Span } from '../../platform/text/line.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { glyphsOf, symbolOf } from './glyphs.ts';
 import { filled } from './messages.ts';

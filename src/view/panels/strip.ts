@@ -3,7 +3,7 @@ import { isDown, latestHolders, liveNodes, opinionOf, sharesOf } from '../../rec
 import type { Recording } from '../../recording/recording.ts';
 import { contextOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Context } from '../../recording/views/view.ts';
-import { join, line, widthOf, type Line } from '../../terminal/line.ts';
+import { join, line, widthOf, type Line } from '../../platform/text/line.ts';
 import { symbolOf } from './glyphs.ts';
 
 export interface StripOptions {

@@ -1,5 +1,5 @@
 /** How watch mode keeps a view that has taken over the terminal up to date. */
-import { ascii, cut, cutMark, dimmed, inline, line, type Line } from '../../terminal/line.ts';
+import { ascii, cut, cutMark, dimmed, inline, line, type Line } from '../../platform/text/line.ts';
 
 export interface LiveView<Update> {
   /** What is on the screen came from code that has changed since. */

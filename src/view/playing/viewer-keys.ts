@@ -2,7 +2,7 @@
 import { isCutIn, isDownIn, roundAfterEnd, stepLoss, toggleCut, toggleNode, type Change } from '../../sim/changes.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { bindingFor, DIGITS, type Binding } from '../../terminal/bindings.ts';
-import type { Size } from '../../terminal/line.ts';
+import type { Size } from '../../platform/text/line.ts';
 import { currentEvent, goTo, openRun } from '../events/navigation.ts';
 import { pressInEvents, type EventPage } from '../events/page.ts';
 import { pressInWhy } from '../panels/explain-belief.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { ascii, cut, inline, join, line, widthOf, type Line, type Style } from '../../terminal/line.ts';
-import { columnsOf, firstColumns } from '../../terminal/width.ts';
-import { wrap } from '../../terminal/wrap.ts';
+import { ascii, cut, inline, join, line, widthOf, type Line, type Style } from '../../platform/text/line.ts';
+import { columnsOf, firstColumns } from '../../platform/text/width.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 
 /** The contents of a sequence diagram. */
 export interface Sequence {

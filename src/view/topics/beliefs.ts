@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { inline, plural } from '../../terminal/line.ts';
+import { inline, plural } from '../../platform/text/line.ts';
 import { lineChart } from '../panels/figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { plural } from '../../terminal/line.ts';
+import { plural } from '../../platform/text/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { messagesOf, sharesOf } from '../../recording/reading.ts';
 import type { Order } from '../panels/order.ts';

@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { isDown } from '../../recording/reading.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { VIEWS } from '../../recording/views/views.ts';
-import { inline } from '../../terminal/line.ts';
+import { inline } from '../../platform/text/line.ts';
 import { lineChart } from '../panels/figures.ts';
 import type { Topic } from './topic.ts';
 

@@ -1,5 +1,5 @@
 import type { Series } from '../../terminal/chart.ts';
-import { join, line } from '../../terminal/line.ts';
+import { join, line } from '../../platform/text/line.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { roundAxes, sharesUpTo } from '../panels/figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { inline, plural } from '../../terminal/line.ts';
+import { inline, plural } from '../../platform/text/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, type Recording, type Frame } from '../../recording/recording.ts';
 import { decays, isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
 import { wayTo, wayWords } from '../panels/order.ts';

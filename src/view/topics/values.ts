@@ -1,5 +1,5 @@
 import type { Series } from '../../terminal/chart.ts';
-import { inline, join, line, type Span } from '../../terminal/line.ts';
+import { inline, join, line, type Span } from '../../platform/text/line.ts';
 import { roundAxes, sharesUpTo } from '../panels/figures.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { symbolOf } from '../panels/glyphs.ts';

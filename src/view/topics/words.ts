@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Ending, Frame, Recording } from '../../recording/recording.ts';
-import { inline } from '../../terminal/line.ts';
+import { inline } from '../../platform/text/line.ts';
 
 /** So many nodes or messages are named in a sentence. */
 export const MOST_NAMED = 8;

@@ -10,7 +10,7 @@ import { examine, FACTS } from '../../../src/cli/bootstrap/doctor.js';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
-import { treeWith } from '../authoring/verify/copied-tree.ts';
+import { treeWith } from '../verify/copied-tree.ts';
 import { ROOT, rumor, rumorHere, type Finished } from '../support/cli.ts';
 import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
 import { acceptedForms, flagsWithoutProbe } from './accepted-forms.ts';
@@ -71,7 +71,7 @@ const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
   ],
   'verify --json': async () => [
     ...(await runJson('verify --step 1 --soak 1')),
-    ...membersIn('src/authoring/verify', ['Report', 'Caught', 'Finding']),
+    ...membersIn('src/verify', ['Report', 'Caught', 'Finding']),
   ],
   'grade --json': async () => [
     ...keysOf(await rumorHere(['grade', submissions(), '--steps', '1', '--shard', '1/1', '--json'])),
@@ -84,9 +84,9 @@ const SECTIONS: Readonly<Record<string, () => string[] | Promise<string[]>>> = {
   },
   'bench --json': async () => [
     ...(await runJson('bench sim wire readers --nodes 10 --datagrams 10 --seconds 1')),
-    ...membersIn('src/authoring/bench/frames.ts'),
-    ...membersIn('src/authoring/bench/watch-latency.ts'),
-    ...membersIn('src/authoring/bench/serf', ['Comparison', 'Figures', 'SustainedFigures', 'VirtualFigures']),
+    ...membersIn('bench/frames.ts'),
+    ...membersIn('bench/watch-latency.ts'),
+    ...membersIn('bench/serf', ['Comparison', 'Figures', 'SustainedFigures', 'VirtualFigures']),
   ],
   async 'doctor --json'() {
     let output = '';

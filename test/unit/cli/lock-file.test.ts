@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ANY_REGISTRY } from '../../../src/classroom/kit/lock.ts';
+import { ANY_REGISTRY } from '../../../src/distribution/kit/lock.ts';
 import { ROOT } from '../support/cli.ts';
 
 interface LockFile {

@@ -2,7 +2,7 @@ import { Server } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { serve } from '../../../src/classroom/deck/serve.ts';
+import { serve } from '../../../src/deck/serve.ts';
 import { ROOT } from '../support/cli.ts';
 
 /** Makes a port fail as one that Windows has reserved. */

@@ -5,7 +5,7 @@ import type { Update } from '../../../src/gossip/types.ts';
 import type { Happening } from '../../../src/host/node/trace.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 
 function cluster(paused: number[] = []) {

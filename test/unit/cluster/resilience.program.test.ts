@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KNOBS } from '../../../src/classroom/live/start-participant.ts';
+import { KNOBS } from '../../../src/room/start-participant.ts';
 import { assemble, sayGoodbye, statedAddresses } from '../../../src/cluster/assemble.ts';
 import { retrySeeds } from '../../../src/cluster/seed-retry.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';

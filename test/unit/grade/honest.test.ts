@@ -11,8 +11,8 @@ import { findSubmissions } from '../../../src/grade/submissions/find-submissions
 import { judge, openBench, type Bench } from '../../../src/grade/scoring/judge.ts';
 import type { Report } from '../../../src/grade/report/report.ts';
 import { renderTable } from '../../../src/grade/report/table.ts';
-import type { SubmissionResult } from '../../../src/grade/result.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import type { SubmissionResult } from '../../../src/grade/result-format.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { benchFor, ownOf, solutionOf, storeInMemory } from './bench.ts';
 import { ODDITIES, rowOf, rowsOf, writeOddity } from './oddities.ts';
 

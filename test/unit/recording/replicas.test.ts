@@ -7,7 +7,7 @@ import type { Applications } from '../../../src/sim/clients/applications.ts';
 import { OBVIOUS_DESIGNS } from '../../../src/sim/clients/obvious.ts';
 import type { Move } from '../../../src/sim/histories/history.ts';
 import { add, cartRules, edit, like } from '../../../src/sim/histories/rules.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { fitsIn } from '../../../src/view/close-up/cards.ts';
 import { drawReplicaFrame } from '../../../src/view/close-up/replicas.ts';
 import { ensureHistories } from '../../support/histories.ts';

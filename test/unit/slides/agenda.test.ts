@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { breakNear, planClass, readTimetable, sectionOf, type Row } from '../../../src/classroom/deck/timetable.ts';
+import { breakNear, planClass, readTimetable, sectionOf, type Row } from '../../../src/deck/timetable.ts';
 import { filesIn } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { deckOf, SECTIONS as ROWS } from '../../../slides/sections.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { simulatedNode } from '../../../slides/model/standalone.ts';
 import { createNode as step04 } from '../../../solutions/04-rumor-decay/rumor-decay.ts';
-import { isWithheld } from '../../../src/classroom/handout/handout.ts';
+import { isWithheld } from '../../../src/distribution/handout/handout.ts';
 import { readText, STANDALONE } from '../../../src/course/content/material.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

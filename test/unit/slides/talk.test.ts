@@ -3,7 +3,7 @@ import { beatsOf } from '../../../slides/model/beats.ts';
 import { deckOf } from '../../../slides/sections.ts';
 import { textOf, type Slide } from '../../../slides/slides.ts';
 import { readSettings, type Attributes } from '../../../src/canvas/model/settings.ts';
-import { withProtocolListings, withReliableListings } from '../../../src/classroom/deck/protocol-listing.ts';
+import { withProtocolListings, withReliableListings } from '../../../src/deck/protocol-listing.ts';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
 import { questionsOf } from '../../../src/course/content/questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';

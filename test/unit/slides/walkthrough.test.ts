@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
 import * as runtime from '../../../solutions/08-cluster/cluster.ts';
 import * as reliable from '../../../solutions/reliable-gossip.ts';
-import { walkthroughProblems } from '../../../src/authoring/verify/walkthrough-checks.ts';
+import { walkthroughProblems } from '../../../src/verify/walkthrough-checks.ts';
 import { parseScript, walkthroughsIn, type Script } from '../../../src/canvas/walkthrough/script.ts';
 import { traceWalkthrough } from '../../../src/canvas/walkthrough/trace.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { chart, type Axes, type Series } from '../../../src/terminal/chart.ts';
-import { textOf, widthOf } from '../../../src/terminal/line.ts';
+import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 
 const AXES: Axes = { points: 3, top: '40', from: '0', to: '2', name: 'round' };
 const you: Series = { values: [0, 0.5, 1], style: 'infective', shape: 'line', sign: '*' };

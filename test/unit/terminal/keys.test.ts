@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { listenToKeys, PASTE_IGNORED, type KeyOptions } from '../../../src/terminal/keys.ts';
-import { line } from '../../../src/terminal/line.ts';
+import { line } from '../../../src/platform/text/line.ts';
 import { painter } from '../../../src/terminal/paint.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { openScreen } from '../../../src/terminal/screen.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { colourLevel, knowsUnicode, wantsPlain } from '../../../src/terminal/colour.ts';
-import { ascii, beside, cut, fit, join, line, textOf } from '../../../src/terminal/line.ts';
+import { ascii, beside, cut, fit, join, line, textOf } from '../../../src/platform/text/line.ts';
 import { paint, PALETTE } from '../../../src/terminal/paint.ts';
 
 describe('the number of colours', () => {

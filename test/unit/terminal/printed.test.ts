@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { textOf } from '../../../src/terminal/line.ts';
-import { tellPrinted } from '../../../src/terminal/printable.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
+import { tellPrinted } from '../../../src/platform/text/printable.ts';
 
 const NODES_OWN = [
   'Warning: Ignoring extra certs from `/nowhere`, load failed: error:80000002:system library::No such file or directory',

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
-import { join, line, textOf, type Line, type Style } from '../../../src/terminal/line.ts';
-import { measureFrames } from '../../../src/authoring/bench/frames.ts';
+import { join, line, textOf, type Line, type Style } from '../../../src/platform/text/line.ts';
+import { measureFrames } from '../../../bench/frames.ts';
 import { painter } from '../../../src/terminal/paint.ts';
 import { framed, openScreen } from '../../../src/terminal/screen.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';

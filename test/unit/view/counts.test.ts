@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
 import { outcomeOf } from '../../../src/recording/views/scene.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { runOf } from '../recording/step-runs.ts';
 

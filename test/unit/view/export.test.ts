@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { castOf, movingSvg, stillSvg } from '../../../src/view/export.ts';
 import { drawPlayer } from '../../../src/view/layout/frame.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { filmOf } from './films.ts';
 import { openPlayer, seek } from '../../../src/view/playing/player.ts';

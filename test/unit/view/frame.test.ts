@@ -3,7 +3,7 @@ import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import type { FrameOptions } from '../../../src/view/panels/context.ts';
-import { textOf, widthOf } from '../../../src/terminal/line.ts';
+import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { defineScenario, type Fault } from '../../../src/sim/scenario.ts';
 import { openViewer } from '../../../src/view/playing/viewer.ts';
 import { filmOf, RECIPES, replay, finish } from './films.ts';

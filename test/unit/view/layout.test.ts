@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { textOf, widthOf } from '../../../src/terminal/line.ts';
+import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { whyLines } from '../../../src/view/panels/explain-belief.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { drawViewer } from '../../../src/view/playing/show.ts';

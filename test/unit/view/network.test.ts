@@ -1,7 +1,7 @@
 import { eastAsianWidth } from 'get-east-asian-width';
 import { describe, expect, test } from 'vitest';
 import type { Recording } from '../../../src/recording/recording.ts';
-import { textOf, widthOf } from '../../../src/terminal/line.ts';
+import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { playFilm } from '../../../src/view/playing/show.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';

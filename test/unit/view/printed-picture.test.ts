@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { storyOf } from '../../../src/recording/story/story.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { printedPicture } from '../../../src/view/printed-picture.ts';
 import { runOf } from '../recording/step-runs.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textOf, type Line } from '../../../src/terminal/line.ts';
+import { textOf, type Line } from '../../../src/platform/text/line.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { inOrder, wayTo, wayWords } from '../../../src/view/panels/order.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { openViewer, statusOf, update, type Viewer } from '../../../src/view/playing/viewer.ts';
 import { keyOf } from '../../../src/terminal/keys.ts';
 import { drawHelp } from '../../../src/view/panels/help.ts';
-import { textOf } from '../../../src/terminal/line.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 import { isCutIn, lossIn } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from './films.ts';
 import { BELIEFS } from '../../../src/view/topics/beliefs.ts';

@@ -1,5 +1,6 @@
 /** What has happened since the learner opened the step, as input for the shared model. */
 import { lessons } from 'generated:page';
+import * as v from 'valibot';
 import type { Application } from '../../../src/course/content/applications.ts';
 import { actionsOf, startFlow, type Actions, type Flow } from '../../../src/learner/model/flow.ts';
 import { awaitedStep, isPass, phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
@@ -20,7 +21,7 @@ let visit: PageVisit = { flow: startFlow([], [], false) };
 let step: Lesson;
 
 export function beginVisit(lesson: Lesson): void {
-  const finished = load<string[]>(`experiments:${lesson.number}`, [], Array.isArray);
+  const finished = load(`experiments:${lesson.number}`, [], v.array(v.string()));
   step = lesson;
   visit = {
     isOpening: isStarter(lesson, workOn(lesson).source),

@@ -7,7 +7,7 @@ import { experimentOf, type LabRequest } from '../../../src/explore/lab/request.
 import { sheetsOf, type Column, type Sheet } from '../../../src/explore/lab/result-sheets.ts';
 import { FIGURES, figuresOf, TABLES } from '../../../src/explore/lab/tables.ts';
 import { SCORECARD_KEY, scorecardRows } from '../../../src/explore/scorecard/rows.ts';
-import type { Line } from '../../../src/terminal/line.ts';
+import type { Line } from '../../../src/platform/text/line.ts';
 import type { Findings } from '../../protocol.ts';
 import { asSentence, table } from '../dom.ts';
 import { renderSequence } from '../sequence.ts';

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../../src/gossip/types.ts';
 import { isDown, lastTold, opinionOf, toldBy, valueIn, type Told } from '../../../src/recording/reading.ts';
 import { BELIEF_CODES, type Recording } from '../../../src/recording/recording.ts';
-import { plural } from '../../../src/terminal/line.ts';
+import { plural } from '../../../src/platform/text/line.ts';
 import { subjectsOf } from '../../../src/view/panels/explain-belief.ts';
 import { valueText } from '../../../src/host/node/notation.ts';
 

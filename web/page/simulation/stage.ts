@@ -19,7 +19,7 @@ import { describeFault, showAuthor } from './author.ts';
 import { NodeNumbers } from './node-numbers.ts';
 import { summaryOf, VIEWS } from '../../../src/recording/views/views.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
-import { plural } from '../../../src/terminal/line.ts';
+import { plural } from '../../../src/platform/text/line.ts';
 import { roundAt } from '../../../src/recording/warp.ts';
 import {
   advance,

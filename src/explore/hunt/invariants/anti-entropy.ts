@@ -1,5 +1,5 @@
 import { messageText } from '../../../host/node/notation.ts';
-import { plural } from '../../../terminal/line.ts';
+import { plural } from '../../../platform/text/line.ts';
 import { historyOf, sendsOf, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
 

@@ -1,4 +1,4 @@
-import { plural } from '../../../terminal/line.ts';
+import { plural } from '../../../platform/text/line.ts';
 import { historyOf, receivedUpdates, timersOf, type NodeConfig, type Snapshot } from '../node-snapshot.ts';
 import { beliefIn, checkBeliefs } from './last-writer-wins.ts';
 import { pendingProbe } from './probe-history.ts';

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../gossip/types.ts';
 import type { Flight } from '../../../recording/recording.ts';
 import type { Role } from '../../../recording/views/roles.ts';
 import type { Link, SceneMessage } from '../../../recording/views/view.ts';
-import type { Size } from '../../../terminal/line.ts';
+import type { Size } from '../../../platform/text/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
 import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf, type Tag } from '../glyphs.ts';
 import type { Geometry } from './geometry.ts';

@@ -1,7 +1,7 @@
 /** Where the nodes are, and which way a message takes between two of them. */
 import type { NodeId } from '../../../gossip/types.ts';
 import type { ViewName } from '../../../recording/recording.ts';
-import type { Size } from '../../../terminal/line.ts';
+import type { Size } from '../../../platform/text/line.ts';
 import { traceCurve, type Point } from '../../../terminal/sketch.ts';
 
 /** No usual window has room for more nodes, so their messages are not recorded. */

@@ -4,7 +4,7 @@ import type { Recording } from '../../../recording/recording.ts';
 import { outcomeOf, rolesAt, sceneOf, type RoundScene } from '../../../recording/views/scene.ts';
 import type { SceneMessage } from '../../../recording/views/view.ts';
 import { warpOf, type Warp } from '../../../recording/warp.ts';
-import { inline, type Line, type Size } from '../../../terminal/line.ts';
+import { inline, type Line, type Size } from '../../../platform/text/line.ts';
 import { Sketch } from '../../../terminal/sketch.ts';
 import { badgeOf, legendOf, lostSymbol, symbolOf, valueTags, type Entry, type Key } from '../glyphs.ts';
 import type { FrameContext } from '../context.ts';

@@ -1,7 +1,7 @@
 /** Lays out who told whom, so that no two links cross. */
 import type { NodeId } from '../../../gossip/types.ts';
 import type { Link } from '../../../recording/views/view.ts';
-import type { Size } from '../../../terminal/line.ts';
+import type { Size } from '../../../platform/text/line.ts';
 import { traceCurve, type Point } from '../../../terminal/sketch.ts';
 import { cached, type Geometry } from './geometry.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkExperiments } from '../../../../src/authoring/verify/lessons.ts';
+import { checkExperiments } from '../../../../src/verify/lessons.ts';
 import { conclude, experimentsOf, type Prediction } from '../../../../src/course/content/experiments.ts';
 import { readDocument } from '../../../../src/course/content/markdown.ts';
 import { readText } from '../../../../src/course/content/material.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { compareDashboards, dashboardOf, formatValue } from '../../../../src/course/incidents/dashboard.ts';
 import { MetricsCollector, type Metric } from '../../../../src/course/incidents/metrics.ts';
-import { parseProgress } from '../../../../src/course/incidents/progress.ts';
+import { loadProgress } from '../../../../src/course/incidents/progress.ts';
 import { onsetOf, remedyStart } from '../../../../src/course/incidents/timing.ts';
 import { drawDashboard } from '../../../../src/learner/incidents/charts.ts';
 import { defineScenario, type Scenario } from '../../../../src/sim/scenario.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 
 const UP = { isDown: false, recentlyDead: [], holds: [] };
 
@@ -156,6 +156,7 @@ test.each<[Partial<Scenario>, number]>([
 });
 
 test('stored progress is read, unless it makes no sense', () => {
+  const parseProgress = (stored: unknown) => loadProgress({ load: () => stored, save() {} }, 1);
   const progress = { variant: 999, stage: 'remedies', hints: 2, baseline: '1,2', tried: { a: ['3'] } };
   expect(parseProgress({ ...progress, tried: { ...progress.tried, b: 7 } })).toEqual(progress);
   expect(parseProgress({ variant: 1, stage: 'diagnosis', hints: -1 })).toMatchObject({ hints: 0, tried: {} });

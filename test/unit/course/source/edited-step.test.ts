@@ -6,7 +6,7 @@ import { originOf } from '../../../../src/course/source/starter-origin.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
-import { update } from '../../../../src/learner/progress/update.ts';
+import { update } from '../../../../src/update/starters/update.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { diagnose } from '../../../../src/course/source/diagnose.ts';
 import { describeDiagnosis } from '../../../../src/course/source/diagnosis.ts';

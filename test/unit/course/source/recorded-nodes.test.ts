@@ -2,14 +2,14 @@ import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/07-anti-entropy/anti-entropy.ts';
 import { JsonPacker, unpackJson } from '../../../../src/course/source/packed-json.ts';
-import { recordNodes, replayNodes, type NodeRecording } from '../../../../src/course/source/recorded-nodes.ts';
+import { recordNodes, replayNodes } from '../../../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
 
 const scenario = defineScenario({ nodes: 16, rounds: 15, loss: 0.3 });
 const packed = recordNodes(scenario, createNode as CreateNode);
-const unpacked = unpackJson(packed) as NodeRecording;
+const unpacked = unpackJson(packed);
 
 function traceOf(create: CreateNode): string[] {
   const events: string[] = [];

@@ -3,7 +3,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { failureLines } from '../../../../src/explore/hunt/render.ts';
 import { SEARCH_SCENARIOS } from '../../../../src/explore/hunt/scenarios.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { ROOT } from '../../support/cli.ts';
 import { mistakeSource } from '../../support/variants.ts';
 import { counterexampleFor } from './search-source.ts';

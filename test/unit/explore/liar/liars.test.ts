@@ -3,7 +3,7 @@ import { STEPS } from '../../../../src/course/content/steps.ts';
 import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
 import { choicesOf, liarsOf } from '../../../../src/explore/liar/liars.ts';
 import { sideBySide } from '../../../../src/explore/liar/side-by-side.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { filmOf } from '../../view/films.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 

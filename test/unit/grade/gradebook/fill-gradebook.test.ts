@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
 import { fill, describeFillResult } from '../../../../src/grade/gradebook/fill-gradebook.ts';
 

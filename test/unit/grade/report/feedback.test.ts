@@ -11,15 +11,16 @@ import { studentViewOf } from '../../../../src/grade/report/student-view.ts';
 import { INFINITE_LOOP } from '../../../../src/grade/sandbox/explain.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { benchFor } from '../bench.ts';
-import { mark, type SubmissionResult } from '../../../../src/grade/result.ts';
+import { mark } from '../../../../src/grade/result.ts';
+import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
-import { unzip } from '../../classroom/unzip.ts';
+import { unzip } from '../../distribution/unzip.ts';
 
 const WORKSHEET = `Identifier,Full name,Grade,Maximum grade,Grade can be changed,Last modified (grade),Feedback comments
 Participant 101,Ann Ash,,20.00,Yes,-,"Très ""bien"",

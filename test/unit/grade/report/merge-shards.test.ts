@@ -8,7 +8,7 @@ import { renderCsv } from '../../../../src/grade/report/csv.ts';
 import { renderHtml } from '../../../../src/grade/report/html.ts';
 import { renderJson } from '../../../../src/grade/report/json.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { ownOf, storeInMemory } from '../bench.ts';
 

@@ -2,9 +2,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { judge, type Bench } from '../../../../src/grade/scoring/judge.ts';
 import { firstFailure } from '../../../../src/grade/report/report.ts';
 import { renderCsv } from '../../../../src/grade/report/csv.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { benchFor, ownOf } from '../bench.ts';
 

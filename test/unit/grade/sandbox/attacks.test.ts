@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { judge, type Bench } from '../../../../src/grade/scoring/judge.ts';
-import type { StepResult } from '../../../../src/grade/result.ts';
+import type { StepResult } from '../../../../src/grade/result-format.ts';
 import { ATTACKS, LAST_WINS, LAST_WINS_UNCOUNTED, PLAIN_WRONG, READS_UNCOUNTED } from './attacks.ts';
 import { benchFor, ownOf } from '../bench.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';

@@ -9,7 +9,7 @@ import { renderJunit } from '../../../../src/grade/report/junit.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
-import { importWork } from '../../../../src/learner/progress/import-work.ts';
+import { importWork } from '../../../../src/update/import/import-work.ts';
 import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { undo, undoTo } from '../../../../src/learner/progress/undo.ts';

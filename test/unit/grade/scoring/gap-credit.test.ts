@@ -5,7 +5,7 @@ import { fillGaps, gapsIn, starterOf, withoutMarks } from '../../../../src/cours
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { mistakesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import { stepFeedback } from '../../../../src/grade/report/feedback.ts';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { judge, setUp } from '../../../../src/grade/scoring/judge.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { solutionOf, storeInMemory } from '../bench.ts';

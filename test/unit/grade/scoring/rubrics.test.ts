@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
-import { mark, type TestResult } from '../../../../src/grade/result.ts';
+import { mark } from '../../../../src/grade/result.ts';
+import type { TestResult } from '../../../../src/grade/result-format.ts';
 import { addBaselines, judge, setUp } from '../../../../src/grade/scoring/judge.ts';
 import { RUBRICS, untestedCriteria } from '../../../../src/grade/scoring/rubrics.ts';
 import { solutionOf, storeInMemory } from '../bench.ts';

@@ -2,7 +2,7 @@ import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
-import type { RunResult } from '../../../../src/grade/result.ts';
+import type { RunResult } from '../../../../src/grade/result-format.ts';
 import { compileModule } from '../../../../src/grade/sandbox/compile.ts';
 import { emptyValueOf } from '../../../../src/grade/scoring/empty-value.ts';
 import { scoreAttempt } from '../../../../src/grade/scoring/gap-credit.ts';

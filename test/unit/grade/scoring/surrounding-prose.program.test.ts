@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
 import { alternativesOf, styledSolution } from '../../../../src/course/content/variants.ts';
-import type { SubmissionResult } from '../../../../src/grade/result.ts';
+import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { compileAll } from '../../../../src/grade/sandbox/compile.ts';
 import { judge, setUp } from '../../../../src/grade/scoring/judge.ts';
 import { withoutProse } from '../../../../src/grade/scoring/surrounding-prose.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageLabel, messageText, updateText, valueText } from '../../../../src/host/node/notation.ts';
-import { inline } from '../../../../src/terminal/line.ts';
+import { inline } from '../../../../src/platform/text/line.ts';
 
 const RUMOR = { key: 'rumor', value: 'a', version: 1, writer: 4 };
 const SUSPECT = { key: 'member/3', value: 'suspect', version: 5, writer: 3 };

@@ -4,7 +4,7 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
 import { allLines, problemLines } from '../../../../src/learner/language/problem-lines.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 
 const file = 'steps/03-merge/merge.ts';
 const source = solutionOf(ROOT, STEPS[2]!);

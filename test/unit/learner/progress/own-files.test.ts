@@ -6,7 +6,7 @@ import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { importWork } from '../../../../src/learner/progress/import-work.ts';
+import { importWork } from '../../../../src/update/import/import-work.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';

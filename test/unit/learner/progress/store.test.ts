@@ -1,10 +1,11 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { AT_THE_START, choosingEditor, loadProgress, moveTo, saveProgress, type Progress } from '../../../../src/learner/progress/store.ts';
+import { choosingEditor, loadProgress, moveTo, saveProgress } from '../../../../src/learner/progress/store.ts';
+import { AT_THE_START, type Progress } from '../../../../src/learner/progress/state-format.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, openEditor: false };
+const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, hintGaps: {}, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, openEditor: false };
 
 test('what is saved is there again, and nothing else is left behind', () => {
   const folder = temporaryFolder();

@@ -2,8 +2,8 @@
 import { compileFunction } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { bundleLibrary, loadLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary, loadLibrary } from '../../../../bench/serf/load-library.ts';
+import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';
 import { APPLICATIONS_STEP } from '../../../../src/course/content/steps.ts';

@@ -1,7 +1,7 @@
 /** The library in its surroundings: seed lists, DNS, and system calls that fail or hang. */
 import { beforeEach, describe, expect, test } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import type { Gossip } from '../../../../take-home/index.ts';
 import { expectConnected, fill, missing, solutionFolder } from './members.ts';
 

@@ -9,7 +9,7 @@
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
 
 const MAX_MEMBERS = 5;

@@ -1,7 +1,7 @@
 /** Set FAULT_RUNS for a longer search, and FAULT_SEED for a different one. A failure is shrunk before it is shown. */
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
 import { runScenario, scenarios } from './fault-model.ts';
 import { SOLUTIONS, solutionFolder } from './members.ts';
 

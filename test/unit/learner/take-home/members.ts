@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import type { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { SOLUTION_STYLES } from '../../../../src/course/content/variants.ts';
 import { styledFolder } from '../../../../src/course/source/code-folder.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

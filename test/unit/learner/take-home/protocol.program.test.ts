@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { SEEDS, VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { SEEDS, VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';

@@ -1,8 +1,8 @@
 /** One quick case each of joining, writing, leaving and restarting. The program tests have the rest. */
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { SEEDS, VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { SEEDS, VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { fill, idleBytesPerSecond, restartInTurn } from './members.ts';
 

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { SECRET, SEEDS, VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { SECRET, SEEDS, VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { assemble, statedAddresses } from '../../../../src/cluster/assemble.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../../src/sim/knobs.ts';

@@ -2,9 +2,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
-import { sustainWrites } from '../../../../src/authoring/bench/serf/virtual.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
+import { sustainWrites } from '../../../../bench/serf/virtual.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { fill, idleBytesPerSecond, missing, solutionFolder, SOLUTIONS, stateOf } from './members.ts';
 

@@ -1,8 +1,8 @@
 /** Step 10's `Store`, as docs/node-api.md describes it, on each of its three implementations. */
 import { describe, expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/07-anti-entropy/anti-entropy.ts';
-import { bundleLibrary } from '../../../../src/authoring/bench/serf/load-library.ts';
-import { VirtualNetwork } from '../../../../src/authoring/bench/serf/virtual-network.ts';
+import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
+import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import type { Store } from '../../../../src/sim/clients/applications.ts';
 import { Clients } from '../../../../src/sim/clients/clients.ts';

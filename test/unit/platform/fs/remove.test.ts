@@ -17,6 +17,8 @@ test('removes a folder recursively without following symlinks', () => {
 });
 
 test('nothing calls rmSync or cpSync, which some releases of Node get wrong on Windows', () => {
-  const files = ['src', 'take-home'].flatMap((top) => filesBelow(join(ROOT, top)).map((name) => join(ROOT, top, name)));
+  const files = ['src', 'bench', 'take-home'].flatMap((top) =>
+    filesBelow(join(ROOT, top)).map((name) => join(ROOT, top, name)),
+  );
   expect(files.filter((file) => /\b(rm|cp)Sync\(/.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest';
-import { Runners } from '../../../../src/authoring/verify/pooled-test-runner.ts';
+import { Runners } from '../../../../src/verify/pooled-test-runner.ts';
 import { fillGaps, gapsIn, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';

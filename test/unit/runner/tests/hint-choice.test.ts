@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { checkHintShare } from '../../../../src/authoring/verify/hint-accuracy.ts';
+import { checkHintShare } from '../../../../src/verify/hint-accuracy.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { CHALLENGE, fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
-import { currentHints } from '../../../../src/learner/watch/pages/hint.ts';
-import { openSession } from '../../learner/watch/fake-session.ts';
+import { currentHints } from '../../../../src/watch/pages/hint.ts';
+import { openSession } from '../../watch/fake-session.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { gapToHint, locateFault } from '../../../../src/runner/tests/hint-choice.ts';
 import type { StepOutcome, TestOutcome } from '../../../../src/runner/tests/outcome.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { explanationText } from '../../../../src/runner/tests/explanation.ts';
 import { explanation } from '../../../../src/runner/tests/render-outcome.ts';
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { fillGaps, gapsIn, starterOf } from '../../../../src/course/content/gaps.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { firstFailure, holds, isDone, type StepOutcome, type TestOutcome } from '../../../../src/runner/tests/outcome.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { verdictLines } from '../../../../src/runner/tests/render-outcome.ts';
 import { TestRunner, type RunOptions } from '../../../../src/runner/tests/runner.ts';
 import { ROOT } from '../../support/cli.ts';

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { doesNotParse } from '../../../../src/runner/tests/explain.ts';
 import { troubleLines } from '../../../../src/runner/tests/render-outcome.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 test.each(['', '    ', '\t', 'f(1, 2, 3); '.repeat(20)])('a syntax error after %j gets a caret', async (before) => {

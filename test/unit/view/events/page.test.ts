@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOf, widthOf } from '../../../../src/terminal/line.ts';
+import { textOf, widthOf } from '../../../../src/platform/text/line.ts';
 import { drawEvents, plainEvents } from '../../../../src/view/events/draw.ts';
 import { currentEvent } from '../../../../src/view/events/navigation.ts';
 import { drawWhy } from '../../../../src/view/panels/explain-belief.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { drawSequence, type Row } from '../../../../src/view/sequence/diagram.ts';
 
 function drawn(nodes: readonly number[], rows: readonly Row[], width?: number): string[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chainTo } from '../../../../src/canvas/model/causal-chain.ts';
-import { textOf } from '../../../../src/terminal/line.ts';
+import { textOf } from '../../../../src/platform/text/line.ts';
 import { drawWhy, whyLines } from '../../../../src/view/panels/explain-belief.ts';
 import { filmOf } from '../films.ts';
 

@@ -1,0 +1,147 @@
+/** The two programs that `bench loop` times: `rumor start` on a terminal, and `vitest --watch`. */
+import { execFileSync, spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Step } from '../src/course/content/steps.ts';
+import { copyFolder } from '../src/platform/fs/copy-folder.ts';
+import { replaceFile } from '../src/platform/fs/replace-file.ts';
+import { ROOT } from '../src/platform/fs/root.ts';
+import { ScreenModel } from '../src/terminal/screen-model.ts';
+
+export interface Program {
+  /** Resolves with the time at which the output, from now on, first matches. */
+  shows(pattern: RegExp): Promise<number>;
+  close(): Promise<void>;
+}
+
+export interface WatchMode extends Program {
+  /** The resident memory of watch mode and its children. Undefined on a system without `ps`. */
+  memoryBytes(): number | undefined;
+}
+
+/** The size of VS Code's terminal on a laptop. */
+const [COLUMNS, ROWS] = [81, 10];
+const TIMEOUT_MS = 120_000;
+
+export const VITEST_FAILED = /\bTests\b.*\d+ failed[^]*for file changes/;
+export const VITEST_FINISHED = /\bTests\b.*\d+ passed[^]*for file changes/;
+
+/** What the two programs need to run. */
+const WORKSHOP_FOLDERS = ['src', 'steps', 'solutions', 'test', 'edition'];
+const WORKSHOP_FILES = ['rumor.js', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+
+/** Each program gets its own workshop, with `code` as its steps. It must be below ours, to find the packages. */
+export function copyWorkshop(to: string, code: string): void {
+  const isNeeded = (name: string): boolean => !/^(unit|.*node_modules)\//.test(name);
+  for (const name of WORKSHOP_FOLDERS) {
+    if (existsSync(join(ROOT, name))) copyFolder(join(ROOT, name), join(to, name), isNeeded);
+  }
+  for (const name of WORKSHOP_FILES) replaceFile(join(to, name), readFileSync(join(ROOT, name)));
+  copyFolder(code, join(to, 'steps'), (name) => !/(tsconfig\.json|\.md)$/.test(name));
+}
+
+/** Starts watch mode in the copy of the workshop at `root`. Patterns are matched against the whole screen. */
+export function openWatchMode(root: string, step: Step): WatchMode {
+  const child = startOnTerminal(root, ['rumor.js', 'start', String(step.number), '--no-open']);
+  const screen = new ScreenModel(COLUMNS, ROWS);
+  const shows = follow(child, 'watch mode', (output) => {
+    screen.feed(output);
+    return screen.rows().join('\n');
+  });
+  return {
+    shows,
+    memoryBytes: () => memoryBelow(child.pid!),
+    close: () => end(child, () => child.stdin.write('\x03')),
+  };
+}
+
+/** Starts Vitest on a step's graded tests only. Patterns are matched against what it prints after the call. */
+export function openVitest(root: string, step: Step): Program {
+  const program = join(dirname(createRequire(import.meta.url).resolve('vitest/package.json')), 'vitest.mjs');
+  const env = { ...process.env, NO_COLOR: '1', CI: '' };
+  const child = spawn(process.execPath, [program, '--watch', `test/${step.folder}`], { cwd: root, env });
+  let printed = '';
+  const shows = follow(child, 'vitest --watch', (output) => (printed += output));
+  return {
+    shows(pattern) {
+      printed = '';
+      return shows(pattern);
+    },
+    close: () => end(child, () => child.kill()),
+  };
+}
+
+/** Linux's `script` provides a pseudo-terminal. Elsewhere, the program is told that its pipes are one. */
+function startOnTerminal(root: string, args: readonly string[]): ChildProcessWithoutNullStreams {
+  const { CI: _ci, ACCESSIBLE: _plain, ...inherited } = process.env;
+  const options = {
+    cwd: root,
+    env: { ...inherited, TERM: 'xterm-256color', SHELL: '/bin/sh', NODE: process.execPath },
+  };
+  if (spawnSync('script', ['--version']).status === 0) {
+    const command = `stty cols ${COLUMNS} rows ${ROWS}; exec "$NODE" ${args.join(' ')}`;
+    return spawn('script', ['--quiet', '--return', '--flush', '--command', command, '/dev/null'], options);
+  }
+  const terminal = JSON.stringify({ isTTY: true, columns: COLUMNS, rows: ROWS });
+  const pretend = `for (const stream of [process.stdin, process.stdout]) Object.assign(stream, ${terminal});`;
+  const program = `${pretend} process.argv = ${JSON.stringify([process.execPath, ...args])};`;
+  return spawn(
+    process.execPath,
+    ['--eval', `${program} import('${pathToFileURL(join(root, args[0]!)).href}');`],
+    options,
+  );
+}
+
+/** `read` takes each piece of output, and returns the text to match. */
+function follow(
+  child: ChildProcessWithoutNullStreams,
+  name: string,
+  read: (output: string) => string,
+): Program['shows'] {
+  const waiting = new Set<() => void>();
+  let text = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (output: string) => {
+      text = read(output);
+      for (const check of waiting) check();
+    });
+  }
+  return (pattern) =>
+    new Promise((resolve, reject) => {
+      const fail = (): void => reject(new Error(`${name} never showed ${pattern}:\n${text}`));
+      const timer = setTimeout(fail, TIMEOUT_MS).unref();
+      const check = (): void => {
+        if (!pattern.test(text)) return;
+        waiting.delete(check);
+        clearTimeout(timer);
+        child.off('close', fail);
+        resolve(performance.now());
+      };
+      child.once('close', fail);
+      waiting.add(check);
+    });
+}
+
+async function end(child: ChildProcessWithoutNullStreams, stop: () => void): Promise<void> {
+  if (child.exitCode !== null || child.signalCode !== null) return;
+  stop();
+  await once(child, 'close');
+}
+
+function memoryBelow(pid: number): number | undefined {
+  if (process.platform === 'win32') return undefined;
+  const table = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,rss='], { encoding: 'utf8' });
+  const rows = table
+    .trim()
+    .split('\n')
+    .map((row) => row.trim().split(/\s+/).map(Number));
+  const kilobytesOf = (id: number): number =>
+    rows.reduce(
+      (sum, [own, parent, size = 0]) => sum + (own === id ? size : 0) + (parent === id ? kilobytesOf(own!) : 0),
+      0,
+    );
+  return kilobytesOf(pid) * 1024;
+}

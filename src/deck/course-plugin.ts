@@ -1,0 +1,114 @@
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import type { Plugin } from 'vite';
+import { decode, encodingOf } from '../platform/fs/text-encoding.ts';
+import { isFile } from '../course/source/imported-files.ts';
+import { RELIABLE, STANDALONE, STANDALONE_FILES } from '../course/content/material.ts';
+import { styledSolution } from '../course/content/variants.ts';
+import { decisionsOf } from '../course/content/experiments.ts';
+import { questionsOf } from '../course/content/questions.ts';
+import { ALL_STEPS, fileOf, STEPS, type Step } from '../course/content/steps.ts';
+import { mistakesOf } from '../course/content/variants.ts';
+import { cloneAddress } from './clone-address.ts';
+import type { DeckContent } from './deck-content.ts';
+import { inlineImages } from './images.ts';
+import { withoutDriver, withProtocolListings, withReliableListings } from './protocol-listing.ts';
+import { PATHS } from './slide-format.ts';
+import { withSolutionExcerpts } from './solution-excerpts.ts';
+import { readTimetable } from './timetable.ts';
+import { ROOT } from './vite-config.ts';
+
+/** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
+const MODULE_ID = 'virtual:course';
+const RESOLVED_ID = `\0${MODULE_ID}`;
+const SECTION = /slides\/content\/[^/]+\.md(?=\?raw$)/;
+const MISTAKE = /^(.*)\?mistake=(\d+)$/;
+
+/**
+ * A Vite plugin that gives the deck content from the course's Markdown files: the lessons' questions, and a step module
+ * for each known mistake that a slide refers to.
+ */
+export function coursePlugin(content: DeckContent): Plugin {
+  return {
+    name: 'rumor-course',
+    enforce: 'pre',
+    resolveId: (id) => (id === MODULE_ID ? RESOLVED_ID : undefined),
+    // Vite does not know which Markdown files the virtual module depends on.
+    hotUpdate({ file, modules }) {
+      const virtualModule = this.environment.moduleGraph.getModuleById(RESOLVED_ID);
+      return virtualModule !== undefined && file.endsWith('.md') ? [...modules, virtualModule] : undefined;
+    },
+    load(id) {
+      if (id === RESOLVED_ID) return courseModule(content);
+      const standalone = STANDALONE_FILES.find(({ file }) => id.endsWith(`${file}?protocol`));
+      if (standalone !== undefined) return withoutDriver(content.text(standalone.file) ?? '');
+      // Vite would read a section as UTF-8, regardless of its actual encoding.
+      const section = SECTION.exec(id)?.[0];
+      if (section !== undefined) {
+        const warn = (message: string): void => void process.stderr.write(`${section}: ${message}\n`);
+        const markdown = inlineImages(ROOT, content.text(section) ?? '', warn, content.mayEmbed);
+        const readSolution = (step: Step): string | undefined =>
+          hasSolution(content, step) ? styledSolution(ROOT, step, 'plain') : undefined;
+        const expanded = withSolutionExcerpts(markdown, readSolution, warn);
+        const first = content.text(STANDALONE.file);
+        const listed = withProtocolListings(expanded, first, warn);
+        const complete = withReliableListings(listed, content.text(RELIABLE.file), first, warn);
+        return `export default ${JSON.stringify(complete)};`;
+      }
+      const [, file, index] = MISTAKE.exec(id) ?? [];
+      if (file === undefined) return decodedSource(id);
+      const step = STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
+      return step && mistakesOf(ROOT, step)[Number(index)]?.source;
+    },
+  };
+}
+
+/** Decodes a source file that is not UTF-8, which would otherwise fail Vite's build. */
+function decodedSource(file: string): string | undefined {
+  if (!/\.(ts|css)$/.test(file) || !isFile(file)) return undefined;
+  const bytes = readFileSync(file);
+  return encodingOf(bytes) === 'utf-8' ? undefined : decode(bytes);
+}
+
+function hasSolution(content: DeckContent, step: Step): boolean {
+  return content.text(`solutions/${fileOf(step)}`) !== undefined;
+}
+
+/** The module ID of a file, as a string literal. */
+function idOf(file: string, query = ''): string {
+  return JSON.stringify(join(ROOT, file).replaceAll('\\', '/') + query);
+}
+
+function protocolLoader(content: DeckContent, file: string): string {
+  return content.text(file) === undefined ? 'undefined' : `() => import(${idOf(file, '?protocol')})`;
+}
+
+function courseModule(content: DeckContent): string {
+  const questions = ALL_STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
+  const sections = content.sections();
+  const slides = sections.map((file) => content.text(file)).join('\n');
+  const referenced = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
+  const solved = STEPS.filter((step) => STEPS.slice(0, step.number).every((each) => hasSolution(content, each)));
+  const mistakes = solved.flatMap((step) =>
+    mistakesOf(ROOT, step).flatMap(({ names, source }, index) => {
+      if (source === undefined) return [];
+      const id = idOf(`solutions/${fileOf(step)}`, `?mistake=${index}`);
+      return names.filter((name) => referenced.has(name)).map((name) => `${JSON.stringify(name)}: () => import(${id})`);
+    }),
+  );
+  const timetables = PATHS.map((path) => [path, readTimetable(content.text('WORKSHOP.md') ?? '', path)]);
+  const solutions = solved.map((step) => `${step.number}: () => import(${idOf(`solutions/${fileOf(step)}`)})`);
+  const texts = sections.map((file, index) => `${JSON.stringify(basename(file, '.md'))}: section${index}`);
+  return [
+    ...sections.map((file, index) => `import section${index} from ${idOf(file, '?raw')};`),
+    `export const sections = {${texts.join(', ')}};`,
+    `export const solutions = {${solutions.join(', ')}};`,
+    `export const standalone = ${protocolLoader(content, STANDALONE.file)};`,
+    `export const reliable = ${protocolLoader(content, RELIABLE.file)};`,
+    `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
+    `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
+    `export const decisions = ${JSON.stringify(decisionsOf(ROOT))};`,
+    `export const repository = ${JSON.stringify(cloneAddress(ROOT))};`,
+    `export const mistakes = {${mistakes.join(', ')}};`,
+  ].join('\n');
+}

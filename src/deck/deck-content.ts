@@ -1,0 +1,68 @@
+/** What a deck is made from: everything, for the instructor's own, or else only what may be handed out. */
+import { join, relative } from 'node:path';
+import { filesIn, readText, RELIABLE, STANDALONE } from '../course/content/material.ts';
+import { labelOf } from '../course/content/steps.ts';
+import { withoutFences } from '../course/content/without-fences.js';
+import { isFile } from '../course/source/imported-files.ts';
+import { slashed } from '../platform/fs/slashed.ts';
+import type { Handout } from '../distribution/handout/handout.ts';
+import { slidesOf } from './slide-format.ts';
+
+export interface DeckContent {
+  /** The paths of the Markdown files in slides/content. */
+  readonly sections: () => string[];
+  /** Undefined if the deck does not have the file. */
+  readonly text: (name: string) => string | undefined;
+  /** Whether an image that a slide names by this absolute path may be embedded. */
+  readonly mayEmbed: (file: string) => boolean;
+}
+
+const FOLDER = 'slides/content';
+const HAS_SLIDE = /<!--\s*minutes/;
+/** Stands in for a section that sections.ts lists and the course excludes. No timetable shows it. */
+const NO_SLIDES = '<!-- minutes=0 -->\n';
+const LISTING = /^\{(?:solution (\d+)|(protocol)|reliable)\b/gm;
+
+export function wholeDeck(root: string): DeckContent {
+  return {
+    sections: () => markdownFiles(root),
+    text: (name) => (isFile(join(root, name)) ? readText(root, name) : undefined),
+    mayEmbed: () => true,
+  };
+}
+
+/** @param listed the names in sections.ts. The deck cannot be built without them, unless they are excluded. */
+export function handoutDeck(handout: Handout, listed: readonly string[]): DeckContent {
+  const { root } = handout;
+  const required = listed.map((name) => `${FOLDER}/${name}.md`);
+  // A file without a slide holds the instructor's notes.
+  const isAdded = (name: string): boolean => handout.has(name) && HAS_SLIDE.test(readText(root, name));
+  const sections = markdownFiles(root).filter((name) => required.includes(name) || isAdded(name));
+
+  function text(name: string): string | undefined {
+    if (!sections.includes(name)) return handout.has(name) ? handout.text(name) : undefined;
+    return handout.keepsBack(name) ? NO_SLIDES : withoutWithheldSlides(handout.text(name), handout.limits.released);
+  }
+  return { sections: () => sections, text, mayEmbed: (file) => !handout.keepsBack(slashed(relative(root, file))) };
+}
+
+function markdownFiles(root: string): string[] {
+  return filesIn(root, FOLDER)
+    .filter((name) => /^[^.].*\.md$/.test(name))
+    .map((name) => `${FOLDER}/${name}`);
+}
+
+/** The title and the notes of a slide with a listing explain that code, so they are released with it. */
+function withoutWithheldSlides(section: string, released: number): string {
+  let result = section;
+  for (const { markdown } of slidesOf('', section)) {
+    const steps = [...withoutFences(markdown).matchAll(LISTING)].map(([, number, protocol]) =>
+      Number(number ?? (protocol === undefined ? RELIABLE : STANDALONE).step),
+    );
+    const step = steps.find((number) => number > released);
+    if (step === undefined) continue;
+    const notice = `## Not released yet\n\nThis slide shows the solution for step ${labelOf(step)}.\n`;
+    result = result.replace(markdown, `\n${notice}`);
+  }
+  return result;
+}

@@ -1,0 +1,164 @@
+/** The instructor's copy remembers what it published, so that every other handout has the same limits. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join, posix, relative, resolve } from 'node:path';
+import * as v from 'valibot';
+import { HINT_LIMITS, type HintLimit } from '../course/content/hints.ts';
+import { filesIn } from '../course/content/material.ts';
+import { ALL_STEPS, labelOf } from '../course/content/steps.ts';
+import { readManifest } from '../course/source/edition.ts';
+import { replaceFile } from '../platform/fs/replace-file.ts';
+import { slashed } from '../platform/fs/slashed.ts';
+import { readRemotes } from '../platform/process/git.js';
+import { UsageError } from '../platform/refusal.ts';
+import { jsonIn } from '../course/source/read-json.ts';
+import { repositoryOf } from './repository.ts';
+import { addCourseRules } from './handout/package-rules.ts';
+import { isNewerThan, type Shape } from '../platform/schema.ts';
+
+export const COURSE_FILE = 'course.json';
+const VERSION = 1;
+const HINT_RULE = 'must be "all", "questions" or "none"';
+
+const NOT_PATHS = 'must be an array of paths';
+const Paths = v.nullish(v.array(v.pipe(v.string(NOT_PATHS), v.transform(normalizePath)), NOT_PATHS), []);
+const NOT_A_STEP = `must be a whole number from 0 to ${ALL_STEPS.length}, without quotes`;
+
+/** Instructors edit this file, so each field has a message. */
+const CourseFile = v.strictObject({
+  version: v.literal(VERSION, `must be ${VERSION}`),
+  /** Solutions are released up to this step; 0 means none. */
+  released: v.pipe(v.number(NOT_A_STEP), v.integer(NOT_A_STEP), v.minValue(0, NOT_A_STEP)),
+  /** Where the student edition was last written. */
+  folder: v.string('must be the path of the student edition'),
+  /** The instructor's own files and folders that are never handed out. */
+  exclude: Paths,
+  /** Files and folders that are handed out although git does not track them, or they lie outside the workshop's. */
+  include: Paths,
+  /** The hints that go out for unreleased steps; by default, all. */
+  hints: v.optional(v.picklist(HINT_LIMITS, ({ input }) => `${HINT_RULE}, but is ${JSON.stringify(input)}`)),
+});
+const KEYS = Object.keys(CourseFile.entries);
+
+export interface Course extends Pick<Shape<typeof CourseFile>, 'released' | 'folder' | 'hints'> {
+  readonly exclude?: readonly string[];
+  readonly include?: readonly string[];
+}
+
+/** Undefined only if there is no course file. Any other failure throws, because no course means no withholding. */
+export function readCourse(root: string, lastStep: number = ALL_STEPS.length): Course | undefined {
+  const file = join(root, COURSE_FILE);
+  if (!existsSync(file)) return undefined;
+  function damaged(cause: string): UsageError {
+    return new UsageError(`${cause}. Fix it, or restore it from git: it says which solutions are withheld`);
+  }
+  let stored: unknown;
+  try {
+    stored = jsonIn(readFileSync(file), file);
+  } catch (error) {
+    throw damaged(error instanceof UsageError ? error.message : `${file} cannot be read: ${(error as Error).message}`);
+  }
+  if (isNewerThan(VERSION, stored)) {
+    throw new UsageError(`${file} was written by a newer version of the workshop: use that version`);
+  }
+  // With every key present, a missing field gets its own message.
+  const fields = { ...Object.fromEntries(KEYS.map((key) => [key, undefined])), ...Object(stored) } as unknown;
+  const { output, issues, success } = v.safeParse(CourseFile, fields);
+  if (!success) {
+    const unknown = issues.find(({ type }) => type === 'strict_object');
+    if (unknown === undefined) throw damaged(`${file}: "${String(issues[0].path![0].key)}" ${issues[0].message}`);
+    throw new UsageError(
+      `${file}: unknown key ${JSON.stringify(unknown.input)}. Use only these keys: ${KEYS.join(', ')}`,
+    );
+  }
+  const { released, folder, exclude, include, hints } = output;
+  if (released > lastStep) throw damaged(`${file}: "released" ${NOT_A_STEP}`);
+  return { released, folder: resolve(root, folder), exclude, include, hints };
+}
+
+/** @param source the flag or field that the value came from */
+export function parseHintLimit(value: unknown, source: string): HintLimit | undefined {
+  if (value === undefined) return undefined;
+  const limit = HINT_LIMITS.find((each) => each === value);
+  if (limit !== undefined) return limit;
+  throw new UsageError(`${source} ${HINT_RULE}, but is ${JSON.stringify(value)}`);
+}
+
+/** Takes over the course of an older copy. If both copies have one, whatever either withholds stays withheld. */
+export function importCourse(root: string, from: string): Course | undefined {
+  if (!existsSync(join(from, COURSE_FILE)) || readManifest(root) !== undefined) return undefined;
+  const here = readCourse(root);
+  let old: Course;
+  try {
+    // The old copy may have more steps than this one.
+    old = readCourse(from, Infinity)!;
+  } catch (error) {
+    // The instructor may go on to build handouts here without repeating the import.
+    if (here === undefined) saveCourse(root, { released: 0, folder: resolve(root, '..', 'students') });
+    throw error;
+  }
+  const released = stillReleased(old.released, filesIn(from, 'steps'));
+  const course = {
+    released: Math.min(released, here?.released ?? Infinity),
+    folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
+    exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
+    include: here?.include ?? old.include,
+    hints: HINT_LIMITS.find((limit) => limit === old.hints || limit === here?.hints),
+  };
+  saveCourse(root, course);
+  return course;
+}
+
+/**
+ * Applies an older copy's release to this one, given its step folders. A number that belonged to an instructor's own
+ * step may now belong to a new step, whose solution was never released.
+ */
+export function stillReleased(released: number, folders: readonly string[]): number {
+  const firstNew = ALL_STEPS.findIndex(({ folder }) => !folders.includes(folder));
+  return Math.min(released, firstNew === -1 ? ALL_STEPS.length : firstNew);
+}
+
+/**
+ * Where students fetch the edition in `folder` from, without credentials. Undefined if it has no remote, or a malformed
+ * one. A remote named `course` is taken as it is; otherwise SSH becomes HTTPS, as on the slides, because students may
+ * have no key.
+ */
+export function addressOf(folder: string): string | undefined {
+  // Git would otherwise find the instructor's own repository above the folder.
+  if (!existsSync(join(folder, '.git'))) return undefined;
+  const remotes = readRemotes(folder);
+  const address = remotes.get('course') ?? remotes.get('origin') ?? [...remotes.values()][0];
+  if (address === undefined) return undefined;
+  if (!/^[^/\\]{2,}:/.test(address)) return slashed(resolve(folder, address));
+  // An unescaped slash in a password hides where the credentials end, so they were not removed.
+  if (address.replace(/^([\w+]*ssh:\/\/)?[^/:@]+@/, '').includes('@')) return undefined;
+  const web = repositoryOf(address).address;
+  if (!remotes.has('course') && URL.canParse(web)) return web;
+  // Hosting services share the SSH user git. Any other user is the instructor's own login.
+  return address.replace(/^([\w+]+:\/\/)?(?!git@)[^/:@]+@/, '$1');
+}
+
+export function normalizePath(path: string): string {
+  return posix.normalize(path.replaceAll('\\', '/')).replace(/\/$/, '');
+}
+
+/** Whether a file is one of these paths, or lies in one. */
+export function isBelow(name: string, paths: readonly string[]): boolean {
+  return paths.some((path) => name === path || name.startsWith(`${path}/`));
+}
+
+export function describeRelease(released: number): string {
+  return released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
+}
+
+export function saveCourse(root: string, { released, folder, exclude = [], include = [], hints }: Course): void {
+  const saved = {
+    version: VERSION,
+    released,
+    folder: slashed(relative(root, folder)),
+    exclude,
+    include: include.length === 0 ? undefined : include,
+    hints,
+  };
+  addCourseRules(root);
+  replaceFile(join(root, COURSE_FILE), `${JSON.stringify(saved, null, 2)}\n`);
+}

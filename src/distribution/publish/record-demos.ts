@@ -1,0 +1,143 @@
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { scenarioOf } from '../../canvas/model/settings.ts';
+import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/model/tour.ts';
+import { measureTrial } from '../../canvas/model/trial.ts';
+import { isDecision, SEEDS } from '../../course/claims/decision.ts';
+import type { CreateNode } from '../../gossip/types.ts';
+import { readText } from '../../course/content/material.ts';
+import {
+  ALL_STEPS,
+  featuredScenario,
+  fileOf,
+  REQUIRED_STEPS,
+  standardScenario,
+  type Step,
+} from '../../course/content/steps.ts';
+import { readerOf } from '../../course/content/test-files.ts';
+import { LEVEL_FLAGS, RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
+import { codeFlag } from '../../course/source/code-folder.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
+import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
+import { loadCode } from '../../course/source/load-code.ts';
+import { demoFile, recordNodes } from '../../course/source/recorded-nodes.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
+import type { Scenario } from '../../sim/scenario.ts';
+import { parse, type Grammar } from '../../terminal/usage.ts';
+import { incidentPages, parseIncident } from '../../course/content/incidents.ts';
+import { observeRun } from '../../course/claims/claims.ts';
+import { queryFor, type Query } from '../../course/incidents/investigation.ts';
+import { observationFile, planRun } from '../../course/incidents/queries.ts';
+import { sizingQueries } from '../../course/incidents/sizing.ts';
+import { FINALE } from '../../course/content/finale.ts';
+import { decisionsOf, experimentsOf } from '../../course/content/experiments.ts';
+import type { Handout } from '../handout/handout.ts';
+
+/** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
+type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
+
+/** Its imports include the simulator and the recorder. */
+const THIS_FILE = 'src/distribution/publish/record-demos.ts';
+
+const PLAY: Grammar = {
+  name: 'play',
+  flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
+};
+
+/** Records each withheld step's standard and featured run, its experiments, the finale, the tour and quoted runs. */
+export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>> {
+  const { released } = handout.limits;
+  const incidents = incidentPages(ROOT).filter((page) => handout.has(page));
+  const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidents];
+  const standardRuns = REQUIRED_STEPS.flatMap((step) =>
+    [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
+  );
+  const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step))
+    .flatMap((each) => (isDecision(each) ? [] : each.measurements))
+    .map(({ run }) => run.join(' '));
+  const commands = [
+    FINALE.run,
+    FINALE.baseline,
+    ...experiments,
+    ...pages.flatMap((page) => commandsIn(handout.text(page))),
+  ];
+  const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({
+    ...run,
+    file: demoFile(run.step, run.scenario),
+  }));
+  const recordDemo = cachedRecorder();
+  const demos = new Map<string, Buffer>();
+  const decisions = decisionsOf(ROOT);
+  for (const step of REQUIRED_STEPS.filter(({ number }) => number > released && number in decisions)) {
+    const decision = decisions[step.number]!;
+    for (const { value } of decision.options) {
+      const figures = await recordDemo(step, [decision, value], (createNode) =>
+        Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
+      );
+      demos.set(trialsFile(decision, value), figures);
+    }
+  }
+  const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
+    step: ALL_STEPS[settings.step - 1]!,
+    scenario: scenarioOf(settings),
+    file: tourDemoFile(settings),
+  }));
+  for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
+    // The recording of an overload takes megabytes, so only its evidence and figures are published.
+    if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
+    demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
+  }
+  for (const run of incidentQueries(incidents).map(planRun)) {
+    if (run.step.number <= released) continue;
+    demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
+  }
+  return demos;
+}
+
+/** What an investigation of each incident's first variant asks for. */
+function incidentQueries(pages: readonly string[]): Query[] {
+  const incidents = pages.map((page, index) => parseIncident(page, readText(ROOT, page), index + 1));
+  return incidents.flatMap((incident) => [
+    ...[incident, ...incident.remedies].map((run) => queryFor(incident, run)),
+    ...(incident.hasSizing ? sizingQueries() : []),
+  ]);
+}
+
+/** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */
+function cachedRecorder(): Recorder {
+  const read = readerOf(ROOT);
+  const engine = checksum(Buffer.from(JSON.stringify([...importGraph([THIS_FILE], read, () => true).files])));
+  const fingerprints = new Map<Step, string | undefined>();
+  return async (step, input, record) => {
+    if (!fingerprints.has(step)) fingerprints.set(step, fingerprintOf(step, read));
+    const solution = fingerprints.get(step);
+    const entry = entryFor([engine, solution ?? '', JSON.stringify(input)], 'txt');
+    const cached = solution === undefined ? undefined : readEntry(entry);
+    if (cached !== undefined) return Buffer.from(cached, 'base64');
+    const createNode = await loadCode(join(ROOT, 'solutions'), step);
+    const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9 });
+    writeEntry(entry, demo.toString('base64'));
+    return demo;
+  };
+}
+
+/** Ignores comments, whose correction changes no run. Undefined if the solution's imports cannot be followed. */
+function fingerprintOf(step: Step, read: FileReader): string | undefined {
+  const { files, isComplete } = importGraph([`solutions/${fileOf(step)}`], read, () => true);
+  const code = [...files].map(([name, text = '']) => [
+    name,
+    tryTransform(text, { minifyWhitespace: true }).code ?? text,
+  ]);
+  return isComplete ? checksum(Buffer.from(JSON.stringify(code))) : undefined;
+}
+
+function commandsIn(markdown: string): string[] {
+  return [...markdown.matchAll(/^\$ node rumor play (.+)$/gm)].map(([, args]) => args!);
+}
+
+function runOf(args: string): { step: Step; scenario: Scenario } {
+  const { request } = wantedRun(parse(PLAY, args.trim().split(/\s+/)), join(ROOT, 'solutions'));
+  return { step: ALL_STEPS[request.step - 1]!, scenario: request.scenario };
+}

@@ -1,0 +1,52 @@
+/**
+ * Tells an instructor's changes from the workshop's own files. A download has no Git history to compare with, so each
+ * release lists its files with their checksums. `test/release/record-release.ts` writes that list.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ALL_STEPS, fileOf } from '../course/content/steps.ts';
+import { RECORD_FILE } from '../course/content/submission-record.ts';
+import { isFile } from '../course/source/imported-files.ts';
+import { repositoryFiles } from './repository-files.ts';
+import { COURSE_FILE } from './course.ts';
+import { checksum } from '../platform/fs/checksum.ts';
+import { RELEASE_LISTS, releaseFiles } from '../course/source/file-lists.ts';
+import { PACKAGE_RULES } from './handout/package-rules.ts';
+
+const GENERATED = [COURSE_FILE, PACKAGE_RULES, ...RELEASE_LISTS, `steps/${RECORD_FILE}`];
+export const STEP_FILES: ReadonlySet<string> = new Set(ALL_STEPS.map((step) => `steps/${fileOf(step)}`));
+
+export function checksumOf(root: string, name: string): string | undefined {
+  const file = join(root, name);
+  return isFile(file) ? checksum(readFileSync(file)) : undefined;
+}
+
+/** Whether a file is exactly as it came with the workshop. */
+export function isShipped(root: string, name: string): boolean {
+  const sum = checksumOf(root, name);
+  return sum !== undefined && sum === releaseFiles(root).get(name);
+}
+
+/** The repository's files that did not come with the workshop. */
+export function addedFiles(root: string): string[] {
+  const shipped = releaseFiles(root);
+  return repositoryFiles(root).files.filter((name) => !shipped.has(name) && !GENERATED.includes(name));
+}
+
+/** What was changed in the copy `from` and is different in `root`. Undefined if its release cannot be identified. */
+export function changesLeftIn(from: string, root: string): string[] | undefined {
+  const shipped = releaseFiles(from);
+  if (shipped.size === 0) return undefined;
+  const { files, strangers } = repositoryFiles(from);
+  const changes: string[] = [];
+  for (const name of new Set([...shipped.keys(), ...files, ...strangers])) {
+    if (GENERATED.includes(name) || STEP_FILES.has(name) || name === 'node_modules') continue;
+    const old = checksumOf(from, name);
+    const isFolder = old === undefined && strangers.includes(name);
+    if (!isFolder && (old === shipped.get(name) || old === checksumOf(root, name))) continue;
+    if (!shipped.has(name)) changes.push(`added    ${name}`);
+    else if (old === undefined) changes.push(`deleted  ${name}`);
+    else changes.push(`edited   ${name}`);
+  }
+  return changes.sort();
+}

@@ -1,0 +1,65 @@
+/** Invented progress for `room --alone`: a class working through step 04, with the workshop's real test titles. */
+import { declaredTests } from '../../course/content/declared-tests.ts';
+import { readText } from '../../course/content/material.ts';
+import type { StepStatus } from '../../course/content/step-status.ts';
+import { STEPS, testFileOf } from '../../course/content/steps.ts';
+import { SeededRandom } from '../../host/node/random.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { FURTHER } from '../../runner/tests/outcome.ts';
+import { badgeOf } from '../badge.ts';
+import type { SimulatedMember } from '../simulated-class.ts';
+import type { ProgressBoard } from './board.ts';
+import { REPORT_INTERVAL } from './reporting.ts';
+
+const STEP = STEPS[3]!;
+const GAPS = ['spread', 'hear', 'judge', 'losesInterest'];
+/** The rehearsal opens this far into the exercise, so that some learners are already stuck. */
+const HEAD_START_SECONDS = 480;
+const ASK_FOR_HELP_SECONDS = 400;
+
+/** Reports each simulated learner's progress until the returned function is called. */
+export function rehearseProgress(board: ProgressBoard, learners: readonly SimulatedMember[]): () => void {
+  const declared = declaredTests(readText(ROOT, testFileOf(STEP)));
+  const titles = declared.map(({ title }) => title).filter((title) => !title.startsWith(FURTHER));
+  const started = performance.now();
+  const finished = new Set<SimulatedMember>();
+
+  function report(): void {
+    const elapsed = HEAD_START_SECONDS + Math.round((performance.now() - started) / 1000);
+    for (const [seed, learner] of learners.entries()) {
+      const status = statusAfter(elapsed, seed, titles);
+      const help = seed % 3 === 0 && status.state === 'failing' && status.idleSeconds > ASK_FOR_HELP_SECONDS;
+      board.receive({ learner: String(learner.id), name: learner.name, help, status });
+      if (status.state !== 'done' || finished.has(learner)) continue;
+      finished.add(learner);
+      const earlier = badgeOf(learner.id, (key) => learner.node.read(key))?.solved ?? [];
+      learner.updateBadge({ solved: [...earlier, STEP.number] });
+    }
+  }
+
+  report();
+  const timer = setInterval(report, REPORT_INTERVAL);
+  return () => clearInterval(timer);
+}
+
+function statusAfter(seconds: number, seed: number, titles: readonly string[]): StepStatus {
+  const random = new SeededRandom(seed);
+  const common = { step: STEP.number, total: titles.length };
+  let idleSeconds = seconds;
+  for (const [passed, failure] of titles.entries()) {
+    // As in a real class, a few tests hold up many people.
+    const isHard = passed % 6 === 3 && random.next() < 0.3;
+    const duration = random.int(isHard ? 900 : 50);
+    if (idleSeconds < duration) {
+      const gap = GAPS[Math.floor((GAPS.length * passed) / titles.length)];
+      return { ...common, state: 'failing', gap, passed, failure, idleSeconds, effort: effortAfter(idleSeconds) };
+    }
+    idleSeconds -= duration;
+  }
+  return { ...common, state: 'done', passed: titles.length, idleSeconds, effort: effortAfter(0) };
+}
+
+/** A simulated learner keeps editing for as long as a test fails. */
+function effortAfter(seconds: number): StepStatus['effort'] {
+  return { hasBegun: true, sinceEditSeconds: 0, failingSeconds: seconds, tryingSeconds: seconds };
+}

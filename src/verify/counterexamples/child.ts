@@ -1,0 +1,56 @@
+/** The child process that searches correct and incorrect implementations of the steps for counterexamples. */
+import { join } from 'node:path';
+import type { CreateNode } from '../../gossip/types.ts';
+import { solutionOf } from '../../course/content/material.ts';
+import { removeFolder } from '../../platform/fs/remove.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { findCounterexample } from '../../explore/hunt/find-counterexample.ts';
+import { isHuntable } from '../../explore/hunt/scenarios.ts';
+import { guarded, loadGuarded } from '../../runner/jobs/guard.ts';
+import type { StepMessage } from '../../host/node/notation.ts';
+import { writeSteps } from '../../course/source/workspace.ts';
+import { serveJob, reportProgress } from '../../runner/jobs/serve-job.ts';
+import type { RoundProgress } from '../../runner/jobs/job.ts';
+
+/** The implementations to search, in order. */
+export interface Request {
+  readonly root: string;
+  readonly sources: readonly { readonly step: number; readonly source: string }[];
+}
+
+/** Reports the index of each source as its round. The result lists the violation in each source, if any. */
+export interface SearchJob {
+  readonly request: Request;
+  readonly progress: RoundProgress;
+  readonly result: readonly (string | undefined)[];
+}
+
+/** Exploring ten times as many states would catch only another tenth of the mistakes. */
+const STATES = 1000;
+const CLUSTER_SIZE = { nodes: 4 };
+
+serveJob<SearchJob>(searchAll);
+
+async function searchAll({ root, sources }: Request): Promise<SearchJob['result']> {
+  // Some correct implementations print debug output.
+  process.stdout.write = () => true;
+  const folder = join(root, '.workshop', 'small-worlds', String(process.pid));
+  const last = STEPS.findLast(isHuntable)!;
+  writeSteps(root, folder, last, solutionOf(root, last));
+  const violations: (string | undefined)[] = [];
+  for (const [i, { step: number, source }] of sources.entries()) {
+    reportProgress<SearchJob>({ type: 'playing', round: i });
+    // Modules are cached, so each source needs its own file. All sources share the earlier steps.
+    violations.push(await findViolation(folder, { ...STEPS[number - 1]!, file: `${i}.ts` }, source).catch(String));
+  }
+  removeFolder(folder);
+  return violations;
+}
+
+async function findViolation(folder: string, step: Step, source: string): Promise<string | undefined> {
+  replaceFile(join(folder, fileOf(step)), source);
+  const createNode = (await loadGuarded(folder, step, CLUSTER_SIZE.nodes)) as CreateNode<StepMessage>;
+  return findCounterexample(createNode, step.number, STATES, (piece) => guarded(CLUSTER_SIZE, piece)).failure?.violation
+    .actual;
+}

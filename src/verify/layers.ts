@@ -1,0 +1,135 @@
+import { isOwnTest } from '../course/source/test-names.ts';
+import type { Finding } from './finding.ts';
+import { modulesIn, type Export, type Module } from './modules.ts';
+
+/**
+ * The rooms of `src`, and on which each of them stands. A room stands on rooms above it in this list
+ * only, so no chain of imports leads back.
+ */
+const ROOMS: Readonly<Record<string, readonly string[]>> = {
+  gossip: [],
+  platform: [],
+  host: ['gossip', 'platform'],
+  sim: ['gossip', 'platform', 'host'],
+  wire: ['gossip', 'platform', 'host'],
+  terminal: ['platform'],
+  recording: ['gossip', 'platform', 'host', 'sim'],
+  view: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording'],
+  cluster: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view'],
+  course: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view'],
+  canvas: ['gossip', 'platform', 'host', 'sim', 'recording', 'view', 'course'],
+  runner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course'],
+  explore: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner'],
+  grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
+  learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade'],
+  distribution: ['gossip', 'platform', 'sim', 'terminal', 'course', 'canvas', 'runner', 'grade'],
+  update: ['platform', 'terminal', 'course', 'runner', 'grade', 'learner', 'distribution'],
+  watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade', 'learner', 'update'],
+  room: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'cluster', 'course', 'canvas', 'runner', 'distribution'],
+  deck: ['platform', 'sim', 'terminal', 'course', 'canvas', 'runner', 'distribution', 'room'],
+  verify: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'cluster', 'course', 'canvas', 'runner', 'explore', 'grade', 'learner', 'distribution', 'watch', 'deck'],
+  cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner', 'distribution', 'update', 'watch', 'room', 'deck', 'verify'],
+};
+
+/** The room that may write escape codes. */
+const KNOWS_ESCAPE_CODES = 'terminal';
+/** How they are written, after a backslash. */
+const ESCAPES = ['x1b', 'u001b', 'u{1b}', '033'];
+
+/** Who may import from `src`, beside `src` itself. What only a test imports is imported. */
+const OUTSIDE = ['rumor.js', 'vitest.config.ts', 'test', 'bench', 'slides', 'web', 'steps', 'solutions'];
+
+/** Do the arrows point one way, and does each room keep to itself what is its own? What a learner imports in `steps/` is looked at only `inSteps`. */
+export function checkRooms(root: string, options: { readonly inSteps: boolean }): Finding[] {
+  const inside = modulesIn(root, ['src']);
+  const outside = modulesIn(root, OUTSIDE);
+  return [
+    ...inside.flatMap(wrongArrows),
+    ...circles(inside),
+    ...inside.flatMap(strayEscapeCodes),
+    ...unusedExports(inside, outside),
+    ...outside.filter(({ where }) => options.inSteps || !where.startsWith('steps/')).flatMap(wrongStepImports),
+  ];
+}
+
+/** `src/sim/network.ts` is in the room `sim`. */
+function roomOf(where: string): string | undefined {
+  return /^src\/([^/]+)\//.exec(where)?.[1];
+}
+
+function wrongArrows({ where, imports }: Module): Finding[] {
+  const room = roomOf(where);
+  const allowed = room === undefined ? undefined : ROOMS[room];
+  if (room === undefined || allowed === undefined) return [{ where, problem: `is outside the modules of src: ${Object.keys(ROOMS).join(', ')}` }];
+  return imports.flatMap(({ target, line }): Finding[] => {
+    if (/^(steps|solutions)\//.test(target)) return [{ where: `${where}:${line}`, problem: `imports ${target}; step code must be loaded by folder, not imported` }];
+    if (target.startsWith('slides/') && room !== 'canvas') return [{ where: `${where}:${line}`, problem: `imports ${target}; the slides import src, so it may not import them` }];
+    if (target.startsWith('bench/') && room !== 'cli') return [{ where: `${where}:${line}`, problem: `imports ${target}; only the bench command may import a benchmark` }];
+    const other = roomOf(target);
+    if (other === undefined || other === room || allowed.includes(other)) return [];
+    return [{ where: `${where}:${line}`, problem: `imports ${target}; ${room} may import ${allowed.length === 0 ? 'no other module' : allowed.join(', ')}` }];
+  });
+}
+
+/** Files that import each other in a circle, each circle once, told from its first file by name. */
+function circles(modules: readonly Module[]): Finding[] {
+  const byName = new Map(modules.map((module) => [module.where, module]));
+  const done = new Set<string>();
+  const findings: Finding[] = [];
+  const walk = (where: string, path: readonly string[]): void => {
+    const at = path.indexOf(where);
+    if (at !== -1) {
+      findings.push(circle(path.slice(at)));
+      return;
+    }
+    if (done.has(where)) return;
+    for (const { target } of byName.get(where)?.imports ?? []) if (byName.has(target)) walk(target, [...path, where]);
+    done.add(where);
+  };
+  for (const { where } of modules) walk(where, []);
+  return findings;
+}
+
+function circle(files: readonly string[]): Finding {
+  const first = files.indexOf([...files].sort()[0]!);
+  const [where, ...others] = [...files.slice(first), ...files.slice(0, first)];
+  return { where: where!, problem: others.length === 0 ? 'imports itself' : `is in an import cycle with ${others.join(' and ')}` };
+}
+
+function strayEscapeCodes({ where, text, imports }: Module): Finding[] {
+  if (roomOf(where) === KNOWS_ESCAPE_CODES) return [];
+  const colours = imports
+    .filter(({ target }) => target === 'chalk')
+    .map(({ line }) => ({ where: `${where}:${line}`, problem: 'imports chalk; only src/terminal may write colors' }));
+  const lines = text.split('\n').flatMap((each, i) => (ESCAPES.some((escape) => each.toLowerCase().includes(`\\${escape}`)) ? [i + 1] : []));
+  return [...colours, ...lines.map((line) => ({ where: `${where}:${line}`, problem: 'contains an escape code; only src/terminal may write them' }))];
+}
+
+/** The shape of something that is exported may be exported with it, without being imported. */
+function unusedExports(inside: readonly Module[], outside: readonly Module[]): Finding[] {
+  const used = new Map<string, Set<string> | 'all'>();
+  for (const { target, names } of [...inside, ...outside].flatMap(({ imports }) => imports)) {
+    const before = used.get(target);
+    if (names === undefined || before === 'all') used.set(target, 'all');
+    else used.set(target, new Set([...(before ?? []), ...names]));
+  }
+  return inside.flatMap(({ where, text, exports }) => {
+    const taken = used.get(where);
+    if (taken === 'all') return [];
+    const isShape = ({ name, type }: Export): boolean => type && text.split(new RegExp(`\\b${name}\\b`)).length > 2;
+    return exports
+      .filter((each) => taken?.has(each.name) !== true && !isShape(each))
+      .map(({ name, line }) => ({ where: `${where}:${line}`, problem: `exports ${name}, which is never imported` }));
+  });
+}
+
+/** A step, and its solution, know the words of `src/gossip` and the steps before them. */
+function wrongStepImports({ where, imports }: Module): Finding[] {
+  const [, folder, step] = /^(steps|solutions)\/(\d\d)[^/]*\//.exec(where) ?? [];
+  if (folder === undefined || step === undefined || isOwnTest(where)) return [];
+  return imports.flatMap(({ target, line }) => {
+    const earlier = new RegExp(`^${folder}/(\\d\\d)`).exec(target)?.[1];
+    if (target.startsWith('src/gossip/') || (earlier !== undefined && earlier < step)) return [];
+    return [{ where: `${where}:${line}`, problem: `imports ${target}; a step may import only src/gossip and earlier steps` }];
+  });
+}

@@ -1,0 +1,89 @@
+import { parseExperiments } from '../course/content/experiments.ts';
+import { WHY } from '../course/content/hints.ts';
+import type { Document } from '../course/content/markdown.ts';
+import { readText } from '../course/content/material.ts';
+import { PLACES, questionIn } from '../course/content/questions.ts';
+import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import type { Finding } from './finding.ts';
+
+/** What a lesson has, in this order. Its review question can go anywhere. */
+const PARTS = [
+  'The problem',
+  PLACES.guess.heading,
+  'The idea',
+  'Your task',
+  'What you should see',
+  'Now break it',
+  'In the wild',
+  'Bonus tasks',
+  'Recap',
+];
+const NOT_ALWAYS = ['In the wild'];
+
+const numberOf = (step: Step): string => String(step.number).padStart(2, '0');
+
+export function checkLesson(step: Step, lesson: Document): Finding[] {
+  return [
+    ...checkTitle(lesson, `Step ${numberOf(step)}: ${step.title}`),
+    ...checkParts(lesson),
+    ...checkQuestions(step, lesson),
+  ];
+}
+
+/** The claims of an experiment are checked with the lesson's others. */
+export function checkExperiments(root: string, { where }: Document): Finding[] {
+  try {
+    parseExperiments(readText(root, where));
+    return [];
+  } catch (error) {
+    return [{ where, problem: `has an experiment that cannot be offered: ${(error as Error).message}` }];
+  }
+}
+
+function checkParts({ where, headings }: Document): Finding[] {
+  const found = headings.filter(({ level, text }) => level === 2 && text !== PLACES.last.heading);
+  const names = found.map(({ text }) => text);
+  const expected = PARTS.filter((part) => !NOT_ALWAYS.includes(part) || names.includes(part));
+  const wrong = names.findIndex((name, i) => name !== expected[i]);
+  if (wrong !== -1) {
+    const instead = expected[wrong] === undefined ? 'nothing' : `“## ${expected[wrong]}”`;
+    return [{ where: `${where}:${found[wrong]!.line}`, problem: `has “## ${names[wrong]}” where ${instead} is expected` }];
+  }
+  return expected.slice(names.length).map((part) => ({ where, problem: `has no section “## ${part}”` }));
+}
+
+function checkQuestions(step: Step, lesson: Document): Finding[] {
+  const places = step === ALL_STEPS[0] ? (['guess'] as const) : (['last', 'guess'] as const);
+  return places
+    .filter((place) => questionIn(lesson, place) === undefined)
+    .map((place) => {
+      const { heading, summary } = PLACES[place];
+      const problem =
+        `needs a question under “## ${heading}”, with the options “a) …”, “b) …” and “c) …” on one line each, ` +
+        `and the correct one collapsed under “${summary}”, as in “**c)** Round 6”`;
+      return { where: lesson.where, problem };
+    });
+}
+
+export function checkHints(step: Step, hints: Document): Finding[] {
+  const findings = checkTitle(hints, `Hints for step ${numberOf(step)}`);
+  const all = hints.headings.filter(({ level }) => level === 2);
+  const parts = all.filter(({ text }) => text !== WHY);
+  if (all.at(-1)?.text !== WHY) {
+    const problem = 'should end with “## Why”: the reasoning behind the reference solution, and one tempting mistake';
+    findings.push({ where: hints.where, problem });
+  }
+  if (parts.length === 0) findings.push({ where: hints.where, problem: 'has no hints' });
+  parts.forEach(({ text, line }, i) => {
+    if (!new RegExp(`^${i + 1}\\. \\S`).test(text)) {
+      findings.push({ where: `${hints.where}:${line}`, problem: `“## ${text}” should be “## ${i + 1}. ” and a title` });
+    }
+  });
+  return findings;
+}
+
+function checkTitle({ where, headings }: Document, expected: string): Finding[] {
+  const title = headings.find(({ level }) => level === 1);
+  if (title?.text === expected) return [];
+  return [{ where: title === undefined ? where : `${where}:${title.line}`, problem: `should have the title “# ${expected}”` }];
+}

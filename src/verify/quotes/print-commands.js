@@ -1,0 +1,17 @@
+// @ts-check
+// Runs the CLI commands that the parent process sends, and prints a delimiter after the output of each.
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import '../../platform/loader/register.js';
+
+const [root, end] = /** @type {[string, string]} */ (process.argv.slice(2));
+const { runPolitely } = await import(pathToFileURL(join(root, 'src', 'cli', 'cli.ts')).href);
+const { reuseRecorder } = await import(
+  pathToFileURL(join(root, 'src', 'runner', 'playback', 'spare-recorder.ts')).href
+);
+reuseRecorder(join(root, 'solutions'));
+
+process.on('message', async (argv) => {
+  await runPolitely(argv);
+  process.stdout.write(end);
+});

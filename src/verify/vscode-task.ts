@@ -1,0 +1,23 @@
+import { join } from 'node:path';
+import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { readIfThere } from '../platform/fs/files.ts';
+import { replaceFile } from '../platform/fs/replace-file.ts';
+import { regenerateCommand, type Finding } from './finding.ts';
+
+const TASKS_FILE = '.vscode/tasks.json';
+
+/** The file may contain comments, so the array of step numbers is edited as text. */
+const STEP_OPTIONS = /"options": \[[\s\d",]*\]/;
+
+/** Checks that the VS Code task "test a step" offers `step`. With `update`, it rewrites the choices instead. */
+export function checkVsCodeTask(root: string, step: Step, update: boolean): Finding[] {
+  const file = join(root, TASKS_FILE);
+  const text = readIfThere(file) ?? '';
+  const offered = STEP_OPTIONS.exec(text)?.[0];
+  if (offered === undefined || offered.includes(`"${step.number}"`)) return [];
+  const problem = `does not offer step ${step.number}; run ${regenerateCommand('starters')}`;
+  if (!update) return [{ where: TASKS_FILE, problem }];
+  const numbers = ALL_STEPS.map(({ number }) => `"${number}"`);
+  replaceFile(file, text.replace(offered, `"options": [${numbers.join(', ')}]`));
+  return [];
+}

@@ -1,0 +1,87 @@
+/** The keys for the actions that follow a pass. */
+import { repeatExperiment, withPage, type Flow } from '../../learner/model/flow.ts';
+import { applicationOpening } from '../pages/replicas.ts';
+import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { actionsIn, isPassing, isRewarded, stepOf } from '../session/state.ts';
+import { NOT_PASSING } from './step-actions.ts';
+
+export const next: Shortcut = {
+  keys: ['n'],
+  help: 'go on, once the step passes',
+  label: (state) => actionsIn(state)?.onward?.name,
+  needsPass: true,
+  run(session) {
+    const { state, host } = session;
+    const { page, decision } = state.flow;
+    const to = actionsIn(state)?.onward?.to;
+    if (to === undefined) return session.notify(NOT_PASSING);
+    if (skipsRun(session)) return;
+    // A learner who has tried values gets to see their price.
+    if (page === 'decision' && decision!.isTouched && !host.plain) return session.show(undefined);
+    if ('page' in to) return moveTo(session, to);
+    host.goTo(to);
+    // One who skips the decision still gets the name of what they built.
+    if (page === 'decision') session.notify(state.lesson.takeaways?.[stepOf(state).number - 1]?.headline);
+  },
+};
+
+export const detourShortcut: Shortcut = {
+  keys: ['b'],
+  help: 'break it, or decide a setting',
+  isAvailable: (state) => actionsIn(state)?.detour !== undefined,
+  label: (state) => actionsIn(state)!.detour!.name,
+  isHighlighted: true,
+  needsPass: true,
+  run(session) {
+    if (!skipsRun(session)) moveTo(session, actionsIn(session.state)!.detour!.to);
+  },
+};
+
+export const repeatShortcut: Shortcut = {
+  ...detourShortcut,
+  isAvailable: (state) => isPassing(state) && state.flow.experiments.length > 0 && !detourShortcut.isAvailable!(state),
+  label: undefined,
+  isHighlighted: false,
+  run: (session) => moveTo(session, repeatExperiment(session.state.flow)!),
+};
+
+export const leaveRun: Shortcut = {
+  ...pageKey(['return'], undefined, (session) =>
+    moveTo(session, actionsIn(session.state)!.skip?.to ?? withPage(session.state.flow, 'takeaway')),
+  ),
+  isAvailable: (state) => isRewarded(state) && state.flow.page === 'run',
+  label: (state) => actionsIn(state)!.skip?.name ?? 'takeaway',
+};
+
+/** An experiment is about the code that passed, so a save ends it. */
+export function experimentPage(bindings: readonly Shortcut[], content: Page['content']): Page {
+  const back = pageKey(['q'], undefined, (session) => session.show(undefined));
+  return {
+    bindings: [...bindings, next, back],
+    isModal: true,
+    isInFlow: true,
+    staysOpen: (state) => isRewarded(state) && !state.tests.isRunning,
+    content,
+  };
+}
+
+/**
+ * During the first run, a key that leads on stops at the next page. Plain mode has printed the takeaway, and a learner
+ * who has written nothing in this visit is only passing through.
+ */
+function skipsRun(session: Session): boolean {
+  const { state, host } = session;
+  const skip = actionsIn(state)?.skip;
+  if (skip === undefined || host.plain || state.hasEdited !== true) return false;
+  session.show(undefined);
+  moveTo(session, skip.to);
+  return true;
+}
+
+function moveTo(session: Session, flow: Flow): void {
+  session.dispatch({ type: 'flow', flow });
+  // Only the next part of a step starts with a first run again.
+  if (!flow.isFirstRun) return;
+  const setHome = (page: Page | undefined): void => session.setHome(page);
+  setHome(flow.introduced && applicationOpening(flow.introduced, session, session.state, setHome));
+}

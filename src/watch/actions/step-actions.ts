@@ -1,0 +1,165 @@
+/** The shortcuts that act on the step instead of opening a page. */
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import type { FileReport } from '../files/file-changes.ts';
+import type { Prompt, Session, Shortcut } from '../session/page.ts';
+import {
+  canRetryWithMoreTime,
+  harmBelowFailure,
+  isPassing,
+  replayOf,
+  shownFailure,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
+import { awaitedStep } from '../../learner/model/phase.ts';
+import { runToView, viewRun } from './view-run.ts';
+
+export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
+const UNCHANGED = 'Nothing was changed.';
+
+export const view: Shortcut = {
+  keys: ['v'],
+  help: 'open the run in the viewer',
+  plainHelp: 'print the failing run, or the standard run, round by round',
+  label(state) {
+    const hasFailingRun = replayOf(shownFailure(state)) !== undefined || harmBelowFailure(state) !== undefined;
+    return hasFailingRun ? 'view' : undefined;
+  },
+  run: (session) => viewRun(session, () => runToView(session.state)),
+};
+
+export const cluster: Shortcut = {
+  keys: ['g'],
+  help: 'run a real cluster',
+  isAvailable: (state) => stepOf(state).reward === 'cluster' && isPassing(state),
+  label: () => 'run your cluster',
+  isHighlighted: true,
+  needsPass: true,
+  run: ({ host }) => host.runCluster(),
+};
+
+export const rerun: Shortcut = {
+  keys: ['r'],
+  help: 'rerun the tests',
+  label: (state) => (canRetryWithMoreTime(state) ? 'retry with more time' : undefined),
+  isHighlighted: true,
+  run(session) {
+    session.show(undefined);
+    if (canRetryWithMoreTime(session.state)) session.dispatch({ type: 'patient' });
+    session.host.runTests();
+  },
+};
+
+export const reset: Shortcut = {
+  keys: ['x'],
+  help: 'reset to the starter',
+  run(session) {
+    const step = stepOf(session.state);
+    const basis = session.host.readBasis(step);
+    confirm(session, {
+      name: `The reset of step ${step.number}`,
+      question: `Reset ${fileOf(step)} to the starter? Your file will be backed up.`,
+      declined: UNCHANGED,
+      onYes: () => showReport(session, session.host.reset(step, basis), step),
+    });
+  },
+};
+
+export const catchUp: Shortcut = {
+  keys: ['c'],
+  help: 'catch up using solutions',
+  label: (state) => (isHeldUp(state) ? 'catch up' : undefined),
+  run(session) {
+    const name = 'The catch-up';
+    const onStep = (step: Step | undefined): void => {
+      if (step === undefined || step === ALL_STEPS[0]) return session.notify(UNCHANGED);
+      session.request({
+        wait: { name, text: 'Checking which of your steps pass …' },
+        run: (signal) => session.host.catchUp(step, signal),
+        onDone: (report) => showReport(session, report, step),
+      });
+    };
+    session.ask({
+      name,
+      text:
+        `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps that fail will be backed up ` +
+        'and replaced with the solutions. Any other key cancels.',
+      onKey(key) {
+        if (!readStepNumber(session, key, onStep)) onStep(undefined);
+        return true;
+      },
+    });
+  },
+};
+
+function isHeldUp(state: WatchState): boolean {
+  return awaitedStep(stepOf(state), state.saved.files, state.tests.outcome) !== undefined;
+}
+
+export function offerUpdate(session: Session): void {
+  const name = 'The update';
+  const advice = 'You can run node rumor update later.';
+  confirm(session, {
+    name,
+    advice,
+    question:
+      'Newer starter code is available for the earlier steps. Update them now? ' +
+      'Your code in the gaps is kept, and your files will be backed up.',
+    declined: `${UNCHANGED} ${advice}`,
+    onYes: () =>
+      session.request({
+        wait: { name, advice, text: 'Testing your steps with the new code …' },
+        run: (signal) => session.host.updateStarters(signal),
+        onDone: (report) => showReport(session, report, stepOf(session.state)),
+      }),
+  });
+}
+
+function showReport(session: Session, { hasSucceeded, notice }: FileReport, step: Step): void {
+  if (hasSucceeded) session.host.goTo(step, { opensEditor: false });
+  session.notify(notice);
+}
+
+export interface Confirmation extends Pick<Prompt, 'name' | 'advice'> {
+  readonly question: string;
+  /** The notice after any key but y. */
+  readonly declined: string;
+  readonly onYes: () => void;
+}
+
+export function confirm(session: Session, { name, advice, question, declined, onYes }: Confirmation): void {
+  session.ask({
+    text: `${question} [y/N]`,
+    name,
+    advice,
+    onKey(key) {
+      if (key === 'y') onYes();
+      else session.notify(declined);
+      return true;
+    },
+  });
+}
+
+/**
+ * Reads a step number that starts with `digit`, asking for a second digit if it could have one. Returns false if no
+ * number starts that way. `onStep` gets undefined if the second key makes no step number.
+ */
+export function readStepNumber(session: Session, digit: string, onStep: (step: Step | undefined) => void): boolean {
+  const matches = ALL_STEPS.filter(({ number }) => String(number)[0] === digit);
+  if (matches.length === 0) return false;
+  if (matches.length === 1) {
+    onStep(matches[0]);
+    return true;
+  }
+  session.ask({
+    name: 'Choosing a step',
+    text: `Type a second digit, or press enter for step ${digit}.`,
+    acceptsTypeAhead: true,
+    onKey(key) {
+      const typed = key === 'return' ? digit : digit + key;
+      onStep(matches.find(({ number }) => String(number) === typed));
+      return true;
+    },
+  });
+  return true;
+}

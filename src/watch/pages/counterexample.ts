@@ -1,0 +1,53 @@
+/** A minimal counterexample as a sequence diagram, or how far the search got without finding one. */
+import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
+import { coverageLines, failureLines } from '../../explore/hunt/render.ts';
+import type { HuntResult } from '../../explore/hunt/run-in-child.ts';
+import { isHuntable } from '../../explore/hunt/scenarios.ts';
+import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
+import { line, type Line } from '../../platform/text/line.ts';
+import { textBlock } from '../screen/layout.ts';
+import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import { search } from '../work/search.ts';
+import { showCounterexampleEvents } from '../actions/show-events.ts';
+import { shownFailure, stepOf, type WatchState } from '../session/state.ts';
+
+const MAX_DIAGRAM_COLUMNS = 80;
+
+export const counterexampleShortcut: Shortcut = {
+  keys: ['w'],
+  help: 'find a counterexample',
+  label: ({ findings }) => (findings.counterexample === undefined ? undefined : 'counterexample'),
+  run(session) {
+    const { findings, tests } = session.state;
+    if (!isHuntable(stepOf(session.state))) return session.notify('The counterexample search covers steps 2 to 7.');
+    // Until the running tests report, the findings describe the previous save.
+    if (findings.counterexample !== undefined && !tests.isRunning) {
+      return session.show(counterexamplePage(findings.counterexample));
+    }
+    session.request({
+      wait: { name: 'The search', text: 'Searching small clusters for a counterexample …' },
+      run: (signal) => search(session.state, MAX_STATES, { signal }),
+      onDone: (result) => session.show(pageFor(result, session.state)),
+    });
+  },
+};
+
+function pageFor(result: HuntResult, state: WatchState): Page {
+  if ('fault' in result) return reportPage([line(result.fault.sentence)]);
+  if (result.found !== undefined) return counterexamplePage(result.found);
+  const caveat =
+    shownFailure(state) === undefined ? [] : [[], line('The failing test checks something this search does not.')];
+  return reportPage([...coverageLines(stepOf(state), result), ...caveat]);
+}
+
+function counterexamplePage(found: Counterexample): Page {
+  return {
+    key: 'w',
+    bindings: [pageKey(['e'], 'events', (session) => showCounterexampleEvents(session, found))],
+    content: (_state, { columns }) => [textBlock(failureLines(found, Math.min(MAX_DIAGRAM_COLUMNS, columns)))],
+  };
+}
+
+function reportPage(lines: readonly Line[]): Page {
+  return { key: 'w', content: () => [textBlock(lines)] };
+}

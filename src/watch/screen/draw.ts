@@ -1,0 +1,44 @@
+import { cut, cutMark, line, type Line, type Size } from '../../platform/text/line.ts';
+import { wrapLine } from '../../platform/text/wrap.ts';
+import { bannerLines } from '../room/banner.ts';
+import { headerLines } from './header.ts';
+import { layOut, type Layout } from './layout.ts';
+import { menuLine } from './menu.ts';
+import type { View } from '../session/session.ts';
+
+/** Windows lower than this, such as an editor's terminal panel, get a one-line header and no rules. */
+const COMPACT_BELOW = 20;
+/** A notice that would leave the page fewer rows scrolls with it instead. */
+const MIN_PAGE_ROWS = 4;
+
+export interface Drawing {
+  readonly lines: Line[];
+  readonly layout: Layout;
+}
+
+/** The whole screen: the header, the page, the room's banner, a notice and the menu. */
+export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean): Drawing {
+  const compact = rows < COMPACT_BELOW;
+  const sentence = (text: string): Line[] => wrapLine(line(` ${text}`, 'bold'), columns - 1);
+  const rule = compact ? [] : [line('-'.repeat(columns), 'dim')];
+  const title = view.page?.title;
+  const viewport = { columns, unicode, compact, plain: false };
+  const heading = title === undefined ? headerLines(view.state, columns, compact) : sentence(title);
+  const header = [...heading, ...rule, ...(view.page?.pinned?.(viewport) ?? [])];
+  const prompt = view.prompt && sentence(view.prompt.text);
+  const notice = [view.canceled, view.notice].flatMap((text) => (text === undefined ? [] : sentence(text)));
+  // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.
+  const height = compact ? rows : rows - 1;
+  const banner = bannerLines(view.state, true).flatMap((each) => wrapLine(each, columns - 1));
+  const available = Math.max(0, height - banner.length - header.length - rule.length - (prompt?.length ?? 1));
+  const pinned = available - notice.length >= MIN_PAGE_ROWS ? notice : [];
+
+  const content = (view.page ?? view.home).content(view.state, viewport);
+  if (pinned !== notice) content.unshift({ priority: 'essential', lines: notice, minRows: 1 });
+  const pageRows = available - pinned.length;
+  const layout = layOut(content, { columns, rows: pageRows, unicode }, view.scroll);
+  const body = Array.from({ length: pageRows }, (_, row) => layout.lines[row] ?? []);
+  const menu = prompt ?? [menuLine(view, layout, compact ? columns - 1 : columns, unicode)];
+  const lines = [...header, ...body, ...rule, ...banner, ...pinned, ...menu].slice(-height);
+  return { lines: lines.map((each) => cut(each, columns, cutMark(unicode))), layout };
+}

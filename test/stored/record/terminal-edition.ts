@@ -1,0 +1,81 @@
+/** Uses a release's commands as a learner and an instructor would, and returns what they store. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { strToU8 } from 'fflate';
+import type { Files } from '../archives.ts';
+import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, LEARNER, ROOM_SECRET, SECOND_STEP, THIRD_STEP } from '../work.ts';
+import { ROOT_PLACEHOLDER, WRONG_ANSWER } from '../work.ts';
+import { ReleaseCopy } from './release-copy.ts';
+
+const inWorkshop = (...names: string[]): string[] => names.map((name) => `.workshop/${name}`);
+
+export async function recordFolder(copy: ReleaseCopy): Promise<Files> {
+  // A failing simulation leaves a scenario file.
+  copy.save(FIRST_STEP, WRONG_ANSWER);
+  copy.run('step', '1');
+  copy.save(FIRST_STEP, ANSWER);
+  copy.save(SECOND_STEP, ATTEMPT);
+  const watch = copy.terminal('start');
+  await watch.press('', 4);
+  for (const key of ['\r', 'b', '\r']) await watch.press(key, 1.5);
+  await watch.close();
+  copy.run('hint', '2');
+  copy.run('catch-up', '3');
+  // Early releases replace a passing step, too.
+  copy.save(FIRST_STEP, ANSWER);
+  copy.save(THIRD_STEP, HALF_DONE);
+  copy.run('step', '3');
+  copy.run('list');
+  if (copy.has('src/learner/incidents/progress-file.ts')) {
+    const incident = copy.terminal('incident 1');
+    await incident.press('', 6);
+    await incident.press('h', 2);
+    await incident.close();
+  }
+  const stores = inWorkshop('state.json', 'backups', 'replays', 'list.json', 'incidents.json', 'copy-id');
+  return copy.collect(FIRST_STEP, SECOND_STEP, THIRD_STEP, 'steps/submission.json', ...stores);
+}
+
+/** Call this after `recordFolder`. */
+export function recordSubmission(copy: ReleaseCopy): Uint8Array {
+  copy.run('hand-in', 'zoe');
+  return readFileSync(join(copy.root, 'zoe.zip'));
+}
+
+/** Call this after `recordSubmission`. */
+export function recordReport(copy: ReleaseCopy): Files {
+  const flags = copy.run('grade', '--help').includes('--shard') ? ['--shard', '1/1', '--steps', '1-3'] : [];
+  const report = copy.run('grade', 'zoe.zip', '--json', ...flags);
+  return { 'report.json': strToU8(report.replaceAll(copy.root, ROOT_PLACEHOLDER)) };
+}
+
+/** Of the student edition's recordings, only the one of step 03's own run is kept. */
+export function recordCourse(copy: ReleaseCopy): Files {
+  copy.run('publish', '../students', '--solutions', '1');
+  const edition = new ReleaseCopy(join(copy.root, '..', 'students'));
+  const files = Object.entries(edition.collect('edition')).filter(([name]) => !/demos\/(?!03-)/.test(name));
+  return { ...copy.collect('course.json'), ...Object.fromEntries(files) };
+}
+
+/** A class with one poll, and a learner in the same folder who joins it. */
+export async function recordRoom(copy: ReleaseCopy): Promise<Files> {
+  const room = copy.terminal(`room --host 127.0.0.1 --port 7946 --secret ${ROOM_SECRET}`);
+  await room.press('', 8);
+  if (copy.has('src/watch/room/membership.ts')) {
+    const watch = copy.terminal('start 3 --no-open');
+    await watch.press('', 4);
+    await watch.press('j', 3);
+    await watch.press(`127.0.0.1 ${ROOM_SECRET}\r`, 2);
+    await watch.press(`${LEARNER}\r`, 3);
+    await watch.press('\r', 5);
+    await room.press('r', 3);
+    await watch.press('2', 4);
+    await room.press('', 4);
+    await watch.close();
+  }
+  await room.close();
+  const files = copy.collect(...inWorkshop('room.json', 'summaries', 'class-polls.json'));
+  const [joined] = inWorkshop('joined.json') as [string];
+  if (copy.has(joined)) files[joined] = strToU8(copy.read(joined).replace(copy.root, ROOT_PLACEHOLDER));
+  return files;
+}

@@ -1,0 +1,22 @@
+/** The work that was done in every release, and that the tests expect to find again. */
+export const FIRST_STEP = 'steps/01-peer-selection/select-peers.ts';
+export const SECOND_STEP = 'steps/02-push/push.ts';
+export const THIRD_STEP = 'steps/03-merge/merge.ts';
+
+export const ANSWER = `const others = members.filter((id) => id !== self);
+  const picked: number[] = [];
+  while (picked.length < fanout && others.length > 0) picked.push(...others.splice(random.int(others.length), 1));
+  return picked;`;
+export const WRONG_ANSWER = 'return members.filter((id) => id !== self).slice(0, fanout);';
+export const ATTEMPT = "return []; // Zoë's attempt, before catching up";
+export const HALF_DONE = "return true; // Zoë's unfinished answer";
+
+export const LEARNER = 'Zoë';
+export const ROOM_SECRET = 'k7f3-9qmx-2wtb';
+/** Replaces the path of the learner's folder, which differs on every machine. */
+export const ROOT_PLACEHOLDER = '<root>';
+export const RUN_FLAGS = '--nodes 17 --seed 4';
+
+export function withFirstGap(starter: string, code: string): string {
+  return starter.replace(/throw new Error\('TODO step.*/, code);
+}

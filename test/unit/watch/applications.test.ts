@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { COUNTER, openingFrames } from '../../../src/course/content/applications.ts';
+import { experimentsOf } from '../../../src/course/content/experiments.ts';
+import { APPLICATIONS_STEP } from '../../../src/course/content/steps.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+import { failing, FAILURE, GREEN, openSession, tested } from './fake-session.ts';
+
+const files = Array<'own'>(10).fill('own');
+
+test('a passing counter is rewarded, offers its experiment, and leads to the obvious cart', () => {
+  const open = ['createCart', 'createProfile'].map((name) => ({ name, line: 1, todo: 'TODO', about: '' }));
+  const lesson = { experiments: experimentsOf(ROOT, APPLICATIONS_STEP) };
+  const watch = openSession({ step: 10, files, lesson }).resize(81, 10);
+  const outcome = { ...GREEN, step: 10, gaps: { gaps: ['createCounter', 'createCart', 'createProfile'], open } };
+  const waiting = { ...FAILURE, failure: { kind: 'todo', step: 10, text: 'TODO' } } as const;
+  expect(watch.after(tested({ ...outcome, tests: [waiting] })).words()).not.toContain('Your counter passes');
+  watch.after(tested(outcome));
+  expect(watch.after('return').words()).toContain('Your counter passes.');
+  expect(watch.after('b').words()).toContain('Experiment: crash before gossip');
+  expect(watch.after('n').words()).toContain('The obvious shopping cart');
+  expect(watch.after('return').words()).not.toContain('Your counter passes');
+});
+
+test("e steps through a failure's history", () => {
+  const input = { printed: [], printedCount: 0, picture: { frames: openingFrames(COUNTER) } };
+  const watch = openSession({ step: 10, files }).after(failing({ ...FAILURE, input }));
+  expect(watch.words()).toContain('replica 0: wrong');
+  expect(watch.after('e').words()).toContain('Replica 0 takes a like.');
+});
+
+test.each([5, 8])('step %i, at which a course can end, offers the like counter', (step) => {
+  const watch = openSession({ step, files: files.slice(0, step) }).after(tested({ ...GREEN, step }), 'a');
+  expect(watch.host.goTo).toHaveBeenCalledWith(APPLICATIONS_STEP);
+});

@@ -1,0 +1,212 @@
+import { join } from 'node:path';
+import { setImmediate as settled } from 'node:timers/promises';
+import { describe, expect, test } from 'vitest';
+import { measureRun } from '../../../src/course/claims/claims.ts';
+import { isDecision, SEEDS } from '../../../src/course/claims/decision.ts';
+import { experimentsOf } from '../../../src/course/content/experiments.ts';
+import { questionsOf } from '../../../src/course/content/questions.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { takeawaysOf } from '../../../src/course/content/takeaways.ts';
+import { loadCode } from '../../../src/course/source/load-code.ts';
+import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
+import { ROOT } from '../support/cli.ts';
+import { found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';
+
+const PICTURE = 'Peer selection';
+const simulation = { recording: recording() };
+
+/** A passing step whose decision is won. Every run shows the same picture, but is measured on the reference. */
+function passingStep(number: number, setup: Setup = {}) {
+  const step = ALL_STEPS[number - 1]!;
+  const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
+  const experiments = { [number]: lesson.experiments.filter(isDecision).map(({ title }) => title) };
+  const progress = { tested: { [number]: { of: '', passed: true } }, experiments, ...setup.progress };
+  const watch = openSession({
+    step: number,
+    files: ALL_STEPS.map(() => 'own'),
+    ...setup,
+    lesson: { ...lesson, ...setup.lesson },
+    progress,
+  });
+  watch.resize(81, 10);
+  watch.host.record.mockResolvedValue({ printed: '', film: simulation.recording });
+  watch.host.measure.mockImplementation(async (requests, conditions, signal, onMeasured) => {
+    const createNode = await loadCode(join(ROOT, 'solutions'), step);
+    return (signal.aborted ? [] : requests).map(({ scenario }) => {
+      const measurement = { figures: measureRun({ step, scenario, conditions }, createNode) };
+      onMeasured?.(measurement);
+      return measurement;
+    });
+  });
+  watch.after(tested({ ...GREEN, step: number }), found({ simulation }));
+  const finish = async (milliseconds = 60_000): Promise<void> => {
+    await settled();
+    // One measurement may start another, which extends this array.
+    for (const { value } of watch.host.measure.mock.results) {
+      await value;
+      await settled();
+    }
+    watch.session.play('experiment', milliseconds);
+  };
+  return { ...watch, finish, experiments: lesson.experiments.flatMap((each) => (isDecision(each) ? [] : each)) };
+}
+
+test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
+  const watch = passingStep(number);
+  expect(watch.experiments).toHaveLength({ 4: 2, 7: 4 }[number] ?? 1);
+  expect(watch.screen()).toContain(`Press b to break it: ${watch.experiments[0]!.title}.`);
+  expect(watch.screen()).toMatch(/b break it {2}n (next step|summary)/);
+  for (const { question } of watch.experiments) {
+    watch.after('b');
+    for (const text of [question.text, ...question.answers]) expect(watch.words()).toContain(text);
+    watch.after(question.right);
+    await watch.finish();
+    expect(watch.screen()).toContain(PICTURE);
+    expect(watch.screen()).not.toMatch(/more line|[{}]|undefined|Correct/);
+    watch.after('return');
+    expect(watch.words()).toContain(`Correct. ${question.because}`);
+    expect(watch.screen()).not.toContain('more line');
+  }
+  expect(watch.after('q').screen()).toContain('This step is done');
+  expect(watch.session.state.progress.experiments?.[number]).toEqual(
+    watch.session.state.flow.experiments.map(({ title }) => title),
+  );
+  expect(watch.after('b').session.state.flow.experiment).toBe(watch.session.state.flow.experiments[0]);
+});
+
+test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
+  const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } });
+  watch.session.play('standard', 60_000);
+  expect(watch.screen()).toMatch(/break it[^]*each node was picked[^]*g compare with paper/);
+  expect(watch.screen()).not.toMatch(/You guessed|more line/);
+});
+
+describe('an experiment', () => {
+  test('on a slow network has no other fault', async () => {
+    const watch = passingStep(5);
+    watch.after('b', 'c');
+    await watch.finish();
+    const { scenario } = watch.host.measure.mock.lastCall![0][0]!;
+    expect(scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', latency: 600, at: 5 }]);
+  });
+
+  test("closes with the run's own figures, and opens the viewer on the round that it asked about", async () => {
+    const watch = passingStep(3);
+    watch.after('b', 'a');
+    await watch.finish();
+    expect(watch.words()).toContain('20 of 40 replicas still returned the old value');
+    watch.after('v');
+    await settled();
+    const [{ request, spot }] = watch.host.view.mock.lastCall!;
+    expect(request).toMatchObject({ code: join(ROOT, 'steps'), scenario: { faults: [{ at: 14, until: 30 }] } });
+    expect(spot).toEqual({ round: 29 });
+  });
+
+  test('is not offered while the step fails', () => {
+    const watch = passingStep(2).after(tested(RED), 'b');
+    expect(watch.screen()).not.toMatch(/break it|Experiment/);
+  });
+
+  test.each([[['b']], [['b', 'a']]])('lets n move on after the keys %j, and changes no progress', (keys) => {
+    const watch = passingStep(2);
+    const { progress } = watch.session.state;
+    watch.after(...keys, 'n');
+    expect(watch.host.goTo).toHaveBeenCalledWith(ALL_STEPS[2]);
+    expect(watch.session.state.progress).toEqual(progress);
+  });
+
+  test('ignores a repeated answer while it plays, and skips to its result on enter', async () => {
+    const watch = passingStep(2);
+    watch.after('b', 'c', 'c', 'b');
+    await watch.finish(100);
+    expect(watch.words()).toContain(watch.experiments[0]!.question.text);
+    expect(watch.screen()).toContain('enter skip');
+    watch.after('return');
+    expect(watch.words()).toContain('reached 40 of 40 nodes in 17 rounds. Without loss, it took 9 rounds.');
+  });
+
+  test.each(['q', 'save'])('does not come back after %s', async (action) => {
+    const watch = passingStep(2);
+    watch.after('b', 'a');
+    if (action === 'save') watch.save();
+    else watch.after(action);
+    await watch.finish();
+    expect(watch.session.page).toBeUndefined();
+  });
+
+  test('says where the code failed, instead of judging the prediction', async () => {
+    const watch = passingStep(2);
+    const fault = { sentence: 'node 3 threw', round: 4, place: 'push.ts:9' };
+    watch.host.record.mockResolvedValue({ printed: '', fault });
+    watch.after('b', 'a');
+    await watch.finish();
+    expect(watch.words()).toContain('failed in this experiment: node 3 threw at push.ts:9');
+  });
+
+  test('prints the run, the result and the explanation in plain mode', async () => {
+    const watch = passingStep(2, { plain: true });
+    const printed = () => describeChanges(undefined, watch.session.view).map(textOf).join('\n');
+    expect(printed()).toMatch(/Press b to break it[^]*Press n to continue to step 3/);
+    watch.after('b', 'b');
+    await watch.finish();
+    expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
+  });
+});
+
+describe('a decision', () => {
+  function openDecision(step: number, setup?: Setup) {
+    const watch = passingStep(step, { ...setup, progress: { experiments: {} } });
+    watch.after('b');
+    return watch;
+  }
+
+  test.each([2, 4, 5, 6, 7])('of step %i fits 81x10 with every value, and so does its takeaway', (step) => {
+    const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
+    const { decision, trials } = watch.session.state.flow.decision!;
+    expect(watch.words()).toContain(decision.prompt);
+    for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
+    for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
+    expect(watch.screen()).not.toContain('more line');
+    expect(watch.after('return').words()).toMatch(/Price .*7,758 to 7,758.* In use/);
+    expect(watch.screen()).not.toContain('more line');
+  });
+
+  test('runs the chosen value first, keeps the others on screen, and is finished by a win', async () => {
+    const watch = openDecision(4);
+    await watch.finish();
+    watch.after('down', 'right', '+');
+    await watch.finish();
+    const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
+    expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3]);
+    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 \.{20}/);
+    expect(watch.session.state.progress.experiments).toEqual({ 4: ['decide when to stop'] });
+    watch.after('v');
+    await settled();
+    expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ nodes: 200, k: 4 });
+  });
+
+  test('says in which run and line the code failed', async () => {
+    const watch = openDecision(4);
+    watch.host.record.mockResolvedValue({
+      printed: '',
+      fault: { sentence: 'node 3 threw', round: 4, place: 'a.ts:9' },
+    });
+    watch.host.measure.mockImplementation(async (_requests, _readings, _signal, onMeasured) => {
+      [{ figures: [0, 0] }, { fault: 'it threw' }].forEach(onMeasured!);
+      return [];
+    });
+    watch.after('right');
+    await watch.finish();
+    expect(watch.words()).toContain('Run 2 failed: node 3 threw (a.ts:9)');
+  });
+
+  test('prints each result once it is complete, in plain mode', async () => {
+    const watch = openDecision(4, { plain: true });
+    const before = watch.after('+').session.view;
+    await watch.finish();
+    expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
+      /With k = 2.*17 must. Average.*Too soon/,
+    );
+  });
+});
