@@ -1,5 +1,5 @@
 /** The maintainer's bookkeeping before a release. See "Release" in CONTRIBUTING.md. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { archiveSolution } from '../../src/verify/solution-archive.ts';
@@ -17,15 +17,6 @@ import { writeReleaseList } from './release-list.ts';
 const COPIES = 'src/cli/left-out';
 const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|\.npmignore|(.+\/)?\.npmrc)$/;
 
-/** The compatibility test adds the new entries of each section that has lost none. */
-function recordInterface(): void {
-  const args = ['rumor.js', 'test:programs', 'test/unit/cli/compatibility.program.test.ts'];
-  const env = { ...process.env, RECORD_INTERFACE: '1' };
-  if (spawnSync(process.execPath, args, { cwd: ROOT, env, stdio: 'inherit' }).status !== 0) {
-    throw new UsageError('the compatibility test failed: restore the entries that it lists, and run this again');
-  }
-}
-
 function recordRelease(): void {
   if (existsSync(join(ROOT, COURSE_FILE))) {
     throw new UsageError(`this copy has ${COURSE_FILE}, so it belongs to a course. A course needs no release`);
@@ -33,7 +24,6 @@ function recordRelease(): void {
   if (!existsSync(join(ROOT, '.git'))) throw new UsageError('a release is recorded in a Git clone');
   const version = nextVersion(ROOT, process.argv[2]);
   validateCourse(ROOT);
-  recordInterface();
 
   writeVersion(ROOT, version);
   for (const step of ALL_STEPS) archiveSolution(ROOT, step);

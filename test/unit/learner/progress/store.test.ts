@@ -4,6 +4,9 @@ import { expect, test } from 'vitest';
 import { choosingEditor, loadProgress, moveTo, saveProgress } from '../../../../src/learner/progress/store.ts';
 import { AT_THE_START, type Progress } from '../../../../src/learner/progress/state-format.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { loadProgress as loadIncident } from '../../../../src/course/incidents/progress.ts';
+import { incidentStoreIn } from '../../../../src/learner/incidents/progress-file.ts';
+import { unpackInto } from '../../../stored/archives.ts';
 
 const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, hintGaps: {}, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, openEditor: false };
 
@@ -83,4 +86,10 @@ test('an editor that the learner has chosen is remembered, until it is auto agai
   expect(progress).toEqual({ ...SOMEWHERE, openEditor: true, editor: 'subl -n' });
   expect(choosingEditor(progress, undefined)).toBe(progress);
   expect(choosingEditor(progress, 'auto')).toEqual({ ...SOMEWHERE, openEditor: true });
+});
+
+test('incident progress that an earlier release stored is read', () => {
+  const root = temporaryFolder();
+  unpackInto(root, 'folder', '3458ddc4');
+  expect(loadIncident(incidentStoreIn(root), 1)).toEqual({ variant: 1, stage: 'diagnosis', hints: 1, baseline: 'junk,junk,0', tried: {} });
 });

@@ -1,0 +1,89 @@
+/** What earlier releases really stored opens whole. See test/stored/README.md. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { archivePath, commitsOf, storedFiles, storedText, unpackInto } from '../stored/archives.ts';
+import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, SECOND_STEP, THIRD_STEP } from '../stored/work.ts';
+import { rumorHere } from '../unit/support/cli.ts';
+import { temporaryFolder } from '../unit/support/code-folder.ts';
+import { Workshop } from './workshop.ts';
+
+test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progress and backups", async (commit) => {
+  const old = temporaryFolder();
+  unpackInto(old, 'folder', commit);
+  const workshop = Workshop.fresh();
+  expect(await workshop.run('update', '--from', old)).toMatchObject({ code: 0, stderr: '' });
+  expect(workshop.read(FIRST_STEP)).toContain(ANSWER);
+  expect(workshop.read(THIRD_STEP)).toContain(HALF_DONE);
+  expect((await workshop.run('list')).stdout).toMatch(/^01 .* done .*\n02 .* caught up /m);
+
+  // `list` has read the progress and written it again.
+  const { current, hints, hintGaps = {}, dueTakeaway } = JSON.parse(storedText('folder', commit, '.workshop/state.json')!);
+  const progress = JSON.parse(workshop.read('.workshop/state.json'));
+  expect([progress, progress.dueTakeaway]).toMatchObject([{ current, hints, hintGaps }, dueTakeaway]);
+  const record = JSON.parse(workshop.read('steps/submission.json'));
+  expect(record.steps['02-push/push.ts']).toEqual({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
+
+  const names = Object.keys(storedFiles('folder', commit));
+  for (const file of names.filter((name) => name.includes('/replays/'))) {
+    expect(await workshop.run('play', '2', '--code', 'solutions', '--scenario', file)).toMatchObject({ code: 0 });
+  }
+  const backup = /backups\/([^/]+)/.exec(names.find((name) => name.includes('/backups/'))!)![1]!;
+  expect(await workshop.run('undo', backup)).toMatchObject({ code: 0 });
+  expect(workshop.read(SECOND_STEP)).toContain(ATTEMPT);
+});
+
+const ZIPS = (['submission', 'download'] as const).flatMap((kind) =>
+  commitsOf(kind).map((commit) => ({ kind, commit })),
+);
+
+test.each(ZIPS)('a $kind from $commit is graded and imported', async ({ kind, commit }) => {
+  const zip = archivePath(kind, commit);
+  const graded = await rumorHere(['grade', zip, '--steps', '1-3', '--json']);
+  const [{ steps, problem }] = JSON.parse(graded.stdout).submissions;
+  expect([problem, steps[0].own.points, steps[2].state]).toEqual([undefined, 10, 'graded']);
+  expect(steps[1].own.points).toBeLessThan(10);
+
+  const workshop = Workshop.fresh();
+  expect(await workshop.run('update', '--from', zip)).toMatchObject({ code: 0 });
+  expect(workshop.read(FIRST_STEP)).toContain(ANSWER);
+  expect(workshop.read(THIRD_STEP)).toContain(HALF_DONE);
+});
+
+test.each(commitsOf('report'))('a grade report from %s is merged without losing a field', async (commit) => {
+  const folder = temporaryFolder();
+  unpackInto(folder, 'report', commit);
+  const [file, page] = [join(folder, 'report.json'), join(folder, 'class.html')];
+  const merged = await rumorHere(['grade', '--merge', file, '--json', '--html', page]);
+  expect(merged.code, merged.stderr).toBe(0);
+  const [{ firstFailure: _derived, ...stored }] = JSON.parse(readFileSync(file, 'utf8')).submissions;
+  expect(JSON.parse(merged.stdout).submissions).toMatchObject([{ total: expect.any(Number), ...stored }]);
+  expect(readFileSync(page, 'utf8')).toContain('zoe');
+});
+
+test('each stored course is carried over, and its student edition is updated', async () => {
+  // Recording the demos takes a minute, so one copy publishes to every edition.
+  const instructor = Workshop.fresh();
+  for (const commit of commitsOf('course')) {
+    const [old, students] = [temporaryFolder(), temporaryFolder()];
+    for (const folder of [old, students]) unpackInto(folder, 'course', commit);
+    unpackInto(old, 'folder', '3aec7061');
+    const imported = await Workshop.fresh().run('update', '--from', old);
+    expect(imported.stdout, commit).toContain('your handouts have the solutions up to step 01');
+
+    const published = await instructor.run('publish', students, '--solutions', '1');
+    expect(published.code, published.stderr).toBe(0);
+    const edition = new Workshop(students);
+    const starters = (json: string): string[] => JSON.parse(json).steps['03-merge'].starters;
+    const [before] = starters(storedText('course', commit, 'edition/edition.json')!);
+    expect(starters(edition.read('edition/edition.json')), commit).toContain(before);
+    expect(existsSync(join(students, 'solutions', '02-push'))).toBe(false);
+
+    // The old recordings replace the new ones that have the same names.
+    const play = () => edition.run('play', '3', '--code', 'solutions', '--plain');
+    const demos = Object.entries(storedFiles('course', commit)).filter(([name]) => name.includes('/demos/'));
+    expect(demos.some(([name]) => existsSync(join(students, name)))).toBe(true);
+    for (const [name, bytes] of demos) edition.write(name, bytes);
+    expect(await play(), commit).toMatchObject({ code: 0, stdout: expect.stringMatching(/^end: .*(converged|agree)/m) });
+  }
+});

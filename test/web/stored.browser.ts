@@ -1,0 +1,66 @@
+/** What earlier releases of the page really stored opens whole. See test/stored/README.md. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
+import type { Page } from '../slides/driver.ts';
+import { commitsOf, storedText } from '../stored/archives.ts';
+import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, RUN_FLAGS, SECOND_STEP, THIRD_STEP } from '../stored/work.ts';
+import { expectText } from './expect-text.ts';
+import { choose, launch, seedStorage } from './support.ts';
+
+const browser = await launch();
+afterAll(() => browser.close());
+
+const having = (name: string) => commitsOf('browser').filter((commit) => storedText('browser', commit, name));
+
+async function newPage() {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+  onTestFinished(() => page.close());
+  return page;
+}
+
+async function expectWork(page: Page) {
+  const workOn = (file: string) => page.evaluate((key) => JSON.parse(localStorage[key]).value, `rumor-has-it:${file}`);
+  await expectText(page, '.cm-content', HALF_DONE);
+  await page.locator('#steps a.done[href="#1"]').waitFor({ state: 'attached' });
+  expect(await page.locator('html.dark').count()).toBe(1);
+  expect((await workOn(FIRST_STEP)).source).toContain(ANSWER);
+  expect((await workOn(THIRD_STEP)).source).toContain(HALF_DONE);
+  expect(await workOn(SECOND_STEP)).toMatchObject({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
+
+  await choose(page, '#undo');
+  await page.click('dialog p:has-text("catch-up") button');
+  await expect.poll(async () => (await workOn(SECOND_STEP)).source).toContain(ATTEMPT);
+  expect(await page.textContent('#warning')).toBe('');
+}
+
+test.each(having('storage.json'))('the storage of %s has its work, results and backups', async (commit) => {
+  const page = await newPage();
+  await seedStorage(page, inject('lightPage'), {});
+  const items = JSON.parse(storedText('browser', commit, 'storage.json')!);
+  await page.evaluate((stored) => void Object.assign(localStorage, stored), items);
+  await page.goto(`${inject('lightPage')}#3`);
+  await expectWork(page);
+});
+
+// A saved page carries its own program, so only its data can meet a later one.
+test.each(having('saved-work.json'))('the work in a page that %s saved is restored', async (commit) => {
+  const file = new URL(`saved-${commit}.html`, inject('lightPage'));
+  const data = `<script type="application/json" id="saved-work">${storedText('browser', commit, 'saved-work.json')}</script>`;
+  const html = readFileSync(new URL(inject('lightPage')), 'utf8');
+  writeFileSync(
+    file,
+    html.replace('</head>', () => `${data}</head>`),
+  );
+  const page = await newPage();
+  await page.goto(`${file.href}#3`);
+  await expectWork(page);
+});
+
+const links = new Set(having('link.txt').map((commit) => storedText('browser', commit, 'link.txt')!));
+
+test.each([...links])('the link %s opens its run', async (link) => {
+  const page = await newPage();
+  await page.goto(inject('lightPage') + link);
+  await expect.poll(() => page.inputValue('#flags')).toBe(RUN_FLAGS);
+  await expectText(page, '#run', /\b17\b/);
+});
