@@ -38,7 +38,7 @@ const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 
 /** These share a folder with the instructor's tests, but take only milliseconds. */
-const CHEAP = 'explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text';
+const CHEAP = 'explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text|zip';
 
 /** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
 const INSTRUCTOR = [

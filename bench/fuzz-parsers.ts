@@ -147,7 +147,7 @@ function mutate(original: Buffer, random: Random): Buffer {
   return bytes;
 }
 
-function contents(entries: readonly Entry[]): Buffer[] {
+function contents(entries: readonly Entry[]): Uint8Array[] {
   return entries.filter(({ kind }) => kind === 'file').map(({ bytes }) => bytes(MAX_BYTES));
 }
 

@@ -24,6 +24,12 @@ declare module 'generated:files' {
 declare module 'generated:tests' {
   /** For each step, the names that its tests import from it. */
   export const stepExports: readonly (readonly string[])[];
+  /** For each step, its hints, and the known versions of its solution and its starter, the current ones first. */
+  export const versions: readonly {
+    readonly hints: readonly import('../src/course/content/hints.ts').Hint[];
+    readonly solutions: readonly string[];
+    readonly starters: readonly string[];
+  }[];
   /** For each compiled line of a step's test file, its line in the source. */
   export const sourceLines: Readonly<Record<string, readonly number[]>>;
   /** Test files as CommonJS, evaluated again for every run. */
@@ -35,4 +41,8 @@ declare module 'generated:tests' {
 /** Shared modules import types from Node-only files, and the DOM's `performance` hides the Node method those call. */
 interface Performance {
   eventLoopUtilization: typeof import('node:perf_hooks').performance.eventLoopUtilization;
+}
+
+declare module '@pkgjs/parseargs' {
+  export const parseArgs: typeof import('node:util').parseArgs;
 }

@@ -2,7 +2,8 @@
 import type { Round, RoundInput } from '../src/canvas/playground/cluster.ts';
 import type { CodeAuthor } from '../src/canvas/playground/step-code.ts';
 import type { Trial } from '../src/runner/quick/run-tests.ts';
-import type { Conclusion, Experiment, Prediction } from '../src/course/content/experiments.ts';
+import type { Experiment } from '../src/course/content/experiments.ts';
+import type { Conclusion, Prediction } from '../src/course/claims/prediction.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Incident } from '../src/course/content/incidents.ts';
 import type { Observation, Query } from '../src/course/incidents/investigation.ts';

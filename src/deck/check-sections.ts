@@ -5,7 +5,7 @@ import { readText } from '../course/content/material.ts';
 import { withoutFences } from '../course/content/without-fences.js';
 import { plainName } from '../course/source/misnamed-steps.ts';
 import { filesBelow } from '../platform/fs/copy-folder.ts';
-import { encodingOf } from '../platform/fs/text-encoding.ts';
+import { encodingOf } from '../platform/text/encoding.ts';
 import { checkSources } from './check-sources.ts';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
 import { minutesOf, PATHS, slidesOf, type Path, type Slide } from './slide-format.ts';

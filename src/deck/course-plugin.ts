@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
-import { decode, encodingOf } from '../platform/fs/text-encoding.ts';
+import { decode, encodingOf } from '../platform/text/encoding.ts';
 import { isFile } from '../course/source/imported-files.ts';
 import { RELIABLE, STANDALONE, STANDALONE_FILES } from '../course/content/material.ts';
 import { styledSolution } from '../course/content/variants.ts';
 import { decisionsOf } from '../course/content/experiments.ts';
-import { questionsOf } from '../course/content/questions.ts';
+import { questionsOf } from '../course/content/read-questions.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../course/content/steps.ts';
 import { mistakesOf } from '../course/content/variants.ts';
 import { cloneAddress } from './clone-address.ts';

@@ -1,7 +1,7 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from '../course/content/material.ts';
-import { EDITION_FOLDER } from '../course/source/edition.ts';
+import { EDITION_FOLDER } from '../course/source/workshop-files.ts';
 import { gitOutput } from '../platform/process/git-output.ts';
 
 /** What lies at the top of the repository, for copies that git knows nothing of: an archive from a website, say. */

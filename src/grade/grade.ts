@@ -10,6 +10,7 @@ import type { SubmissionResult } from './result-format.ts';
 import type { Store } from './scoring/result-cache.ts';
 import { findTwins } from './scoring/same-files.ts';
 import { describePossibleDuplicates, findPossibleDuplicates } from './submissions/possible-duplicates.ts';
+import { onDisk } from './submissions/on-disk.ts';
 
 export interface GradeOptions {
   readonly handed: readonly Handed[];
@@ -65,7 +66,7 @@ interface Row extends Pick<Found, 'name' | 'path' | 'id' | 'system' | 'learner'>
 }
 
 function* findAll(handed: readonly Handed[], listener: Listener): Generator<{ readonly found: Found; readonly place: number }> {
-  for (const [place, each] of handed.entries()) for (const found of findPeople(each, handed.length > 1, listener)) yield { found, place };
+  for (const [place, each] of handed.entries()) for (const found of findPeople(onDisk(each), handed.length > 1, listener)) yield { found, place };
 }
 
 /** One language on every machine: the parts of a class must agree. */

@@ -5,7 +5,7 @@ import type { TraceListener } from '../host/node/trace.ts';
 import { sentenceOf } from '../platform/text/brief.ts';
 import { lastScripted } from '../sim/scenario.ts';
 import { Simulation } from '../sim/simulate.ts';
-import { EventRecorder, notePrinted } from './events/event-recorder.ts';
+import type { EventRecorder } from './events/event-recorder.ts';
 import type { NodeHistory } from './events/history.ts';
 import { observeRequests } from './events/requests.ts';
 import { isDown } from './reading.ts';
@@ -17,7 +17,8 @@ import { Clients } from '../sim/clients/clients.ts';
 import { OBVIOUS_DESIGNS } from '../sim/clients/obvious.ts';
 import { isApplication, WORKLOADS } from '../sim/clients/workloads.ts';
 import type { CardField } from './cards/card.ts';
-import { CardLog } from './cards/card-log.ts';
+import type { CardLog } from './cards/card-log.ts';
+import type { INSTRUMENTS } from './instruments.ts';
 
 /** A run is silent after this many rounds without a message or timer, or after a sync interval if that is longer. */
 const SILENT_ROUNDS = 5;
@@ -56,6 +57,7 @@ export interface SessionOptions extends RecorderOptions {
 export class Session {
   readonly #options: SessionOptions;
   readonly #createNode: CreateNode;
+  readonly #instruments: typeof INSTRUMENTS | undefined;
   readonly #recorder: Recorder;
   readonly #reporter: Recorder | undefined;
   readonly #events: EventRecorder | undefined;
@@ -71,7 +73,10 @@ export class Session {
   #lastActive = 0;
   #pushes = 0;
 
-  constructor(options: SessionOptions, createNode: CreateNode) {
+  constructor(options: SessionOptions & { inspect?: never; card?: never }, createNode: CreateNode);
+  constructor(options: SessionOptions, createNode: CreateNode, instruments: typeof INSTRUMENTS);
+  constructor(options: SessionOptions, createNode: CreateNode, instruments?: typeof INSTRUMENTS) {
+    this.#instruments = instruments;
     const { scenario, inspect, card, motion, view, reportedView = view } = options;
     this.#options = options;
     this.#createNode = createNode;
@@ -79,10 +84,14 @@ export class Session {
     if (reportedView !== view) this.#reporter = new Recorder({ ...options, view: reportedView, motion: undefined });
     this.#keys = [...new Set(scenario.writes.map(({ key }) => key))];
     const now = (): number => this.#simulation?.now ?? 0;
-    this.#events = inspect && new EventRecorder(inspect.node, { now, round: inspect.round, keys: this.#keys, card });
+    this.#events =
+      inspect && new instruments!.EventRecorder(inspect.node, { now, round: inspect.round, keys: this.#keys, card });
     if (card !== undefined && motion !== undefined && inspect === undefined && scenario.nodes <= MAX_NODES_WITH_CARDS) {
       const { key, values } = this.#recorder.soFar();
-      this.#cards = new CardLog(scenario.nodes, card, { keys: this.#keys.includes(key) ? [key] : [], values });
+      this.#cards = new instruments!.CardLog(scenario.nodes, card, {
+        keys: this.#keys.includes(key) ? [key] : [],
+        values,
+      });
     }
     this.#lastScripted = lastScripted(scenario, (fault) => (fault.type === 'link' && fault.until) || fault.at);
     this.#frame = this.#closeRound();
@@ -147,7 +156,7 @@ export class Session {
   /** An inspection repeats a run whose output has been shown, so it prints nothing. */
   #attribute(text: string): string {
     if (this.#events !== undefined || this.#options.isSilent === true) {
-      notePrinted(text);
+      this.#instruments?.notePrinted(text);
       return '';
     }
     const { current, round } = this.#simulation ?? { current: this.#creating, round: 0 };

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../platform/fs/copy-folder.ts';
-import { decode } from '../platform/fs/text-encoding.ts';
+import { decode } from '../platform/text/encoding.ts';
 import { readGaps } from '../course/content/gap-state.ts';
 import { helpersOf, isFile } from '../course/source/imported-files.ts';
 import { solutionOf } from '../course/content/material.ts';
@@ -12,6 +12,7 @@ import { misnamedIn, diagnoseForCopy } from '../course/source/diagnose.ts';
 import { buildWorkspace } from '../course/source/workspace.ts';
 import { describeDiagnosis } from '../course/source/diagnosis.ts';
 import { describeStrayCopy } from '../course/source/misplaced-files.ts';
+import { WORKSHOP } from '../course/source/files-on-disk.ts';
 
 /** Which steps run the learner's code. All others run the reference solution. */
 export interface MixedCode {
@@ -69,7 +70,7 @@ function readLearnerStep(
 ): { readonly text: string; readonly isComplete: boolean } | undefined {
   const file = join(from, fileOf(step));
   if (!isFile(file)) return undefined;
-  const progress = readPartialStep(ROOT, from, step);
+  const progress = readPartialStep(WORKSHOP, from, step);
   const text = decode(readFileSync(file));
   if (progress === undefined) {
     const isOpen = readGaps(text, text).some(({ state }) => state === 'unwritten');

@@ -1,7 +1,7 @@
 /** Starts, watches and ends the child processes that run step code: jobs, Vitest's workers, and `verify`'s. */
 import { fork, type ChildProcess } from 'node:child_process';
 import { classifyExit, formatExit, type ProcessFailure } from '../host/failure/failure.ts';
-import { seconds } from '../host/watchdog/cpu-limit.ts';
+import { seconds } from '../host/failure/endless.ts';
 import { hearChild, reporting } from '../host/watchdog/hear-child.ts';
 import { StallTimer } from '../host/watchdog/stall-timer.ts';
 import { enforceExit } from '../host/watchdog/stalled-exit.ts';

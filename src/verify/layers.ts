@@ -1,6 +1,7 @@
 import { isOwnTest } from '../course/source/test-names.ts';
 import type { Finding } from './finding.ts';
 import { modulesIn, type Export, type Module } from './modules.ts';
+import { checkBrowserBoundary } from './browser-boundary.ts';
 
 /**
  * The rooms of `src`, and on which each of them stands. A room stands on rooms above it in this list
@@ -46,6 +47,7 @@ export function checkRooms(root: string, options: { readonly inSteps: boolean })
   return [
     ...inside.flatMap(wrongArrows),
     ...circles(inside),
+    ...checkBrowserBoundary([...inside, ...outside]),
     ...inside.flatMap(strayEscapeCodes),
     ...unusedExports(inside, outside),
     ...outside.filter(({ where }) => options.inSteps || !where.startsWith('steps/')).flatMap(wrongStepImports),

@@ -2,7 +2,8 @@ import { parseExperiments } from '../course/content/experiments.ts';
 import { WHY } from '../course/content/hints.ts';
 import type { Document } from '../course/content/markdown.ts';
 import { readText } from '../course/content/material.ts';
-import { PLACES, questionIn } from '../course/content/questions.ts';
+import { PLACES } from '../course/content/questions.ts';
+import { questionIn } from '../course/content/read-questions.ts';
 import { ALL_STEPS, type Step } from '../course/content/steps.ts';
 import type { Finding } from './finding.ts';
 

@@ -4,7 +4,8 @@ import { parse, type Commands } from '../terminal/usage.ts';
 import { UsageError } from '../platform/refusal.ts';
 import { readCommandLine } from './command-line.ts';
 import type { Finding } from './finding.ts';
-import { anchorOf, readDocument, type Document } from '../course/content/markdown.ts';
+import { anchorOf, type Document } from '../course/content/markdown.ts';
+import { readDocument } from '../course/content/read-document.ts';
 import { readText } from '../course/content/material.ts';
 
 const LINK = /\]\(([^)\s]+)\)/g;

@@ -18,6 +18,8 @@ export interface Import {
   /** What is taken from it; undefined where it is all of it. */
   readonly names: readonly string[] | undefined;
   readonly line: number;
+  /** It loads nothing. */
+  readonly isTypeOnly?: boolean;
 }
 
 export interface Export {
@@ -44,10 +46,10 @@ function moduleOf(where: string, text: string): Module {
     where,
     text: code,
     imports: [
-      ...findImports(text).flatMap(({ specifier, bindings, line }) => {
+      ...findImports(text).flatMap(({ specifier, bindings, line, isTypeOnly }) => {
         const names = bindings.map(({ imported }) => imported);
         const takesAll = names.length === 0 || names.includes('*') || names.includes('default');
-        return specifier === undefined ? [] : [{ target: targetOf(where, specifier), names: takesAll ? undefined : names, line }];
+        return specifier === undefined ? [] : [{ target: targetOf(where, specifier), names: takesAll ? undefined : names, line, isTypeOnly: isTypeOnly || (bindings.length > 0 && bindings.every(({ isType }) => isType)) }];
       }),
       ...[...code.matchAll(BY_ADDRESS)].map((match) => ({ target: addressOf(where, match[1], match[2]!), names: undefined, line: lineAt(match.index) })),
     ],

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readDocument, type Document } from '../course/content/markdown.ts';
+import type { Document } from '../course/content/markdown.ts';
+import { readDocument } from '../course/content/read-document.ts';
 import { filesIn } from '../course/content/material.ts';
 import { ALL_STEPS, labelOf, type Step } from '../course/content/steps.ts';
 import { reuseRecorder } from '../runner/playback/spare-recorder.ts';

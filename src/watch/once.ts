@@ -21,6 +21,7 @@ import { loadProgress, moveTo, STATE_FILE } from '../learner/progress/store.ts';
 import type { Progress } from '../learner/progress/state-format.ts';
 import { drawTakeaway } from './screen/takeaway.ts';
 import { isFirstStart, welcomeLines } from './pages/welcome.ts';
+import { WORKSHOP } from '../course/source/files-on-disk.ts';
 
 /** Where you are, the tests of that step, and its spread. */
 export async function showOnce(code: string, plain: boolean, step?: Step): Promise<void> {
@@ -33,7 +34,7 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   if (notice !== undefined) display.print([line(notice), []]);
   const isChecked = code === 'steps' && (outcome.trouble ?? firstFailure(outcome)) !== undefined;
   const { above, shown, below } = aroundResult(isChecked ? await checkLanguage(ROOT, current) : [], current, outcome);
-  display.print([...progressLines(current, standings), ...renderVerdict(current, shown, code, above, display.width), ...below]);
+  display.print([...progressLines(current, standings), ...renderVerdict(WORKSHOP, current, shown, code, above, display.width), ...below]);
   const request = { step: current.number, code: codeFolder(code, current), scenario: featuredScenario(current), trace: false };
   const recording = await record(request, tellBusy);
   // The test result has already said which gap to write.

@@ -6,7 +6,7 @@ import type { Reading } from '../course/claims/claims.ts';
 import { experimentsOf } from '../course/content/experiments.ts';
 import { nextTodoLine } from '../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../course/content/hints.ts';
-import { questionsOf } from '../course/content/questions.ts';
+import { questionsOf } from '../course/content/read-questions.ts';
 import { ALL_STEPS, APPLICATIONS_STEP, fileOf, nextStep, type Step } from '../course/content/steps.ts';
 import { takeawaysOf } from '../course/content/takeaways.ts';
 import { styledSolution } from '../course/content/variants.ts';

@@ -88,7 +88,13 @@ test('JSON output has every key that the release prints', async () => {
 async function exportLibrary(workshop: Workshop) {
   const folder = join(temporaryFolder(), 'my-gossip');
   const measures = (await workshop.run('take-home', '--help')).stdout.includes('--no-measure');
-  const exported = await workshop.run('take-home', folder, '--code', 'solutions', ...(measures ? ['--no-measure'] : []));
+  const exported = await workshop.run(
+    'take-home',
+    folder,
+    '--code',
+    'solutions',
+    ...(measures ? ['--no-measure'] : []),
+  );
   expect(exported.code, exported.stderr).toBe(0);
   const library = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href);
   return async (name: string, peers: readonly Gossip[]): Promise<Gossip> => {
@@ -99,25 +105,28 @@ async function exportLibrary(workshop: Workshop) {
   };
 }
 
-test.each([RELEASE, FIRST_STORES])('a cluster of the library of %s is upgraded one member at a time', async (commit) => {
-  const [startOld, startNew] = await Promise.all([Workshop.at(commit), Workshop.fresh()].map(exportLibrary));
-  const names = ['anna', 'ben', 'cleo'];
-  const members: Gossip[] = [];
-  for (const name of names) members.push(await startOld!(name, members));
-  const everywhere = (read: (member: Gossip) => unknown, value: unknown) =>
-    expect.poll(() => members.map(read)).toEqual(names.map(() => value));
-  members[0]!.store('likes').set('total', '3');
-  members[0]!.set('gone', 'soon');
-  await everywhere((member) => member.get('gone'), 'soon');
-  members[1]!.delete('gone');
-  await everywhere((member) => member.get('gone'), undefined);
+test.each([RELEASE, FIRST_STORES])(
+  'a cluster of the library of %s is upgraded one member at a time',
+  async (commit) => {
+    const [startOld, startNew] = await Promise.all([Workshop.at(commit), Workshop.fresh()].map(exportLibrary));
+    const names = ['anna', 'ben', 'cleo'];
+    const members: Gossip[] = [];
+    for (const name of names) members.push(await startOld!(name, members));
+    const everywhere = (read: (member: Gossip) => unknown, value: unknown) =>
+      expect.poll(() => members.map(read)).toEqual(names.map(() => value));
+    members[0]!.store('likes').set('total', '3');
+    members[0]!.set('gone', 'soon');
+    await everywhere((member) => member.get('gone'), 'soon');
+    members[1]!.delete('gone');
+    await everywhere((member) => member.get('gone'), undefined);
 
-  for (const index of [2, 1, 0]) {
-    await members[index]!.leave();
-    members[index] = await startNew!(names[index]!, members.toSpliced(index, 1));
-    await members[index].caughtUp();
-    members[(index + 1) % 3]!.set('turn', String(index));
-    await everywhere((member) => member.get('turn'), String(index));
-  }
-  await everywhere((member) => [member.store('likes').get('total'), member.get('gone')], ['3', undefined]);
-});
+    for (const index of [2, 1, 0]) {
+      await members[index]!.leave();
+      members[index] = await startNew!(names[index]!, members.toSpliced(index, 1));
+      await members[index].caughtUp();
+      members[(index + 1) % 3]!.set('turn', String(index));
+      await everywhere((member) => member.get('turn'), String(index));
+    }
+    await everywhere((member) => [member.store('likes').get('total'), member.get('gone')], ['3', undefined]);
+  },
+);

@@ -7,6 +7,8 @@ import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, SECOND_STEP, THIRD_STEP } from 
 import { rumorHere } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
+import { demoFile } from '../../src/course/source/recorded-nodes.ts';
+import { ALL_STEPS, standardScenario } from '../../src/course/content/steps.ts';
 
 test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progress and backups", async (commit) => {
   const old = temporaryFolder();
@@ -18,7 +20,12 @@ test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progr
   expect((await workshop.run('list')).stdout).toMatch(/^01 .* done .*\n02 .* caught up /m);
 
   // `list` has read the progress and written it again.
-  const { current, hints, hintGaps = {}, dueTakeaway } = JSON.parse(storedText('folder', commit, '.workshop/state.json')!);
+  const {
+    current,
+    hints,
+    hintGaps = {},
+    dueTakeaway,
+  } = JSON.parse(storedText('folder', commit, '.workshop/state.json')!);
   const progress = JSON.parse(workshop.read('.workshop/state.json'));
   expect([progress, progress.dueTakeaway]).toMatchObject([{ current, hints, hintGaps }, dueTakeaway]);
   const record = JSON.parse(workshop.read('steps/submission.json'));
@@ -79,11 +86,12 @@ test('each stored course is carried over, and its student edition is updated', a
     expect(starters(edition.read('edition/edition.json')), commit).toContain(before);
     expect(existsSync(join(students, 'solutions', '02-push'))).toBe(false);
 
-    // The old recordings replace the new ones that have the same names.
     const play = () => edition.run('play', '3', '--code', 'solutions', '--plain');
-    const demos = Object.entries(storedFiles('course', commit)).filter(([name]) => name.includes('/demos/'));
-    expect(demos.some(([name]) => existsSync(join(students, name)))).toBe(true);
-    for (const [name, bytes] of demos) edition.write(name, bytes);
-    expect(await play(), commit).toMatchObject({ code: 0, stdout: expect.stringMatching(/^end: .*(converged|agree)/m) });
+    const demo = demoFile(ALL_STEPS[2]!, standardScenario(ALL_STEPS[2]!));
+    edition.write(demo, storedFiles('course', commit)[demo]!);
+    expect(await play(), commit).toMatchObject({
+      code: 0,
+      stdout: expect.stringMatching(/^end: .*(converged|agree)/m),
+    });
   }
 });

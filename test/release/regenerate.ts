@@ -16,7 +16,7 @@ import { addMissingStarter, stepsAreUntouched, updateStarter } from '../../src/v
 import { generalPages, stepPages } from '../../src/verify/verify.ts';
 import { checkVsCodeTask } from '../../src/verify/vscode-task.ts';
 import { COMMANDS } from '../../src/cli/cli.ts';
-import { readDocument } from '../../src/course/content/markdown.ts';
+import { readDocument } from '../../src/course/content/read-document.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { deckOf, pathIn, SECTIONS } from '../../slides/sections.ts';
 import { minutesOf, slidesOf, textOf, type Path } from '../../slides/slides.ts';
 import { repositoryOf } from '../../src/distribution/repository.ts';
-import { questionsOf } from '../../src/course/content/questions.ts';
+import { questionsOf } from '../../src/course/content/read-questions.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));

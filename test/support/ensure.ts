@@ -2,7 +2,7 @@
 import { explanationText, type Explanation as Told } from '../../src/runner/tests/explanation.ts';
 import { noteFailure } from './gap-checks.ts';
 import { currentInput, noteCheck } from './test-input.ts';
-import type { EndlessError } from '../../src/host/watchdog/cpu-limit.ts';
+import type { EndlessError } from '../../src/host/failure/endless.ts';
 import type { FailedInput } from '../../src/runner/tests/outcome.ts';
 import { currentTranscript, type Transcript } from './transcript.ts';
 

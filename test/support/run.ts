@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import type { CreateNode, Message } from '../../src/gossip/types.ts';
 import { Meter, type Metrics } from '../../src/sim/metrics.ts';
 import { defineScenario, type Scenario } from '../../src/sim/scenario.ts';
@@ -9,8 +8,7 @@ import { ALL_STEPS, standardScenario, type Step } from '../../src/course/content
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { seed } from './seed.ts';
 import { noteReplay } from './test-input.ts';
-
-const ROOT = resolve(import.meta.dirname, '..', '..');
+import { saveReplay } from '../../src/course/scenario/save-replay.ts';
 
 /** A run that is over. */
 export interface Run<M extends Message> {
@@ -56,7 +54,7 @@ export function run<M extends Message>(
  * rounds were over gives the `rounds` that it saw, so that the replay ends where the test did.
  */
 export function replayOf(stepNumber: number, changes: Partial<Scenario>, spot?: Spot): string {
-  return replayCommand(ROOT, registeredStep(stepNumber), scenarioOf(stepNumber, changes), spot);
+  return replayCommand(saveReplay, registeredStep(stepNumber), scenarioOf(stepNumber, changes), spot);
 }
 
 /** The run of a step, with some of it changed. */

@@ -19,6 +19,7 @@ import { expectText } from './expect-text.ts';
 import { choose, launch, replaceCode } from './support.ts';
 import { Handout } from '../../src/distribution/handout/handout.ts';
 import { articlesIn } from '../../web/build/content.ts';
+import { onDisk } from '../../src/grade/submissions/on-disk.ts';
 
 const STEP_KEY = 'rumor-has-it:steps/01-peer-selection/select-peers.ts';
 const LAPTOP = { viewport: { width: 1366, height: 768 } };
@@ -244,7 +245,7 @@ test('the browser keeps own work through a catch-up, a rewrite and an older zip'
   await replaceCode(page, own);
   await expectText(page, '#tests', 'Step 1 is done');
   const finished = await downloadAs(page, 'late');
-  const [early, late] = [starters, finished].map((zip) => [...findPeople({ path: zip })][0]!.learner!);
+  const [early, late] = [starters, finished].map((zip) => [...findPeople(onDisk({ path: zip }))][0]!.learner!);
   expect([early!.name, early!.copy, early!.time < late!.time]).toEqual(['early', late!.copy, true]);
 
   await page.setInputFiles('#file', starters);

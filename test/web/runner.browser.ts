@@ -4,7 +4,7 @@ import type { Observation } from '../../src/course/incidents/investigation.ts';
 import { mayCrash } from '../../src/verify/runs.ts';
 import { compareQuote, quotesIn } from '../../src/verify/quotes/quotes.ts';
 import { starterOf, todosOf } from '../../src/course/content/gaps.ts';
-import { readDocument } from '../../src/course/content/markdown.ts';
+import { readDocument } from '../../src/course/content/read-document.ts';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
@@ -15,7 +15,7 @@ import { launch, startRunner } from './support.ts';
 import { describeHolders } from '../../src/recording/views/values.ts';
 import { plainLines } from '../../src/view/plain.ts';
 import { record } from '../../src/runner/playback/record.ts';
-import { runForArguments } from '../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../src/course/scenario/command-line.ts';
 import { runOf } from '../unit/slides/runs.ts';
 import type { Recording } from '../../src/recording/recording.ts';
 

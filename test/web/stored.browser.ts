@@ -45,7 +45,8 @@ test.each(having('storage.json'))('the storage of %s has its work, results and b
 // A saved page carries its own program, so only its data can meet a later one.
 test.each(having('saved-work.json'))('the work in a page that %s saved is restored', async (commit) => {
   const file = new URL(`saved-${commit}.html`, inject('lightPage'));
-  const data = `<script type="application/json" id="saved-work">${storedText('browser', commit, 'saved-work.json')}</script>`;
+  const json = storedText('browser', commit, 'saved-work.json');
+  const data = `<script type="application/json" id="saved-work">${json}</script>`;
   const html = readFileSync(new URL(inject('lightPage')), 'utf8');
   writeFileSync(
     file,

@@ -12,7 +12,7 @@ import { createSandboxCheck } from '../../src/grade/hand-in/sandbox-check.ts';
 import { failureOf } from '../../src/grade/report/report.ts';
 import { isDoneHere } from '../../src/grade/result.ts';
 import { judge, openBench } from '../../src/grade/scoring/judge.ts';
-import { takeIn } from '../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../src/grade/submissions/on-disk.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { firstFailure, isCrash, isDone, type StepOutcome } from '../../src/runner/tests/outcome.ts';

@@ -103,7 +103,6 @@ async function buildTour(handout: Handout): Promise<string[]> {
   const decided = screens.flatMap(({ chapter, decision }) => (decision ? [[chapter.step, decision] as const] : []));
   const steps = ALL_STEPS.filter(({ number }) => runs.some(({ step }) => step === number));
   const script = await bundle(handout, 'tour/main.ts', {
-    'generated:files': dataModule({ files: {} }),
     'generated:tour': dataModule({ markdown, decisions: Object.fromEntries(decided) }) + reference.nodesModule(steps),
   });
   const demos = await reference.demos();
@@ -115,17 +114,20 @@ async function buildTour(handout: Handout): Promise<string[]> {
 export async function buildRunner(handout: Handout): Promise<string> {
   const reference = new Reference(handout);
   const files = {
-    ...readAll(handout, [...ALL_STEPS.map(({ folder }) => `steps/${folder}/hints.md`), 'src/gossip/types.ts']),
+    ...readAll(handout, ['src/gossip/types.ts']),
     ...reference.providedHelpers(),
     ...reference.files(),
-    ...reference.manifest(),
     ...Object.fromEntries(Object.entries(await reference.demos()).filter(([path]) => !path.endsWith(TOUR_DEMO_SUFFIX))),
     ...scenarioFilesIn(handout),
-    ...Object.fromEntries(articlesIn(handout).map(({ id, markdown }) => [`${id}/README.md`, markdown])),
   };
+  const versions = ALL_STEPS.map((step) => ({
+    hints: reference.hints(step),
+    solutions: reference.versions(step),
+    starters: reference.starters(step),
+  }));
   return bundle(handout, 'worker/runner.ts', {
     'generated:files': dataModule({ files }),
-    'generated:tests': testsModule(handout),
+    'generated:tests': testsModule(handout) + dataModule({ versions }),
   });
 }
 
@@ -141,6 +143,17 @@ function buildLanguageService(handout: Handout): Promise<string> {
     for (const [, next] of text.matchAll(/<reference lib="(.+?)"/g)) libraries.add(next!);
   }
   return bundle(handout, 'worker/language.ts', { 'generated:files': dataModule({ files }) });
+}
+
+/** The step tests also run in Node, where these modules use the process or the disk. */
+const FAKES_FOR_TESTS: Readonly<Record<string, string>> = {
+  'src/host/watchdog/cpu-limit.ts': 'web/worker/loop-limit.ts',
+  'src/runner/tests/heartbeat.ts': 'web/fakes/heartbeat.ts',
+  'src/course/scenario/save-replay.ts': 'web/fakes/save-replay.ts',
+};
+
+function sourceFor(imported: string): string {
+  return (FAKES_FOR_TESTS[imported] ?? imported).replace(/^(src|web)\//, './$&');
 }
 
 /** Splits modules as verify's loader does: test code may hold state and is reloaded, while src is loaded once. */
@@ -162,12 +175,12 @@ function testsModule(handout: Handout): string {
       if (variable === undefined || !shared.has(target)) continue;
       // Tests require shared modules at run time. Naming what they use lets the bundler check that it exists.
       for (const [, name] of code.matchAll(new RegExp(`\\b${variable}\\.(\\w+)`, 'g'))) {
-        imports.add(`export { ${name} as '${target} ${name}' } from '${target.replace(/^src/, './src')}';`);
+        imports.add(`export { ${name} as '${target} ${name}' } from '${sourceFor(target)}';`);
       }
     }
   }
   const stepExports = ALL_STEPS.map((step) => testedExports(ROOT, step));
-  const entries = [...shared].map((name) => `'${name}': require('${name.replace(/^src/, './src')}')`);
+  const entries = [...shared].map((name) => `'${name}': require('${sourceFor(name)}')`);
   return [
     ...imports,
     dataModule({ scripts, sourceLines, stepExports }),

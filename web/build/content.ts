@@ -6,7 +6,7 @@ import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { parseIncident } from '../../src/course/content/incidents.ts';
 import { hasSolutions } from '../../src/course/content/material.ts';
-import { questionsOf } from '../../src/course/content/questions.ts';
+import { questionsOf } from '../../src/course/content/read-questions.ts';
 import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { parseTakeaway } from '../../src/course/content/takeaways.ts';
 import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';

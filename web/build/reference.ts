@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path';
 import type { Handout } from '../../src/distribution/handout/handout.ts';
 import { recordDemos } from '../../src/distribution/publish/record-demos.ts';
-import { whyOf } from '../../src/course/content/hints.ts';
+import { whyOf, parseHints, type Hint } from '../../src/course/content/hints.ts';
 import { earlierSolutionsOf, hasSolutions, STANDALONE_FILES } from '../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
 import { styledSolution, workedAnswerFile } from '../../src/course/content/variants.ts';
@@ -9,8 +9,9 @@ import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/impo
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { slashed } from '../../src/platform/fs/slashed.ts';
 import type { Files } from '../protocol.ts';
-import { MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION, readManifest } from '../../src/course/source/edition.ts';
+import { readManifest } from '../../src/course/source/edition.ts';
 import { DEMO_FOLDER } from '../../src/course/source/recorded-nodes.ts';
+import { starterOf } from '../../src/course/content/gaps.ts';
 
 export function readAll(handout: Handout, paths: readonly string[]): Files {
   return Object.fromEntries(paths.map((path) => [path, handout.text(path)]));
@@ -32,6 +33,16 @@ export class Reference {
   versions(step: Step): string[] {
     const solution = this.solution(step);
     return solution === undefined ? [] : [solution, ...earlierSolutionsOf(ROOT, step)];
+  }
+
+  /** While a step is withheld, its one starter shows which code is provided. */
+  starters(step: Step): string[] {
+    const derived = new Set(this.versions(step).map((solution) => starterOf(solution, step.number)));
+    return derived.size === 0 ? [this.starter(step)] : [...derived];
+  }
+
+  hints(step: Step): Hint[] {
+    return parseHints(this.#handout.text(`steps/${step.folder}/hints.md`));
   }
 
   plainSolution(step: Step): string | undefined {
@@ -73,27 +84,13 @@ export class Reference {
     return readAll(this.#handout, paths);
   }
 
-  /** What the runner's file system contains: the released solutions, with their plain and earlier versions. */
+  /** What the runner's file system contains: the released solutions, with their helpers and plain versions. */
   files(): Files {
     const released = ALL_STEPS.filter((step) => this.solution(step) !== undefined);
-    const paths = released.flatMap((step) => [
-      `solutions/${fileOf(step)}`,
-      ...this.#filesIn(`test/earlier/${step.folder}`),
-    ]);
+    const paths = released.map((step) => `solutions/${fileOf(step)}`);
     const helpers = solutionHelpers(ROOT, released).map((name) => `solutions/${name}`);
     const plain = released.map((step) => [`plain/${fileOf(step)}`, this.plainSolution(step)]);
     return { ...readAll(this.#handout, [...paths, ...helpers]), ...Object.fromEntries(plain) };
-  }
-
-  /** Gives the runner the starters of the withheld steps, as in a student edition. They show which code is provided. */
-  manifest(): Files {
-    const withheld = ALL_STEPS.filter((step) => this.solution(step) === undefined);
-    if (withheld.length === 0) return {};
-    const steps = Object.fromEntries(
-      withheld.map((step) => [step.folder, { starters: [this.starter(step)], tests: [], baseline: [] }]),
-    );
-    const released = withheld[0]!.number - 1;
-    return { [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released, steps }) };
   }
 
   /** Recordings of the lessons' runs for the steps that are not released, in base64. */

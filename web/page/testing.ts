@@ -13,7 +13,7 @@ import {
 } from '../../src/learner/model/standing.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/platform/text/line.ts';
-import { createHash } from '../platform/util.ts';
+import { checksum } from '../checksum.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
 import { currentFiles, isCaughtUp, lessonAt, lessonOf, load, save, startersOf, workOn } from './store.ts';
@@ -121,10 +121,6 @@ export function testResults(): Results {
 
 function storedResult({ number }: Lesson): Tested | undefined {
   return load<Tested | undefined>(`tested:${number}`, undefined, Tested);
-}
-
-function checksum(text: string): string {
-  return createHash().update(text).digest();
 }
 
 async function locateSyntaxError(report: TestReport, files: Files): Promise<TestReport> {

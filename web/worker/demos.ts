@@ -3,11 +3,11 @@ import type { Step } from '../../src/course/content/steps.ts';
 import { demoFile, replayNodes } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
-import { existsSync, readText } from '../platform/files.ts';
+import { readText, WORKSHOP } from './files.ts';
 import { gunzipJson } from '../gunzip-json.ts';
 
 export function hasDemo(step: Step, scenario: Scenario): boolean {
-  return existsSync(`/${demoFile(step, scenario)}`);
+  return WORKSHOP.read(demoFile(step, scenario)) !== undefined;
 }
 
 export function loadDemo(step: Step, scenario: Scenario): CreateNode {

@@ -10,12 +10,14 @@ import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/r
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
 import { measureDesigns, type Scorecard } from '../../src/explore/scorecard/designs.ts';
-import { parse, type Arguments, type Flag, type Flags } from '../../src/terminal/usage.ts';
+import type { Arguments, Flag, Flags } from '../../src/platform/arguments.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import type { Author, Exploration, HuntInspection } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { captureConsole } from './learner-code.ts';
 import { reportProgress } from './serve.ts';
+import { BROWSER } from './runtime.ts';
+import { parse } from './parse-flags.ts';
 
 interface Search {
   readonly step: Step;
@@ -58,7 +60,7 @@ async function lab(args: Arguments): Promise<Exploration> {
   const request = { ...wanted, code };
   const columns: Column[] = [];
   const findings = { kind: 'lab', request, columns } as const;
-  const fault = await runTrials(request, (progress) => {
+  const fault = await runTrials(BROWSER, request, (progress) => {
     if (progress.type === 'column') columns.push(progress.column);
     else report({ author, share: progress.share, findings });
   });
@@ -77,7 +79,7 @@ async function search(args: Arguments): Promise<Search> {
   if (!isHuntable(step)) throw new UsageError(`hunt ${step.number}: this step cannot be searched`);
   const states = args.wholeNumber('states', 1, 1_000_000) ?? MAX_STATES;
   const { code, author } = chooseCode(step, args.text('code'));
-  const result = await runHunt({ step: step.number, code, states }, (share) => report({ author, share }));
+  const result = await runHunt(BROWSER, { step: step.number, code, states }, (share) => report({ author, share }));
   return { step, author, result };
 }
 
@@ -94,13 +96,15 @@ function explorationOf({ step, author, result }: Search): Exploration {
 
 /** For the end of the course. */
 export function ownScorecard(): Promise<Scorecard> {
-  return measureDesigns('/steps', { seed: 1, hasOwnStore: true }, (share) => report({ author: 'learner', share }));
+  return measureDesigns(BROWSER, '/steps', { seed: 1, hasOwnStore: true }, (share) =>
+    report({ author: 'learner', share }),
+  );
 }
 
 async function scorecard(args: Arguments): Promise<Exploration> {
   const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
   // The scorecard has a column for the reference, so the learner's column is always the learner's code.
   const author = 'learner';
-  const card = await measureDesigns('/steps', { seed }, (share) => report({ author, share }));
+  const card = await measureDesigns(BROWSER, '/steps', { seed }, (share) => report({ author, share }));
   return { author, share: 1, findings: { kind: 'scorecard', card }, fault: card.fault };
 }

@@ -1,7 +1,9 @@
 /** Import: reads one learner's files with the grader's intake, so that both accept the same submissions. */
-import { takeIn, type Submission } from '../../src/grade/submissions/take-in.ts';
-import { mountUploads } from '../platform/upload-fs-shim.ts';
-import type { Intake, IntakeApi } from '../protocol.ts';
+import type { Entry } from '../../src/grade/archives/entry.ts';
+import { looksLikeArchive } from '../../src/grade/submissions/detect-archive.ts';
+import { archiveEntries, type Source } from '../../src/grade/submissions/people.ts';
+import { findPeople, type Submission } from '../../src/grade/submissions/take-in.ts';
+import type { Intake, IntakeApi, Upload } from '../protocol.ts';
 import { serve } from './serve.ts';
 
 /** Matches code and data below `steps/`, wherever that folder is. */
@@ -9,7 +11,7 @@ const IN_STEPS = /(?:^|\/)(steps(?:\/[^./][^/]*)+\.(?:[cm]?[jt]s|json))$/;
 
 serve<IntakeApi>({
   read(uploads) {
-    const all = [...takeIn(mountUploads(uploads))];
+    const all = [...findPeople(sourceOf(uploads))].map(({ read }) => read());
     const [submission, another] = all.filter(({ files }) => files.size > 0);
     if (another !== undefined) {
       throw new Error(`it has the work of several people, such as ${submission!.name} and ${another.name}`);
@@ -18,6 +20,23 @@ serve<IntakeApi>({
     return intakeOf(submission);
   },
 });
+
+/** One archive, or else a folder with the uploaded files. */
+function sourceOf(uploads: readonly Upload[]): Source {
+  const entries = uploads.map(({ name, bytes }): Entry => ({
+    name,
+    kind: 'file',
+    inCodePage: false,
+    bytes: () => new Uint8Array(bytes),
+  }));
+  const archive = entries.length === 1 ? entries.find(looksLikeArchive) : undefined;
+  const name = archive?.name ?? 'upload';
+  return {
+    name,
+    pathOf: (inside) => [name, ...inside].join('/'),
+    open: () => ({ isFolder: !archive, entries: archive ? archiveEntries(name, archive.bytes(Infinity)) : entries }),
+  };
+}
 
 function intakeOf(submission: Submission): Intake {
   const { record, note, others = [] } = submission;

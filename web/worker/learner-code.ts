@@ -5,9 +5,8 @@ import { blankText } from '../../src/course/content/without-comments.ts';
 import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
 import { applyOutputFilter } from '../../src/host/node/output.ts';
 import { noteLines } from '../../src/recording/events/event-recorder.ts';
-import { existsSync, readText } from '../platform/files.ts';
-import { countIteration } from '../platform/loop-limit.ts';
-import { join } from '../platform/path.ts';
+import { normalize, readText, WORKSHOP } from './files.ts';
+import { countIteration } from './loop-limit.ts';
 import { addFrame, instrumentFrames, instrumentLines, instrumentLoops } from './instrument.ts';
 import { CompileError } from './serve.ts';
 
@@ -78,8 +77,8 @@ export function describeNodeOnly(name: string): string {
 }
 
 export function resolveImport(importer: string, specifier: string): string | undefined {
-  const target = join(importer, '..', specifier).replace(/(\.[jt]s)?$/, '.ts');
-  return existsSync(target) ? target : undefined;
+  const target = normalize(`${importer}/../${specifier}`).replace(/(\.[jt]s)?$/, '.ts');
+  return WORKSHOP.read(target) === undefined ? undefined : target;
 }
 
 export function evaluate(

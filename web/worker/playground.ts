@@ -6,10 +6,10 @@ import { ALL_STEPS, kindOf } from '../../src/course/content/steps.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded } from '../../src/runner/jobs/guard.ts';
 import type { RunFault } from '../../src/runner/jobs/job.ts';
-import { codeFolder, loadCode } from '../platform/load-code.ts';
-import { EndlessError } from '../platform/loop-limit.ts';
+import { EndlessError } from '../../src/host/failure/endless.ts';
 import { NO_RESPONSE } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
+import { BROWSER } from './runtime.ts';
 
 let loaded: { readonly cluster: LiveCluster; readonly step: number; readonly code: string } | undefined;
 
@@ -19,10 +19,10 @@ export async function loadPlayground(number: number): Promise<CodeAuthor> {
   const { code, author, isRecorded } = chooseCode(step, 'steps', true);
   loaded = undefined;
   if (isRecorded === true) {
-    loaded = { step: number, code: codeFolder('steps'), cluster: new LiveCluster(standInFor(codeOf(step).features)) };
+    loaded = { step: number, code: '/steps', cluster: new LiveCluster(standInFor(codeOf(step).features)) };
     return 'stand-in';
   }
-  const createNode = await loadCode(code, step);
+  const createNode = await BROWSER.loadCode(code, step);
   loaded = {
     step: number,
     code,
@@ -36,9 +36,9 @@ export function playRound(input: RoundInput): Round | { readonly fault: RunFault
   if (loaded === undefined) throw new Error(NO_RESPONSE);
   const { cluster, step, code } = loaded;
   try {
-    return guarded({ nodes: PLACES.length, step }, () => cluster.play(input));
+    return guarded(BROWSER, { nodes: PLACES.length, step }, () => cluster.play(input));
   } catch (error) {
     const isInNode = error instanceof NodeFault || error instanceof EndlessError;
-    return { fault: isInNode ? faultOf(error, cluster.simulation, code) : faultOutside(error, code) };
+    return { fault: isInNode ? faultOf(BROWSER, error, cluster.simulation, code) : faultOutside(BROWSER, error, code) };
   }
 }

@@ -6,19 +6,22 @@ import type { Inspection } from '../../src/recording/session.ts';
 import type { Flight, Frame, Gain, Motion, ViewName } from '../../src/recording/recording.ts';
 import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
-import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../src/course/scenario/wanted-run.ts';
+import {
+  LEVEL_FLAGS,
+  RUN_FLAGS,
+  readRun,
+  type RunRequest,
+  type WantedRun,
+} from '../../src/course/scenario/wanted-run.ts';
 import { guarded } from '../../src/runner/jobs/guard.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';
 import { workloadOf } from '../../src/sim/clients/workloads.ts';
-import { parse } from '../../src/terminal/usage.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import { trialsFile } from '../../src/canvas/model/tour.ts';
 import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../src/course/claims/decision.ts';
 import type { Observation, Query } from '../../src/course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../src/course/incidents/queries.ts';
-import { solutionIfGiven } from '../../src/course/content/material.ts';
-import { existsSync, ROOT } from '../platform/files.ts';
-import { beat } from '../platform/heartbeat.ts';
+import { WORKSHOP } from './files.ts';
 import type { Author, PageRecording } from '../protocol.ts';
 import { chooseCode } from './choose-code.ts';
 import { hasDemo, loadDemo, readDemo } from './demos.ts';
@@ -26,6 +29,10 @@ import { captureConsole } from './learner-code.ts';
 import { loadRun, recordRun, type RecordOptions, type RunRecording } from '../../src/runner/playback/record-run.ts';
 import { chooseHarmedRun } from '../../src/runner/playback/choose-run.ts';
 import { hasGain, measureGain } from '../../src/runner/playback/measure-gain.ts';
+import { BROWSER } from './runtime.ts';
+import { parse } from './parse-flags.ts';
+import { reportHeartbeat } from './serve.ts';
+import type { Arguments } from '../../src/platform/arguments.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
 const MAX_MESSAGES = 100_000;
@@ -72,7 +79,7 @@ export async function record(text: string, view?: ViewName, seeksHarm = false): 
 export async function compare(text: string): Promise<Gain | undefined> {
   const { request, author, loadDemo: demo } = planOf(text);
   if (!hasGain(request) || demo !== undefined || author === 'mixed') return undefined;
-  return measureGain(request, () => beat('round'));
+  return measureGain(BROWSER, request, () => reportHeartbeat());
 }
 
 /** Repeats the run, which is deterministic, and follows one node. */
@@ -88,42 +95,58 @@ export async function inspect(text: string, view: ViewName, inspection: Inspecti
 export async function measure(text: string, readings: readonly Reading[]): Promise<Figure[]> {
   const { step, request, loadDemo: demo } = planOf(text);
   const { scenario } = request;
-  const { createNode, applications } = await loadRun(step, request, demo);
+  const { createNode, applications } = await loadRun(BROWSER, step, request, demo);
   const workload = workloadOf(request.app ?? step.topic, applications);
   return measureRun({ step, scenario, conditions: readings }, createNode, guardFor(step, scenario), workload);
 }
 
 /** Serves an incident. The results of a withheld reference are those that were published. */
 export async function observe(query: Query, isReference: boolean): Promise<Observation | undefined> {
-  const run = planRun(query);
+  const run = planRun(query, (words) => runOf(parse(PLAY, words)));
   const { step, scenario } = run;
-  if (isReference && solutionIfGiven(ROOT, step) === undefined) {
+  if (isReference && WORKSHOP.solution(step) === undefined) {
     const file = observationFile(run);
-    return existsSync(`/${file}`) ? { ...(readDemo(file) as Observed), scenario } : undefined;
+    return WORKSHOP.read(file) !== undefined ? { ...(readDemo(file) as Observed), scenario } : undefined;
   }
   const { code } = chooseCode(step, isReference ? 'solutions' : 'steps');
-  const { createNode } = await loadRun(step, { code, scenario });
+  const { createNode } = await loadRun(BROWSER, step, { code, scenario });
   return { ...observeRun(run, createNode, guardFor(step, scenario)), scenario };
 }
 
 function guardFor({ number }: Step, { nodes }: Scenario): <T>(work: () => T) => T {
   return (work) => {
-    beat('round');
-    return guarded({ nodes, step: number }, work);
+    reportHeartbeat();
+    return guarded(BROWSER, { nodes, step: number }, work);
   };
 }
 
 /** Until the learner has begun a withheld step, the figures are those that were published. */
 export async function trial(decision: Decision, value: string, seed: number): Promise<Figure[]> {
   const file = trialsFile(decision, value);
-  const { isRecorded } = chooseCode(ALL_STEPS[Number(decision.run[0]) - 1]!, 'steps', existsSync(`/${file}`));
+  const { isRecorded } = chooseCode(
+    ALL_STEPS[Number(decision.run[0]) - 1]!,
+    'steps',
+    WORKSHOP.read(file) !== undefined,
+  );
   if (isRecorded) return (readDemo(file) as Figure[][])[SEEDS.indexOf(seed)]!;
   return measure(trialArguments(decision, value, seed).join(' '), conditionsOf(decision));
 }
 
+function runOf(args: Arguments): WantedRun {
+  return readRun(args, {
+    folderOf: () => '/steps',
+    readScenario(file) {
+      const text = WORKSHOP.read(file);
+      if (text === undefined) throw new UsageError(`--scenario ${file}: this page has no such file`);
+      return JSON.parse(text);
+    },
+    isPuzzle: (_folder, scenario) => WORKSHOP.resolve(scenario).startsWith('/incidents/'),
+  });
+}
+
 function planOf(text: string): Plan {
   const args = parse(PLAY, text.match(/\S+/g) ?? []);
-  const { request, spot } = wantedRun(args, 'steps');
+  const { request, spot } = runOf(args);
   const { scenario } = request;
   if (scenario.nodes > MAX_NODES) {
     throw new UsageError(`the page draws at most ${MAX_NODES} nodes; use the terminal for more`);
@@ -136,11 +159,11 @@ function planOf(text: string): Plan {
 }
 
 function recordWithinLimits(plan: Plan, options: Partial<RecordOptions>): Promise<RunRecording> {
-  return recordRun(plan.request, {
+  return recordRun(BROWSER, plan.request, {
     ...options,
     loadDemo: plan.loadDemo,
     onRound(session, round) {
-      beat('round');
+      reportHeartbeat();
       void options.onRound?.(session, round);
       if (round * plan.request.scenario.nodes <= MAX_NODE_STATES) return undefined;
       return { sentence: `Stopped in round ${round}: use the terminal for longer runs of this many nodes.`, round };

@@ -1,15 +1,13 @@
 /** The only place where learner code runs. */
-import { stepExports } from 'generated:tests';
+import { stepExports, versions } from 'generated:tests';
 import type { Figure } from '../../src/course/claims/measures.ts';
-import { conclude, type Conclusion, type Prediction } from '../../src/course/content/experiments.ts';
-import { hintsOf } from '../../src/course/content/hints.ts';
+import { conclude, type Conclusion, type Prediction } from '../../src/course/claims/prediction.ts';
 import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { classifyMissingName, classifyTodo } from '../../src/host/failure/failure.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
-import { readIfThere } from '../../src/platform/fs/files.ts';
-import { tryApplication } from '../../src/runner/playback/try-application.ts';
+import { tryApplication, type TryJob } from '../../src/runner/playback/try-application.ts';
 import { runTests, type Trial } from '../../src/runner/quick/run-tests.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
@@ -25,9 +23,10 @@ import {
 import { locationLines, verdictParts, warningLines } from '../../src/runner/tests/render-outcome.ts';
 import { givenCode, lineOfGap, readPartialStep } from '../../src/course/source/partial-step.ts';
 import { judgeFile } from '../../src/runner/tests/verdict.ts';
-import { filesBelow, mount, replaceFile, ROOT } from '../platform/files.ts';
-import { allowMoreTime, EndlessError, resetLoopLimit } from '../platform/loop-limit.ts';
-import { process } from '../platform/process.ts';
+import { filesBelow, mount, replaceFile } from './files.ts';
+import { allowMoreTime, resetLoopLimit } from './loop-limit.ts';
+import { EndlessError } from '../../src/host/failure/endless.ts';
+import { process } from '../fakes/process.ts';
 import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt, ownScorecard } from './explore.ts';
@@ -36,6 +35,8 @@ import { loadPlayground, playRound } from './playground.ts';
 import { compare, inspect, measure, observe, record, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
+import { WORKSHOP } from './files.ts';
+import { BROWSER } from './runtime.ts';
 
 const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
@@ -50,7 +51,7 @@ serve<RunnerApi>(
     observe: withFiles(observe),
     conclude: withFiles(concludeExperiment),
     trial: withFiles(trial),
-    tryApplication: withFiles(tryApplication),
+    tryApplication: withFiles((request: TryJob['request']) => tryApplication(BROWSER, request)),
     inspect: withFiles(inspect, { marksLines: true }),
     compare: withFiles(compare),
     inspectTest: withFiles(inspectTest, { marksLines: true }),
@@ -104,7 +105,7 @@ async function testAsWritten(files: Files, number: number, options: Trial): Prom
 async function runStep(step: Step, options: Trial): Promise<StepOutcome> {
   const printer = captureConsole();
   try {
-    const outcome = await runTests(ROOT, step, createTestLoader(), options);
+    const outcome = await runTests(WORKSHOP, step, createTestLoader(), options);
     return { ...outcome, printed: printer.text, trouble: needsNode(firstFailure(outcome)) };
   } catch (error) {
     const trouble = troubleOf(error);
@@ -119,7 +120,7 @@ async function test(files: Files, number: number, untilFailure = false, isPatien
   trustIfReference(step);
   const path = `steps/${fileOf(step)}`;
   const source = files[path]!;
-  const [given, partial] = [givenCode(ROOT, step) ?? source, readPartialStep(ROOT, 'steps', step)];
+  const [given, partial] = [givenCode(WORKSHOP, step) ?? source, readPartialStep(WORKSHOP, 'steps', step)];
   const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]! };
   const outcome = await judgeFile(file, (filled) => {
     replaceFile(path, filled ?? source);
@@ -136,9 +137,10 @@ async function test(files: Files, number: number, untilFailure = false, isPatien
 }
 
 function textOf(outcome: StepOutcome): ResultText {
-  const { explained, counted } = verdictParts(outcome);
+  const { explained, counted } = verdictParts(WORKSHOP, outcome);
   const failure = firstFailure(outcome);
-  const location = failure === undefined ? [] : locationLines(failure, { step: outcome.step });
+  const location =
+    failure === undefined ? [] : locationLines(failure, { tested: { step: outcome.step, files: WORKSHOP } });
   return { warnings: warningLines(outcome), details: outcome.trouble ? explained : location, counts: counted };
 }
 
@@ -146,13 +148,13 @@ async function inspectTest(number: number, input: string): Promise<readonly Node
   const step = ALL_STEPS[number - 1]!;
   fillOpenGaps(step);
   process.env[INSPECT_VARIABLE] = withCard(input, step.card);
-  return historiesIn(await runTests(ROOT, step, createTestLoader(), {}));
+  return historiesIn(await runTests(WORKSHOP, step, createTestLoader(), {}));
 }
 
 async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
   begin(files);
   const step = ALL_STEPS[outcome.step - 1]!;
-  const gap = await findFaultyGap(ROOT, 'steps', step, outcome, async (source) => {
+  const gap = await findFaultyGap(WORKSHOP, 'steps', step, outcome, async (source) => {
     const trial = await test({ ...files, [`steps/${fileOf(step)}`]: source }, step.number, true);
     return isCancelled ? undefined : trial.outcome;
   });
@@ -161,9 +163,9 @@ async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
 
 function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): GapHints {
   const step = ALL_STEPS[outcome.step - 1]!;
-  const shuffled = shuffledGaps(readIfThere(`/plain/${fileOf(step)}`) ?? '');
+  const shuffled = shuffledGaps(WORKSHOP.read(`plain/${fileOf(step)}`) ?? '');
   const isWritten = outcome.gaps === undefined;
-  const ordered = orderHints(hintsOf(ROOT, step), shuffled, gap, isWritten, kindOf(step).hasLevels);
+  const ordered = orderHints(versions[step.number - 1]!.hints, shuffled, gap, isWritten, kindOf(step).hasLevels);
   return { gap, hints: hintsForFile(ordered, files[`steps/${fileOf(step)}`]!) };
 }
 
@@ -179,6 +181,6 @@ function troubleOf(error: unknown): Trouble {
   if (error instanceof EndlessError) return { message: `While loading, your code ${error.message}.`, stopped: true };
   const stack = error instanceof Error ? error.stack : undefined;
   const message = String(error);
-  const place = placeIn(stack ?? '', '/steps', ROOT);
+  const place = placeIn(stack ?? '', '/steps', WORKSHOP);
   return { message, place, failure: classifyTodo(message), missing: classifyMissingName(message) };
 }

@@ -18,7 +18,7 @@ export function serve<Api extends Record<keyof Api, (...args: never[]) => unknow
   addEventListener('message', async ({ data }: MessageEvent<Request>) => {
     if (data.kind === 'cancel') return onCancel?.();
     // The page's time limit starts now, so that a slow start of the worker does not count.
-    postMessage({ kind: 'heartbeat' } satisfies Reply);
+    reportHeartbeat();
     try {
       const value = await api[data.method as keyof Api](...(data.args as never[]));
       postMessage({ kind: 'result', value } satisfies Reply);
@@ -28,6 +28,10 @@ export function serve<Api extends Record<keyof Api, (...args: never[]) => unknow
       postMessage({ kind: 'error', message, uncompiled } satisfies Reply);
     }
   });
+}
+
+export function reportHeartbeat(): void {
+  postMessage({ kind: 'heartbeat' } satisfies Reply);
 }
 
 export function reportTrusted(): void {

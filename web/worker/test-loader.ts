@@ -2,11 +2,10 @@ import { scripts, shared, sourceLines } from 'generated:tests';
 import { fileOf, exportsOf, isIsolated, testFileOf } from '../../src/course/content/steps.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
 import * as vitest from '../../src/runner/quick/vitest-shim.ts';
-import { patienceSeconds } from '../platform/heartbeat.ts';
-import { loadIsolated } from '../platform/load-code.ts';
-import { stopIfEndless } from '../platform/loop-limit.ts';
-import { join } from '../platform/path.ts';
-import { process, setImmediate } from '../platform/process.ts';
+import { BROWSER } from './runtime.ts';
+import { PATIENCE_MS, stopIfEndless } from './loop-limit.ts';
+import { normalize } from './files.ts';
+import { process, setImmediate } from '../fakes/process.ts';
 import { createFactory, createLoader, type Factory } from './learner-code.ts';
 
 const factories: Record<string, Factory> = {};
@@ -33,7 +32,7 @@ export function createTestLoader(): TestLoader {
     const module = { exports: isStep ? loadStep(path) : {} };
     modules.set(path, module);
     if (isStep) return;
-    const require = (name: string): object => load(name.startsWith('.') ? join(path, '..', name) : name);
+    const require = (name: string): object => load(name.startsWith('.') ? normalize(`${path}/../${name}`) : name);
     factories[path] ??= createFactory(path, 'module, require, process, setImmediate', scripts[path]!);
     factories[path](module, require, process, setImmediate);
   }
@@ -47,9 +46,9 @@ export function createTestLoader(): TestLoader {
     },
     async load(step) {
       const path = `steps/${fileOf(step)}`;
-      stopIfEndless(patienceSeconds() * 1000, () => load(path));
+      stopIfEndless(PATIENCE_MS, () => load(path));
       if (isIsolated(step)) {
-        const isolated = exportsOf(step).map((name) => [name, loadIsolated(path, undefined, name)]);
+        const isolated = exportsOf(step).map((name) => [name, BROWSER.loadIsolated('steps', step, name)]);
         modules.set(path, { exports: Object.fromEntries(isolated) });
       }
       vitest.collectFile(

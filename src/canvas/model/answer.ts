@@ -10,6 +10,7 @@ import type { Asked } from './run-state.ts';
 import { warpOf } from '../../recording/warp.ts';
 import { Session } from '../../recording/session.ts';
 import { messageText } from '../../host/node/notation.ts';
+import { INSTRUMENTS } from '../../recording/instruments.ts';
 
 /** A message in a list to choose from. */
 interface Choice {
@@ -41,7 +42,7 @@ class Interview {
   constructor(film: Recording, node: NodeId, createNode: CreateNode) {
     this.film = film;
     this.node = node;
-    this.#session = new Session({ ...film, minRounds: Infinity, inspect: { node } }, createNode);
+    this.#session = new Session({ ...film, minRounds: Infinity, inspect: { node } }, createNode, INSTRUMENTS);
   }
 
   /** What the node is at the end of `round`, in the words of the terminal, and the fields that changed last. */

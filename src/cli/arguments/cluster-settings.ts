@@ -10,7 +10,7 @@ import { makeFolder } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import type { NodeId } from '../../gossip/types.ts';
-import type { Arguments } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { addressesOf, isForMany, isMistyped, loopbackOr } from '../../wire/own-addresses.ts';
 import { firstUnreadable, missingStep } from '../../course/source/diagnose.ts';

@@ -13,7 +13,8 @@ import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { fileOf, STEPS } from '../../course/content/steps.ts';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 
 /** Answers with what was measured, and writes it for a reader on the way. */
 type Section = (args: Arguments, code: string, write: (text: string) => void) => Promise<unknown>;

@@ -21,6 +21,7 @@ import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { styledSolution } from '../../course/content/variants.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** Broken at blanks on a terminal, which would break it in the middle of a word. */
 const wrapped = (text: string): string => text.split('\n').flatMap((each) => wrap(each, process.stdout.columns ?? Infinity)).join('\n');
@@ -49,7 +50,7 @@ export const hint: Command = {
     }
     const shuffled = shuffledGaps(styledSolution(ROOT, step, 'plain') ?? '');
     const tested = run?.hintGap ?? undefined;
-    const gap = tested ?? readPartialStep(ROOT, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
+    const gap = tested ?? readPartialStep(WORKSHOP, 'steps', step)?.open[0]?.name ?? Object.keys(shuffled).at(-1);
     const all = hintsOf(ROOT, step);
     const ordered = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true, kindOf(step).hasLevels);
     const hints = hintsForFile(ordered, readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '');
@@ -77,7 +78,7 @@ async function findGap(step: Step, files: readonly Written[], known: ListedResul
   };
   try {
     const outcome = known?.outcome ?? (await runTests());
-    const gap = await findFaultyGap(ROOT, 'steps', step, outcome, (source) => runTests({ source, untilFailure: true }));
+    const gap = await findFaultyGap(WORKSHOP, 'steps', step, outcome, (source) => runTests({ source, untilFailure: true }));
     const run = { outcome, hintGap: gap ?? null };
     saveResults(ROOT, files, [run]);
     return run;

@@ -15,7 +15,8 @@ import { toSvg } from '../../terminal/svg.ts';
 import { processIo } from '../../terminal/io.ts';
 import { openFailure } from '../../view/events/navigation.ts';
 import { showEvents } from '../../view/events/show.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 const COLUMNS = 80;

@@ -31,7 +31,8 @@ import { recordAndShow } from '../../runner/playback/show-run.ts';
 import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../platform/text/line.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 /** With one of these, the command prints its answer instead of opening the viewer. */

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { wantedRun } from '../../course/scenario/wanted-run.ts';
+import { wantedRun } from '../../course/scenario/command-line.ts';
 import { SCENARIO_FLAGS } from '../../course/scenario/scenario-flags.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import type { Step } from '../../course/content/steps.ts';
@@ -15,7 +15,8 @@ import { tellBusy } from '../../terminal/progress.ts';
 import { printsUtf8 } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { join, line, type Line } from '../../platform/text/line.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';

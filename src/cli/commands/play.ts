@@ -9,12 +9,14 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record, type RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing, recordAndShow, tellAbout } from '../../runner/playback/show-run.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
-import { LEVEL_FLAGS, RUN_FLAGS, wantedRun, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import { LEVEL_FLAGS, RUN_FLAGS, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import { wantedRun } from '../../course/scenario/command-line.ts';
 import { ALL_STEPS, featuredArguments, featuredScenario, fileOf, labelOf, reportedViewOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../view/export.ts';
@@ -26,6 +28,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { givenCode, isBegun, readPartialStep } from '../../course/source/partial-step.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
 import { wantsAccessible } from '../../terminal/colour.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 const FIRST_RUMOR = ALL_STEPS.find(({ topic }) => topic === 'rumor')!;
 
@@ -109,7 +112,7 @@ function chooseRun(args: Arguments): { request: RunRequest; spot: Spot } {
 
 /** Whether every gap still has only its TODO, also in the earlier step that a simulation of this one runs. */
 function isUntouched(step: Step): boolean {
-  const partial = readPartialStep(ROOT, 'steps', step);
+  const partial = readPartialStep(WORKSHOP, 'steps', step);
   // Work that was saved under another name needs its diagnosis.
   if (partial === undefined || isBegun(partial) || strayCopyProblem(ROOT, 'steps', step) !== undefined) return false;
   return step.simulates === undefined || isUntouched(ALL_STEPS[step.simulates - 1]!);
@@ -128,7 +131,7 @@ function offerFeatured({ step: number, scenario }: RunRequest, code: string | un
 
 function adviseOnTodo(request: RunRequest, todo: { readonly step: number; readonly text: string }): void {
   const step = ALL_STEPS[todo.step - 1];
-  const advice = step && adviceOnTodo(todo.text, readGaps(readIfThere(join(request.code, fileOf(step))) ?? '', givenCode(ROOT, step) ?? ''));
+  const advice = step && adviceOnTodo(todo.text, readGaps(readIfThere(join(request.code, fileOf(step))) ?? '', givenCode(WORKSHOP, step) ?? ''));
   if (advice === undefined) offerFinished(request);
   else process.stderr.write(`${advice}\n`);
 }

@@ -7,7 +7,8 @@ import { describeRelease } from '../../distribution/course.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { parentGone } from '../../platform/process/background-command.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 

@@ -9,7 +9,8 @@ import { commandWords } from '../../learner/editor/editor-call.ts';
 import { refreshStarters } from '../../update/starters/refresh-starters.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
-import type { Arguments, Command } from '../../terminal/usage.ts';
+import type { Command } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const start: Command = {

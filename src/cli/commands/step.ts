@@ -31,6 +31,7 @@ import { checkRepository } from '../../update/git/repository-state.ts';
 import { takeawayOf } from '../../course/content/takeaways.ts';
 import { phaseOf } from '../../learner/model/phase.ts';
 import { drawTakeaway } from '../../watch/screen/takeaway.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** The language check usually ends before the tests. If it is later than this, its advice follows the result. */
 const ADVICE_WAIT_MS = 1000;
@@ -78,7 +79,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);
   const display = displayOf(options);
-  display.print([...renderVerdict(step, shown, code, above, display.width), ...below]);
+  display.print([...renderVerdict(WORKSHOP, step, shown, code, above, display.width), ...below]);
   if (ranOutOfTime(outcome)) process.stdout.write('  If your code is only slow, run npm start, and press r to retry with more time.\n');
   if (picture !== undefined) {
     const size = { columns: Math.min(80, display.width ?? 80), rows: 14, unicode: false };

@@ -9,7 +9,8 @@ import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { progressBar, type Progress } from '../../terminal/progress.ts';
-import type { Arguments, Command, Commands } from '../../terminal/usage.ts';
+import type { Command, Commands } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { numberingProblems } from '../../course/content/step-problems.ts';
 

@@ -15,7 +15,7 @@ import type { PeerCounts } from '../../room/member-messages.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
-import type { Arguments } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { askName, defaultName } from './prompts.ts';

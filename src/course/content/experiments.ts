@@ -5,45 +5,20 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
-import { isMet, parseClaim, parseCondition, parseReading, type Condition, type Reading } from '../claims/claims.ts';
+import { parseClaim, parseCondition, parseReading, type Reading } from '../claims/claims.ts';
 import { isDecision, SEEDS, type Decision, type Goal } from '../claims/decision.ts';
-import type { Figure } from '../claims/measures.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
-import { labeledAnswer, parseQuestion, PLACES, plain, type Question } from './questions.ts';
+import { PLACES } from './questions.ts';
+import { parseQuestion } from './read-questions.ts';
+import { plain } from './markdown.ts';
 import { ALL_STEPS, featuredArguments, type Step } from './steps.ts';
+import { PLACEHOLDER, type Prediction } from '../claims/prediction.ts';
 
 export type Experiment = Prediction | Decision;
 
-export interface Prediction {
-  /** What it does, such as `drop packets`. */
-  readonly title: string;
-  readonly question: Question;
-  /** The arguments of its `play` command. */
-  readonly run: readonly string[];
-  /** What happened, with a `{measure}` for each figure of the run. */
-  readonly caption: string;
-  /** The round of the caption's first figure, on which the picture rests. Undefined for the end of the run. */
-  readonly round: number | undefined;
-  /** The lesson's answer is correct for a run that meets these. */
-  readonly conditions: readonly Condition[];
-  /** What to measure: first `run`, for the conditions and its figures, and then a run for each other figure. */
-  readonly measurements: readonly { readonly run: readonly string[]; readonly readings: readonly Reading[] }[];
-}
-
-/** What a learner is told after the run. */
-export interface Conclusion {
-  /** The caption, with this run's figures. */
-  readonly result: string;
-  /** How the prediction compares with the run. */
-  readonly verdict: string;
-  readonly explanation: string;
-}
-
 /** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
-/** `{missed}`, or the figure of another run: `{standard missed}` or `{missed --nodes 20}`. */
-const PLACEHOLDER = /\{(standard )?(.*?)(?: (--.+?))?\}/g;
 const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.+?); otherwise: (.+) -->`, 'gm');
 const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
 
@@ -136,35 +111,12 @@ function parseDecision(
   }
   return {
     price,
-    prompt: plain(prompt.split('\n', 1)),
+    prompt: plain(prompt.split('\n')[0]!),
     run: words.slice(0, -2),
     flag,
     options,
     answer,
     goals,
-    lesson: plain([lesson]),
+    lesson: plain(lesson),
   };
-}
-
-/**
- * `figures` has one entry for each reading of `measurements`. Code that passes its tests can still behave
- * differently from the lesson, and then the prediction is not judged. An empty prediction gets only the answer.
- */
-export function conclude(experiment: Prediction, prediction: string, figures: readonly Figure[]): Conclusion {
-  const { question, caption, conditions } = experiment;
-  const { readings } = experiment.measurements[0]!;
-  const own = figures.slice(conditions.length, readings.length);
-  const others = figures.slice(readings.length);
-  const result = caption.replace(PLACEHOLDER, (_, standard?: string, _name?: string, flags?: string) =>
-    String(((standard ?? flags) ? others : own).shift()),
-  );
-  const answer = labeledAnswer(question, question.right);
-  const explanation = question.because;
-  if (!conditions.every((condition, index) => isMet(condition, figures[index]!))) {
-    return { result, verdict: `This run is unusual. With most solutions, the answer is ${answer}.`, explanation };
-  }
-  if (prediction === '') return { result, verdict: `The answer is ${answer}.`, explanation };
-  const predicted = `You predicted ${labeledAnswer(question, prediction)}.`;
-  const verdict = prediction === question.right ? `${predicted} Correct.` : `${predicted} The answer is ${answer}.`;
-  return { result, verdict, explanation };
 }

@@ -1,5 +1,6 @@
 import { filesIn, readText } from './material.ts';
 import { labelOf, type Step } from './steps.ts';
+import { sectionsOf } from './markdown.ts';
 
 export const HINTS_FILE = /^hints\.md(\.txt)?$/i;
 const NUMBERED = /^\d+\. (.*)/;
@@ -11,7 +12,11 @@ export interface Hint {
 
 /** The hints of a step: each is a heading `## 1. Title` and what follows it. */
 export function hintsOf(root: string, step: Step): Hint[] {
-  return partsOf(root, step).flatMap(({ title, text }) => {
+  return parseHints(hintsText(root, step));
+}
+
+export function parseHints(markdown: string): Hint[] {
+  return partsIn(markdown).flatMap(({ title, text }) => {
     const numbered = NUMBERED.exec(title);
     return numbered === null ? [] : [{ title: numbered[1]!, text }];
   });
@@ -19,21 +24,21 @@ export function hintsOf(root: string, step: Step): Hint[] {
 
 /** Why the reference does it so, and a mistake that looks as good: for who has done the step. */
 export function whyOf(root: string, step: Step): string | undefined {
-  return partsOf(root, step).find(({ title }) => title === WHY)?.text;
+  return partsIn(hintsText(root, step)).find(({ title }) => title === WHY)?.text;
 }
 
 /** The part after the hints, for who has done the step. */
 export const WHY = 'Why';
 
-function partsOf(root: string, step: Step): Hint[] {
+function hintsText(root: string, step: Step): string {
   const names = filesIn(root, `steps/${step.folder}`).filter((name) => HINTS_FILE.test(name));
-  if (names.length === 0) return [];
+  if (names.length === 0) return '';
   const name = names.includes('hints.md') ? 'hints.md' : names[0];
-  const parts = readText(root, `steps/${step.folder}/${name}`).split(/^## /m).slice(1);
-  return parts.map((part) => {
-    const [title = '', ...lines] = part.split('\n');
-    return { title: title.trim(), text: lines.join('\n').trim() };
-  });
+  return readText(root, `steps/${step.folder}/${name}`);
+}
+
+function partsIn(markdown: string): Hint[] {
+  return sectionsOf(markdown, (level) => level === 2).map(({ title, body }) => ({ title, text: body.trim() }));
 }
 
 /** Which hints students get for a step whose solution is unreleased. The strictest limit comes first. */
@@ -70,7 +75,7 @@ export function limitedLesson(root: string, step: Step, limit: HintLimit): strin
 
 /** The heading lines of the hints that `limit` withholds, and the summaries of the lesson's hint folds. */
 export function withheldHeadings(root: string, step: Step, limit: HintLimit): string[] {
-  const withheld = partsOf(root, step).filter((part) => NUMBERED.test(part.title) && !isAllowed(part, limit));
+  const withheld = partsIn(hintsText(root, step)).filter((part) => NUMBERED.test(part.title) && !isAllowed(part, limit));
   const headings = withheld.map(({ title }) => `## ${title}`);
   if (limit === 'all' || !filesIn(root, `steps/${step.folder}`).includes('README.md')) return headings;
   const folds = [...readText(root, `steps/${step.folder}/README.md`).matchAll(HINT_FOLD)];

@@ -5,6 +5,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
 import { filesIn, readText } from './material.ts';
+import { blocksOf, sectionsOf } from './markdown.ts';
 
 /** A run that shows the symptom or a remedy. */
 export interface IncidentRun {
@@ -73,8 +74,7 @@ export function readIncidents(root: string): Incident[] {
 }
 
 export function parseIncident(page: string, markdown: string, number: number): Incident {
-  const parts = markdown.matchAll(/^#+ (.+)\n((?:(?!#+ ).*\n?)*)/gm);
-  const sections = new Map([...parts].map(([, heading, body]) => [heading!.trim(), body!]));
+  const sections = new Map(sectionsOf(markdown).map(({ title, body }) => [title, body]));
   const section = (heading: string): string => {
     const body = sections.get(heading);
     if (body === undefined) throw new UsageError(`${page} needs a section "${heading}"`);
@@ -149,18 +149,23 @@ function parseFollowUp(page: string, section: string): Incident['followUp'] {
 }
 
 function choicesIn(section: string): Choice[] {
-  return [...section.matchAll(/^\| (.+?) \| (.+) \|\s*$/gm)].slice(1).map(([, text, response]) => ({
-    text: text!.replaceAll('**', ''),
-    isRight: text!.startsWith('**'),
-    response: response!,
+  const rows = blocksOf(section).flatMap((block) => (block.type === 'table' ? block.rows : []));
+  return rows.map(([choice, response]) => ({
+    text: choice!.text.replaceAll('**', ''),
+    isRight: choice!.text.startsWith('**'),
+    response: response?.text ?? '',
   }));
 }
 
 /** Drops code blocks, comments and HTML. */
 function paragraphsOf(markdown: string): string[] {
-  return markdown
-    .replace(/^```[^]*?^```|^<.*>$/gm, '')
-    .split(/\n{2,}/)
-    .map((paragraph) => paragraph.trim().replaceAll('\n', ' '))
+  return blocksOf(markdown)
+    .filter(({ type }) => type !== 'code')
+    .map(({ raw }) =>
+      raw
+        .replace(/^<.*>$/gm, '')
+        .trim()
+        .replaceAll('\n', ' '),
+    )
     .filter((paragraph) => paragraph !== '');
 }

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from './steps.ts';
 

@@ -1,7 +1,7 @@
 /** What a step has taught, read from its lesson's "Recap". Both editions show it after the step's run. */
 import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { plain } from './questions.ts';
+import { plain, blocksOf, sectionsOf } from './markdown.ts';
 import { ALL_STEPS, WHOLE_NODE, type Step } from './steps.ts';
 
 export interface Takeaway {
@@ -18,7 +18,7 @@ export interface TakeawayPoint {
   readonly text: string;
 }
 
-const LIST_ITEM = /^- (?:\*\*(.+?):\*\* )?(.+(?:\n +\S.*)*)/gm;
+const LABEL = /^\*\*(.+?):\*\* /;
 
 /** One entry for each step. A lesson that is missing, or has no recap, gives undefined. */
 export function takeawaysOf(root: string): (Takeaway | undefined)[] {
@@ -30,18 +30,21 @@ export function takeawayOf(root: string, step: Step): Takeaway | undefined {
 }
 
 export function parseTakeaway(lesson: string, { title }: Pick<Step, 'title'>): Takeaway | undefined {
-  const takeaway = takeawayUnder('## Recap', lesson, title);
-  return takeaway && { ...takeaway, milestone: takeawayUnder(`### After level ${WHOLE_NODE.levels}`, lesson, title) };
+  const sections = sectionsOf(lesson);
+  const under = (level: number, heading: string): Takeaway | undefined =>
+    takeawayIn(sections.find((each) => each.level === level && each.title === heading)?.body ?? '', title);
+  const takeaway = under(2, 'Recap');
+  return takeaway && { ...takeaway, milestone: under(3, `After level ${WHOLE_NODE.levels}`) };
 }
 
 /** A section has a headline and a list. Without a headline, the step's title serves as one. */
-function takeawayUnder(heading: string, lesson: string, title: string): Takeaway | undefined {
-  const sections = lesson.replaceAll('\r\n', '\n').split(/^(?=#+ )/m);
-  const section = sections.find((text) => text.startsWith(`${heading}\n`))?.slice(heading.length) ?? '';
-  const items = [...section.matchAll(LIST_ITEM)];
-  if (items.length === 0) return undefined;
-  return {
-    headline: plain([section.slice(0, items[0]!.index)]) || title,
-    points: items.map(([, label = '', text]) => ({ label, text: plain([text!]) })),
-  };
+function takeawayIn(section: string, title: string): Takeaway | undefined {
+  const blocks = blocksOf(section);
+  const lists = blocks.filter((block) => block.type === 'list').filter(({ ordered }) => !ordered);
+  if (lists.length === 0) return undefined;
+  const above = blocks.slice(0, blocks.indexOf(lists[0]!)).map(({ raw }) => raw);
+  const points = lists
+    .flatMap(({ items }) => items)
+    .map(({ text }) => ({ label: LABEL.exec(text)?.[1] ?? '', text: plain(text.replace(LABEL, '')) }));
+  return { headline: plain(above.join('')) || title, points };
 }

@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { gapNames } from './gap-functions.ts';
 import { fillGaps, gapsIn, withoutMarks } from './gaps.ts';
-import { readDocument, type Document, type Fence } from './markdown.ts';
+import type { Document, Fence } from './markdown.ts';
+import { readDocument } from './read-document.ts';
 import { filesIn, readText, solutionIfGiven, solutionOf } from './material.ts';
 import { fileOf, type Step } from './steps.ts';
 

@@ -5,6 +5,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import type { Walkthrough } from '../../recording/walkthrough.ts';
 import type { Step } from './steps.ts';
 import { readJson } from '../../platform/schema.ts';
+import { blocksOf, plain, sectionsOf } from './markdown.ts';
 
 /** `verify` generates these files, and compares them with the slides, so only the outline is checked here. */
 const Outline = v.object({
@@ -27,13 +28,13 @@ export function readWalkthrough(root: string, step: Step): Walkthrough | undefin
 
 /** The first paragraph under a lesson's heading "The problem". */
 export function problemIn(lesson: string): string | undefined {
-  return /^## The problem\n+([^#`][^]*?)(?:\n\n|$(?![^]))/m.exec(lesson)?.[1];
+  const section = sectionsOf(lesson).find(({ level, title }) => level === 2 && title === 'The problem');
+  const [first] = blocksOf(section?.body.trim() ?? '');
+  return first?.type === 'paragraph' ? first.text : undefined;
 }
 
 /** The lesson's problem, without Markdown. */
 export function readProblem(root: string, { folder }: Step): string | undefined {
-  const lesson = readIfThere(join(root, 'steps', folder, 'README.md'))?.replaceAll('\r\n', '\n') ?? '';
-  return problemIn(lesson)
-    ?.replaceAll(/\[([^\]]+)\]\([^)]+\)/g, '$1')
-    .replaceAll(/\*\*|`/g, '');
+  const problem = problemIn(readIfThere(join(root, 'steps', folder, 'README.md')) ?? '');
+  return problem && plain(problem);
 }

@@ -2,22 +2,25 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Fault, Scenario } from '../../sim/scenario.ts';
 import { ALL_STEPS, type Step } from '../content/steps.ts';
-import { runForArguments } from '../scenario/wanted-run.ts';
 import { demoFile } from '../source/recorded-nodes.ts';
 import type { Query } from './investigation.ts';
 import { swapped, type Swap } from './variants.ts';
+import type { WantedRun } from '../scenario/wanted-run.ts';
 
 export interface PlannedRun extends Pick<Query, 'conditions' | 'hasEvidence' | 'omitsLog'> {
   readonly step: Step;
   readonly scenario: Scenario;
 }
 
-export function planRun({ run, swap, target, conditions, hasEvidence, omitsLog }: Query): PlannedRun {
-  const { step, scenario: written } = runForArguments(run, 'solutions').request;
+export function planRun(
+  { run, swap, target, conditions, hasEvidence, omitsLog }: Query,
+  runFor: (words: readonly string[]) => WantedRun,
+): PlannedRun {
+  const { step, scenario: written } = runFor(run).request;
   const scenario = withSwappedNodes(written, swap);
   const planned = { step: ALL_STEPS[step - 1]!, scenario, conditions, hasEvidence, omitsLog };
   if (target === undefined) return planned;
-  const symptom = withSwappedNodes(runForArguments(target.symptom, 'solutions').request.scenario, swap);
+  const symptom = withSwappedNodes(runFor(target.symptom).request.scenario, swap);
   return { ...planned, scenario: withTarget(scenario, symptom, target.node) };
 }
 

@@ -1,6 +1,6 @@
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
-import type { Arguments } from '../../terminal/usage.ts';
+import type { Arguments } from '../../platform/arguments.ts';
 import { labelOf, standardScenario, type Step } from '../content/steps.ts';
 
 /** The first step whose nodes read each setting. */

@@ -1,9 +1,6 @@
-import { createHash } from 'node:crypto';
-import { join } from 'node:path';
 import type { NodeId } from '../../gossip/types.ts';
 import { KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { standardScenario, type Step } from '../content/steps.ts';
 import { faultFlags } from './fault-flags.ts';
 
@@ -19,10 +16,11 @@ const COMMAND = 'node rumor play';
  * The command that shows `scenario` through the learner's code, paused at the spot.
  *
  * What flags can say is said in flags, so that it can be read and changed. Faults and writes that
- * they cannot say go to a file below `.workshop/replays`, in the folder `root`.
+ * they cannot say go to a file, which `save` writes and names.
  */
-export function replayCommand(root: string, step: Step, scenario: Scenario, spot: Spot = {}): string {
-  const script = scriptFlags(step, scenario) ?? [`--scenario ${save(root, step, scenario)}`];
+export function replayCommand(save: (step: Step, text: string) => string, step: Step, scenario: Scenario, spot: Spot = {}): string {
+  const { writes, faults } = scenario;
+  const script = scriptFlags(step, scenario) ?? [`--scenario ${save(step, `${JSON.stringify({ writes, faults }, null, 2)}\n`)}`];
   const flags = [...knobFlags(step, scenario), ...script];
   if (spot.round !== undefined) flags.push(`--round ${spot.round}`);
   if (spot.node !== undefined) flags.push(`--node ${spot.node}`);
@@ -54,15 +52,4 @@ function scriptFlags(step: Step, scenario: Scenario): string[] | undefined {
 
 function equal(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
-}
-
-function save(root: string, step: Step, { writes, faults }: Scenario): string {
-  const text = `${JSON.stringify({ writes, faults }, null, 2)}\n`;
-  const name = `${step.folder}-${createHash('sha256').update(text).digest('hex').slice(0, 8)}.json`;
-  try {
-    replaceFile(join(root, '.workshop', 'replays', name), text);
-  } catch {
-    // A folder that cannot be written to costs the replay, not the test its message.
-  }
-  return `.workshop/replays/${name}`;
 }

@@ -1,18 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { ScenarioError } from '../../sim/checks.ts';
 import { UNLIMITED } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { defineScenario, hasSteadyWrites, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
-import { jsonIn } from '../source/read-json.ts';
-import { ROOT } from '../../platform/fs/root.ts';
 import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
-import type { Arguments, Flag, Flags } from '../../terminal/usage.ts';
+import type { Arguments, Flag, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { suggestSimilarFile } from '../source/misplaced-files.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
 export const SCENARIO_FLAGS: Flags = {
@@ -31,13 +26,14 @@ function flagDefinitions(fault: FaultFlag): [string, Flag][] {
 }
 
 /** The run of `step`, changed as the command line says. Throws a Refusal at what makes no sense. */
-export function scenarioFromFlags(step: Step, args: Arguments): Scenario {
+export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (file: string) => unknown): Scenario {
   const changes: { -readonly [K in keyof Scenario]?: unknown } = {};
   for (const name of KNOB_NAMES) {
     const text = args.text(knobRow(name).flag);
     if (text !== undefined) changes[name] = knobIn(name, text);
   }
-  const base = baseOf(step, args.text('scenario'), changes as Partial<Scenario>);
+  const file = args.text('scenario');
+  const base = baseOf(step, file === undefined ? {} : scenarioIn(readScenario(file), file), changes as Partial<Scenario>);
   const nodes = (changes.nodes ?? base.nodes) as number;
   checkRounds(args, (changes.rounds ?? base.rounds) as number);
   const writes = args.texts('write').flatMap((text) => writesOf(text, nodes));
@@ -100,9 +96,8 @@ function knobIn(name: keyof Knobs, text: string): unknown {
 }
 
 /** A step's own writes and faults move to the last node and round there are, if asked for fewer. */
-function baseOf(step: Step, file: string | undefined, flags: Partial<Scenario>): Scenario {
+function baseOf(step: Step, told: Partial<Scenario>, flags: Partial<Scenario>): Scenario {
   const standard = standardScenario(step);
-  const told = file === undefined ? {} : scenarioIn(jsonIn(bytesOf(file), `--scenario ${file}`), file);
   const wanted = { ...standard, ...told, ...flags };
   // Before anybody calculates with them.
   checkKnobs(wanted);
@@ -140,15 +135,6 @@ export function scenarioIn(scenario: unknown, file: string): Partial<Scenario> {
 
 function isKnob(name: string): name is (typeof KNOB_NAMES)[number] {
   return (KNOB_NAMES as readonly string[]).includes(name);
-}
-
-function bytesOf(file: string): Buffer {
-  try {
-    // A replay that a message names lies in the repository, wherever the command is typed.
-    return readFileSync([resolve(file), join(ROOT, file)].find((path) => existsSync(path)) ?? file);
-  } catch {
-    throw new UsageError(`--scenario ${file}: ${suggestSimilarFile(file) ?? 'the file cannot be read'}`);
-  }
 }
 
 function writesOf(text: string, nodes: number): TypedWrite[] {

@@ -1,13 +1,9 @@
-import { join, resolve, sep } from 'node:path';
-import { ROOT } from '../../platform/fs/root.ts';
-import { needsDemo } from '../source/edition.ts';
 import type { ViewName } from '../../recording/recording.ts';
 import type { Inspection } from '../../recording/session.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { parse, type Arguments, type Flags } from '../../terminal/usage.ts';
+import type { Arguments, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { onlyStep } from '../content/pick-step.ts';
-import { codeFolder } from '../source/code-folder.ts';
 import type { Spot } from './replay.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
 import { createLevel, LEVEL_COUNT } from '../challenge/levels.ts';
@@ -85,18 +81,26 @@ function applicationIn(step: Step, args: Arguments): Pick<RunRequest, 'app' | 'i
   return { app, isObvious: design === 'obvious' };
 }
 
-function isPuzzle(args: Arguments, code: string): boolean {
-  const scenario = resolve(ROOT, args.text('scenario') ?? '');
-  return scenario.startsWith(join(ROOT, 'incidents') + sep) || code === join(ROOT, LIAR_FOLDER);
+export interface WantedRun {
+  readonly request: RunRequest;
+  readonly spot: Spot;
+}
+
+/** Where an edition finds what a command line names. */
+interface RunSources {
+  /** The absolute path of the code to run. */
+  folderOf(step: Step): string;
+  /** The JSON in a scenario file. */
+  readScenario(file: string): unknown;
+  /** Whether the run is an incident's, or the liar's. */
+  isPuzzle(folder: string, scenarioFile: string): boolean;
 }
 
 /** Reads the step, the scenario and the spot off a command line. */
-export function wantedRun(args: Arguments, code: string, { allowRecorded = false } = {}): { request: RunRequest; spot: Spot } {
+export function readRun(args: Arguments, { folderOf, readScenario, isPuzzle }: RunSources): WantedRun {
   const step = onlyStep(args.positionals, ALL_STEPS);
-  // A student edition has recordings of the required steps only.
-  const isRecorded = allowRecorded && step.optional !== true && code === 'solutions' && needsDemo(join(ROOT, code), step);
-  const folder = isRecorded ? join(ROOT, code) : codeFolder(code, step);
-  const scenario = scenarioFromFlags(withLevel(step, args), args);
+  const folder = folderOf(step);
+  const scenario = scenarioFromFlags(withLevel(step, args), args, readScenario);
   const keys = [...new Set(scenario.writes.map((write) => write.key))];
   const index = args.wholeNumber('key-index', 0, Math.max(0, keys.length - 1));
   const key = index === undefined ? args.text('key') : keys[index];
@@ -108,12 +112,7 @@ export function wantedRun(args: Arguments, code: string, { allowRecorded = false
   const minRounds = args.wholeNumber('min-rounds', 0, Number.MAX_SAFE_INTEGER);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
-    request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), ...(isPuzzle(args, folder) && { hidesCauses: true }), whole: round !== undefined || args.text('level') !== undefined, trace: false },
+    request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), ...(isPuzzle(folder, args.text('scenario') ?? '') && { hidesCauses: true }), whole: round !== undefined || args.text('level') !== undefined, trace: false },
     spot: { round, node },
   };
-}
-
-/** The run that `node rumor play` shows for these arguments. */
-export function runForArguments(words: readonly string[], code: string): { request: RunRequest; spot: Spot } {
-  return wantedRun(parse({ name: 'play', flags: { ...RUN_FLAGS, ...LEVEL_FLAGS } }, words), code, { allowRecorded: true });
 }

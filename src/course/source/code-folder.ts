@@ -6,9 +6,9 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { SOLUTION_STYLES, styledSolution, type SolutionStyle } from '../content/variants.ts';
 import { truePath } from '../../platform/fs/true-path.js';
-import type { Flag } from '../../terminal/usage.ts';
+import type { Flag } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { notReleased } from './edition.ts';
+import { notReleased } from './workshop-files.ts';
 import { insteadOf, suggestSimilarFile } from './misplaced-files.ts';
 
 /** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps`, `solutions` or a solution style. */

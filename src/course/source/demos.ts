@@ -7,7 +7,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import type { Step } from '../content/steps.ts';
-import { notReleased } from './edition.ts';
+import { notReleased } from './workshop-files.ts';
 import { demoFile, replayNodes } from './recorded-nodes.ts';
 
 export function requireDemo(step: Step, scenario: Scenario): string {

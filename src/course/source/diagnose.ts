@@ -2,7 +2,7 @@ import { transformSync, type Location, type TransformFailure } from 'esbuild';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { encodingOf, decode } from '../../platform/fs/text-encoding.ts';
+import { encodingOf, decode } from '../../platform/text/encoding.ts';
 import { helpersOf, isFile } from './imported-files.ts';
 import { plainName } from './misnamed-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';

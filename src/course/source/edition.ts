@@ -9,11 +9,11 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { starterOf } from '../content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
-import { fileOf, labelOf, ALL_STEPS, type Step } from '../content/steps.ts';
+import { fileOf, ALL_STEPS, type Step } from '../content/steps.ts';
 import { restoreComments } from './withheld-comments.ts';
 import { Integer, isNewerThan, listOf, readJson, readValue, type Shape } from '../../platform/schema.ts';
+import { EDITION_FOLDER } from './workshop-files.ts';
 
-export const EDITION_FOLDER = 'edition';
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
 export const MANIFEST_SCHEMA = 'rumor-has-it/student-edition';
 export const MANIFEST_VERSION = 1;
@@ -92,11 +92,6 @@ export function currentStarter(root: string, step: Step): string {
 export function releasedSolutions(root: string): string[] | undefined {
   const manifest = readManifest(root);
   return manifest && ALL_STEPS.slice(0, manifest.released).map(fileOf);
-}
-
-/** The sentence for anything that needs a solution that this copy lacks. */
-export function notReleased(step: Pick<Step, 'number'>): string {
-  return `your instructor has not released the solution for step ${labelOf(step.number)}`;
 }
 
 /** Is `folder` this edition's `solutions/`, without the solution for `step`? */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { readJson, validEntries } from '../../platform/schema.ts';
-import { EDITION_FOLDER } from './edition.ts';
+import { EDITION_FOLDER } from './workshop-files.ts';
 
 /** A JSON object with the checksum of each file as it was last published. */
 export const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;

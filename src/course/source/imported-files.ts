@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { posix, relative, resolve, sep } from 'node:path';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { importCandidates } from './import-candidates.ts';
 import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
 import { findImports } from './imports.ts';

@@ -11,6 +11,7 @@ import { describeDiagnosis } from './diagnosis.ts';
 import { loadIsolated } from '../challenge/load-isolated.ts';
 import { storeCode } from './store-code.ts';
 import { nodesOf } from './step-nodes.ts';
+import { WORKSHOP } from './files-on-disk.ts';
 
 /**
  * The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads.
@@ -20,7 +21,7 @@ export async function loadCode(folder: string, step: Step, onCompiled?: () => vo
   const why = diagnose(join(folder, fileOf(step)));
   if (why !== undefined) throw new UsageError(describeDiagnosis(why, fileOf(step)));
   // Applications are not nodes themselves. Their store comes first, so that `onCompiled` follows all compiling.
-  const source = kindOf(step).hasApplications ? storeCode(folder) : undefined;
+  const source = kindOf(step).hasApplications ? storeCode(WORKSHOP, folder) : undefined;
   const store = source && (await loadCode(source.folder, source.step));
   const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href, onCompiled).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);

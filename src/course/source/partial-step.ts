@@ -1,15 +1,12 @@
 /** Makes a partly written step runnable by using the reference solution as a fallback for its unwritten gaps. */
 import { memoize } from '../../platform/text/memoize.ts';
-import { resolve } from 'node:path';
-import { readIfThere } from '../../platform/fs/files.ts';
 import { inWritingOrder, namedGaps } from '../content/gap-functions.ts';
 import { readGaps } from '../content/gap-state.ts';
 import { gapsIn, starterOf, type Gap } from '../content/gaps.ts';
-import { solutionIfGiven } from '../content/material.ts';
 import { fileOf, type Step } from '../content/steps.ts';
-import { knownSolutions, knownStarters } from './edition.ts';
 import { fallbackNeeds, withOwnTimer } from './fallbacks.ts';
 import { matchingVersion } from './starter-origin.ts';
+import type { WorkshopFiles } from './workshop-files.ts';
 
 /** A gap that the learner has not written yet. */
 export interface OpenGap {
@@ -35,10 +32,10 @@ export interface PartialStep {
 }
 
 /** Reads the step's file in the folder `code`. Undefined if no gap is open or the fallbacks cannot run. */
-export function readPartialStep(root: string, code: string, step: Step): PartialStep | undefined {
-  const [source, solution] = [readIfThere(resolve(root, code, fileOf(step))), solutionIfGiven(root, step)];
+export function readPartialStep(files: WorkshopFiles, code: string, step: Step): PartialStep | undefined {
+  const [source, solution] = [files.read(`${code}/${fileOf(step)}`), files.solution(step)];
   if (source === undefined) return undefined;
-  if (solution === undefined) return withoutFallbacks(source, knownStarters(root, step)[0] ?? source);
+  if (solution === undefined) return withoutFallbacks(source, files.starters(step)[0] ?? source);
   const partial = parsePartialStep(source, solution);
   if (partial === undefined || partial.open.length === 0) return undefined;
   if (!isBegun(partial)) {
@@ -47,11 +44,11 @@ export function readPartialStep(root: string, code: string, step: Step): Partial
       gaps: partial.gaps,
       open: partial.open,
       get completed() {
-        return (parsePartialStep(source, matchingVersion(source, knownSolutions(root, step))) ?? partial).completed;
+        return (parsePartialStep(source, matchingVersion(source, files.solutions(step))) ?? partial).completed;
       },
     };
   }
-  const version = matchingVersion(source, knownSolutions(root, step));
+  const version = matchingVersion(source, files.solutions(step));
   const best = parsePartialStep(source, version) ?? partial;
   const lines = source.split(/\r?\n/);
   const fallbacks = best.completed.split('\n').filter((line, i) => line !== lines[i]);
@@ -66,8 +63,8 @@ export function readPartialStep(root: string, code: string, step: Step): Partial
 }
 
 /** The step's solution, or its starter while that is withheld. */
-export function givenCode(root: string, step: Step): string | undefined {
-  return solutionIfGiven(root, step) ?? knownStarters(root, step)[0];
+export function givenCode(files: WorkshopFiles, step: Step): string | undefined {
+  return files.solution(step) ?? files.starters(step)[0];
 }
 
 function withoutFallbacks(source: string, starter: string): PartialStep | undefined {

@@ -1,5 +1,5 @@
 import { UsageError } from '../../platform/refusal.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { tryTransform } from './esbuild.ts';
 import { conflictIn, CONFLICT_MARKER } from './conflict-markers.ts';
 

@@ -1,31 +1,30 @@
-import { join } from 'node:path';
-import { readIfThere } from '../../platform/fs/files.ts';
-import { ROOT } from '../../platform/fs/root.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { isFullyWritten } from '../content/gap-state.ts';
-import { hasSolutions } from '../content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, STORE_STEP, type Step } from '../content/steps.ts';
-import { notReleased } from './edition.ts';
+import { hasSolutionsUpTo, notReleased, type WorkshopFiles } from './workshop-files.ts';
 
 /** The first step whose replicas converge. */
 const MERGE_STEP = ALL_STEPS.find(({ features }) => features?.includes('merge'))!;
 
 /** The code that applications run on: the store in `folder` if it is written, or else the reference, with a note. */
-export function storeCode(folder: string): { readonly folder: string; readonly step: Step; readonly note?: string } {
+export function storeCode(
+  files: WorkshopFiles,
+  folder: string,
+): { readonly folder: string; readonly step: Step; readonly note?: string } {
   const unwritten = [...dependenciesOf(STORE_STEP), STORE_STEP].find((step) => {
-    const source = readIfThere(join(folder, fileOf(step)));
+    const source = files.read(`${folder}/${fileOf(step)}`);
     return source === undefined || !isFullyWritten(source);
   });
   if (unwritten === undefined) return { folder, step: STORE_STEP };
   const store = `step ${labelOf(STORE_STEP.number)}`;
   const reason = `your step ${labelOf(unwritten.number)} is unfinished`;
-  if (!hasSolutions(ROOT, STORE_STEP.number)) {
+  if (!hasSolutionsUpTo(files, STORE_STEP)) {
     const note = `The store is your step ${labelOf(MERGE_STEP.number)}, because ${reason}.`;
     if (unwritten.number > MERGE_STEP.number) return { folder, step: MERGE_STEP, note };
     throw new UsageError(`this simulation runs on ${store}, but ${reason}, and ${notReleased(STORE_STEP)}`);
   }
   return {
-    folder: join(ROOT, 'solutions'),
+    folder: files.resolve('solutions'),
     step: STORE_STEP,
     note: `The store is the reference ${store}, because ${reason}.`,
   };

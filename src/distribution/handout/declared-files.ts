@@ -1,7 +1,8 @@
 /** Finds the files that belong to the workshop, or that an instructor has added to it on purpose. */
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { mistakesFile, workedAnswerFile } from '../../course/content/variants.ts';
-import { EDITION_FOLDER, knownStarters, readManifest } from '../../course/source/edition.ts';
+import { knownStarters, readManifest } from '../../course/source/edition.ts';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { RELEASE_LIST, editionChecksums, releaseFiles } from '../../course/source/file-lists.ts';
 import { EXAMPLES_FILE } from '../../course/source/own-test-files.ts';
 import { filesAt, KNOWN, trackedFiles } from '../repository-files.ts';

@@ -8,12 +8,13 @@ import { HINTS_FILE, limitedHintsFile, limitedLesson, type HintLimit } from '../
 import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
-import { EDITION_FOLDER, knownStarters } from '../../course/source/edition.ts';
+import { knownStarters } from '../../course/source/edition.ts';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { RELEASE_LIST } from '../../course/source/file-lists.ts';
 import { importGraph } from '../../course/source/imported-files.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { ANY_REGISTRY } from '../kit/lock.ts';

@@ -4,7 +4,7 @@ import { filesIn } from '../../course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { printableName } from '../../platform/text/printable.ts';
-import type { Flag } from '../../terminal/usage.ts';
+import type { Flag } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { filesAt, repositoryFiles } from '../repository-files.ts';
 import { COURSE_FILE, isBelow, normalizePath, readCourse } from '../course.ts';

@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { EDITION_FOLDER } from '../../course/source/edition.ts';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';

@@ -15,7 +15,8 @@ import {
   type Step,
 } from '../../course/content/steps.ts';
 import { readerOf } from '../../course/content/test-files.ts';
-import { LEVEL_FLAGS, RUN_FLAGS, wantedRun } from '../../course/scenario/wanted-run.ts';
+import { LEVEL_FLAGS, RUN_FLAGS } from '../../course/scenario/wanted-run.ts';
+import { wantedRun, runForArguments } from '../../course/scenario/command-line.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
@@ -25,7 +26,8 @@ import { checksum } from '../../platform/fs/checksum.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
 import type { Scenario } from '../../sim/scenario.ts';
-import { parse, type Grammar } from '../../terminal/usage.ts';
+import { parse } from '../../terminal/usage.ts';
+import type { Grammar } from '../../platform/arguments.ts';
 import { incidentPages, parseIncident } from '../../course/content/incidents.ts';
 import { observeRun } from '../../course/claims/claims.ts';
 import { queryFor, type Query } from '../../course/incidents/investigation.ts';
@@ -89,7 +91,7 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
     if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
     demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
   }
-  for (const run of incidentQueries(incidents).map(planRun)) {
+  for (const run of incidentQueries(incidents).map((query) => planRun(query, runForArguments))) {
     if (run.step.number <= released) continue;
     demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
   }

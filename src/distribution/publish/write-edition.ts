@@ -2,7 +2,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { EDITION_FOLDER, MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
+import { MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { CHECKSUMS_FILE, editionChecksums } from '../../course/source/file-lists.ts';
 import { deleteFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';

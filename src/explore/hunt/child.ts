@@ -2,6 +2,7 @@
 import type { RoundProgress, RunFault } from '../../runner/jobs/job.ts';
 import { reportProgress, serveJob } from '../../runner/jobs/serve-job.ts';
 import { runHunt, type HuntReport, type HuntRequest } from './run-hunt.ts';
+import { NODE } from '../../runner/jobs/node-runtime.ts';
 
 export interface HuntJob {
   readonly request: HuntRequest;
@@ -10,7 +11,7 @@ export interface HuntJob {
 }
 
 serveJob<HuntJob>((request) =>
-  runHunt(request, (share) => {
+  runHunt(NODE, request, (share) => {
     // The parent only needs to know that the code has loaded.
     if (share === 0) reportProgress<HuntJob>({ type: 'playing', round: 1 });
   }),

@@ -1,5 +1,5 @@
 import type { CreateNode } from '../../gossip/types.ts';
-import { EndlessError } from '../../host/watchdog/cpu-limit.ts';
+import { EndlessError } from '../../host/failure/endless.ts';
 import { callOf } from '../../host/node/node-fault.ts';
 import type { StepMessage } from '../../host/node/notation.ts';
 import type { NodeConfig } from './node-snapshot.ts';

@@ -8,6 +8,7 @@ import { findCounterexample } from './find-counterexample.ts';
 import { printedIn, recordEvents } from './record-events.ts';
 import { STATES_PER_YIELD } from './breadth-first-search.ts';
 import { toCounterexample, type Counterexample } from './sequence-diagram.ts';
+import type { Runtime } from '../../runner/jobs/runtime.ts';
 
 export interface HuntRequest {
   readonly step: number;
@@ -31,20 +32,21 @@ const SIZE = { nodes: 4 };
 
 /** `onProgress` receives an estimate of the share of `states` that has been explored. */
 export async function runHunt(
+  runtime: Runtime,
   { step, code, states }: HuntRequest,
   onProgress: (share: number) => void,
 ): Promise<HuntReport | { readonly fault: RunFault }> {
   try {
-    const createNode = (await loadGuarded(code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<StepMessage>;
+    const createNode = (await loadGuarded(runtime, code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<StepMessage>;
     let batches = 0;
     const { failure, ...covered } = findCounterexample(createNode, step, states, (work) => {
       onProgress(Math.min(1, (STATES_PER_YIELD * batches++) / states));
-      return guarded(SIZE, work);
+      return guarded(runtime, SIZE, work);
     });
     if (failure === undefined) return covered;
-    const histories = recordEvents(createNode, failure, (work) => guarded(SIZE, work));
+    const histories = recordEvents(createNode, failure, (work) => guarded(runtime, SIZE, work));
     return { ...covered, found: toCounterexample(failure, histories), printed: printedIn(histories) };
   } catch (error) {
-    return { fault: faultOutside(error, code) };
+    return { fault: faultOutside(runtime, error, code) };
   }
 }

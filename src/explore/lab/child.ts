@@ -4,6 +4,7 @@ import type { RunFault } from '../../runner/jobs/job.ts';
 import { reportProgress, serveJob } from '../../runner/jobs/serve-job.ts';
 import type { LabRequest } from './request.ts';
 import { runTrials, type LabProgress } from './trials.ts';
+import { NODE } from '../../runner/jobs/node-runtime.ts';
 
 export interface LabJob {
   readonly request: LabRequest;
@@ -22,4 +23,4 @@ for (const method of ['log', 'info', 'debug', 'warn', 'error', 'dir', 'table', '
   };
 }
 
-serveJob<LabJob>((request) => runTrials(request, reportProgress<LabJob>));
+serveJob<LabJob>((request) => runTrials(NODE, request, reportProgress<LabJob>));

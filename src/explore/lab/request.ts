@@ -1,6 +1,6 @@
 /** The command line of `lab`, which the terminal and the browser edition both accept. */
 import type { Decay } from '../../gossip/types.ts';
-import type { Arguments, Flags } from '../../terminal/usage.ts';
+import type { Arguments, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { demersExperiment } from './experiments/demers.ts';
 import type { Experiment } from './experiments/experiment.ts';

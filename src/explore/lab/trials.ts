@@ -8,6 +8,7 @@ import { meanOf } from './estimate.ts';
 import { Unfit, type Experiment, type Series } from './experiments/experiment.ts';
 import { experimentOf, type LabRequest } from './request.ts';
 import type { Column } from './result-sheets.ts';
+import type { Runtime } from '../../runner/jobs/runtime.ts';
 
 /** `share` is the fraction of the work that is done. Columns arrive in the order of the experiment's series. */
 export type LabProgress =
@@ -17,11 +18,16 @@ export type LabProgress =
 const REPORT_INTERVAL_MS = 200;
 
 /** Returns the fault that ended the experiment early, if there was one. */
-export function runTrials(request: LabRequest, report: (progress: LabProgress) => void): Promise<RunFault | undefined> {
-  return new Trials(request, report).run();
+export function runTrials(
+  runtime: Runtime,
+  request: LabRequest,
+  report: (progress: LabProgress) => void,
+): Promise<RunFault | undefined> {
+  return new Trials(runtime, request, report).run();
 }
 
 class Trials {
+  readonly #runtime: Runtime;
   readonly #request: LabRequest;
   readonly #experiment: Experiment;
   readonly #report: (progress: LabProgress) => void;
@@ -30,7 +36,8 @@ class Trials {
   #spentCost = 0;
   #lastReport = -Infinity;
 
-  constructor(request: LabRequest, report: (progress: LabProgress) => void) {
+  constructor(runtime: Runtime, request: LabRequest, report: (progress: LabProgress) => void) {
+    this.#runtime = runtime;
     this.#request = request;
     this.#experiment = experimentOf(request);
     this.#report = report;
@@ -68,7 +75,7 @@ class Trials {
   async #load({ step }: Series): Promise<CreateNode> {
     let createNode = this.#code.get(step);
     if (createNode === undefined) {
-      createNode = await loadGuarded(this.#request.code, ALL_STEPS[step - 1]!, this.#experiment.nodes);
+      createNode = await loadGuarded(this.#runtime, this.#request.code, ALL_STEPS[step - 1]!, this.#experiment.nodes);
       this.#code.set(step, createNode);
     }
     return createNode;
@@ -80,7 +87,7 @@ class Trials {
     const createNode = await this.#load(series).catch(() => undefined);
     if (createNode === undefined) return false;
     this.#reportRound(1);
-    return !hasDecay(createNode, series.decay);
+    return !hasDecay(this.#runtime, createNode, series.decay);
   }
 
   async #measure(series: Series): Promise<Column | RunFault> {
@@ -95,7 +102,7 @@ class Trials {
         this.#spentCost += series.cost ?? 1;
       }
     } catch (error) {
-      return faultOutside(error, code);
+      return faultOutside(this.#runtime, error, code);
     }
     const estimates = outcomes[0]!.map((_, row) => meanOf(outcomes.map((outcome) => outcome[row]!)));
     return { label: series.label, estimates };
@@ -107,14 +114,14 @@ class Trials {
     let simulation: Simulation<Message> | undefined;
     try {
       for (;;) {
-        const { done, value } = guarded({ nodes, keys }, () => run.next());
+        const { done, value } = guarded(this.#runtime, { nodes, keys }, () => run.next());
         if (done === true) return value;
         simulation = value;
         this.#reportRound(simulation.round + 1);
       }
     } catch (error) {
       if (error instanceof Unfit) return { sentence: error.message, round: simulation?.round ?? 0 };
-      return faultOf(error, simulation, this.#request.code);
+      return faultOf(this.#runtime, error, simulation, this.#request.code);
     }
   }
 

@@ -9,7 +9,8 @@ import { join as joined, line, type Line } from '../../platform/text/line.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import type { Liar } from './liars.ts';
 import { writeSteps } from '../../course/source/workspace.ts';
-import { notReleased, readManifest } from '../../course/source/edition.ts';
+import { readManifest } from '../../course/source/edition.ts';
+import { notReleased } from '../../course/source/workshop-files.ts';
 import { LIAR_FOLDER } from '../../course/scenario/wanted-run.ts';
 
 /** Looks up a liar's known mistake, including the full source of the buggy step. */

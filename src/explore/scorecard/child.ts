@@ -2,6 +2,7 @@
 import type { RoundProgress } from '../../runner/jobs/job.ts';
 import { reportProgress, serveJob } from '../../runner/jobs/serve-job.ts';
 import { measureDesigns, type Scorecard, type ScorecardOptions } from './designs.ts';
+import { NODE } from '../../runner/jobs/node-runtime.ts';
 
 export type { Scorecard };
 
@@ -12,5 +13,5 @@ export interface ScorecardJob {
 }
 
 serveJob<ScorecardJob>(({ code, ...options }) =>
-  measureDesigns(code, options, (_, round) => reportProgress<ScorecardJob>({ type: 'playing', round })),
+  measureDesigns(NODE, code, options, (_, round) => reportProgress<ScorecardJob>({ type: 'playing', round })),
 );

@@ -1,16 +1,14 @@
 /** Measures the scorecard. The terminal calls this in a child process, and the browser edition in a worker. */
-import { join } from 'node:path';
 import type { CreateReplica } from '../../course/challenge/json-node.ts';
 import { createLevel, LEVEL_COUNT } from '../../course/challenge/levels.ts';
-import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 import { runLevel } from '../../course/challenge/run-level.ts';
-import { hasSolutions } from '../../course/content/material.ts';
-import { CHALLENGE, fileOf, labelOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
+import { CHALLENGE, labelOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
-import { ROOT } from '../../platform/fs/root.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { createFloodingNode } from './flooding.ts';
+import type { Runtime } from '../../runner/jobs/runtime.ts';
+import { hasSolutionsUpTo } from '../../course/source/workshop-files.ts';
 
 export interface Score {
   readonly passed: boolean;
@@ -35,20 +33,21 @@ export interface ScorecardOptions {
 }
 
 export async function measureDesigns(
+  runtime: Runtime,
   code: string,
   { seed, hasOwnStore = false }: ScorecardOptions,
   onProgress: ProgressListener,
 ): Promise<Scorecard> {
-  const solutions = join(ROOT, 'solutions');
+  const solutions = runtime.files.resolve('solutions');
   const baselines = new Map<string, CreateReplica>([['flooding', createFloodingNode]]);
   const own = hasOwnStore ? [CHALLENGE, STORE_STEP] : [CHALLENGE];
-  if (!hasOwnStore && hasSolutions(ROOT, STORE_STEP.number))
-    baselines.set('step 07', loadDesign(solutions, STORE_STEP));
-  if (hasSolutions(ROOT, CHALLENGE.number)) baselines.set('reference', loadDesign(solutions, CHALLENGE));
+  if (!hasOwnStore && hasSolutionsUpTo(runtime.files, STORE_STEP))
+    baselines.set('step 07', loadDesign(runtime, solutions, STORE_STEP));
+  if (hasSolutionsUpTo(runtime.files, CHALLENGE)) baselines.set('reference', loadDesign(runtime, solutions, CHALLENGE));
   let measured = 0;
   const measureNext = (createReplica: CreateReplica): Score[] => {
     const done = measured++;
-    return measure(createReplica, seed, (share, round) =>
+    return measure(runtime, createReplica, seed, (share, round) =>
       onProgress((done + share) / (baselines.size + own.length), round),
     );
   };
@@ -57,31 +56,32 @@ export async function measureDesigns(
   for (const step of own) {
     try {
       // The ordinary loader explains files that do not load.
-      await loadGuarded(code, step, 1);
+      await loadGuarded(runtime, code, step, 1);
       const name = hasOwnStore ? `your ${labelOf(step.number)}` : 'yours';
-      designs.unshift({ name, levels: measureNext(loadDesign(code, step)) });
+      designs.unshift({ name, levels: measureNext(loadDesign(runtime, code, step)) });
     } catch (error) {
-      const found = error instanceof NodeFault ? faultOf(error, undefined, code) : faultOutside(error, code);
+      const found =
+        error instanceof NodeFault ? faultOf(runtime, error, undefined, code) : faultOutside(runtime, error, code);
       if (!hasOwnStore || step !== CHALLENGE || found.failure?.kind !== 'todo') fault = found;
     }
   }
   return fault === undefined ? { designs } : { designs, fault };
 }
 
-function loadDesign(code: string, step: Step): CreateReplica {
-  const createReplica = loadIsolated(join(code, fileOf(step)));
+function loadDesign(runtime: Runtime, code: string, step: Step): CreateReplica {
+  const createReplica = runtime.loadIsolated(code, step);
   // The levels have no deletes. Step 07 takes an empty value for a tombstone, so it must never expire one.
   return step === STORE_STEP ? (setup) => createReplica({ ...setup, graceRounds: Infinity }) : createReplica;
 }
 
-function measure(createReplica: CreateReplica, seed: number, onProgress: ProgressListener): Score[] {
+function measure(runtime: Runtime, createReplica: CreateReplica, seed: number, onProgress: ProgressListener): Score[] {
   return Array.from({ length: LEVEL_COUNT }, (_, index) => {
     const level = createLevel(index + 1, seed);
     let round = 0;
     const { violations, ...figures } = runLevel(level, createReplica, {
       guard(work) {
         onProgress(index / LEVEL_COUNT, round++);
-        return guarded({ nodes: level.scenario.nodes }, work);
+        return guarded(runtime, { nodes: level.scenario.nodes }, work);
       },
     });
     return { passed: violations.length === 0, ...figures };

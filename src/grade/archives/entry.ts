@@ -9,9 +9,9 @@ export interface Entry {
   /** When it was changed last, `2026-01-31 23:59`, where that is known. Later is later in the alphabet. */
   readonly time?: () => string | undefined;
   /** Throws for more than `most` bytes, or answers with more of them, where that costs nothing. */
-  readonly bytes: (most: number) => Buffer;
+  readonly bytes: (most: number) => Uint8Array;
   /** Its first bytes, where `bytes` would unpack all of them. */
-  readonly head?: () => Buffer;
+  readonly head?: () => Uint8Array;
   /** Of a checkout's package.json on disk: what else lies there, listed only when its owner is read. */
   readonly unlisted?: () => readonly Entry[];
 }

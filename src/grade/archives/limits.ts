@@ -1,4 +1,4 @@
-import { decodeByLine } from '../../platform/fs/text-encoding.ts';
+import { decodeByLine } from '../../platform/text/encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';

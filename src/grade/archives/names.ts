@@ -1,3 +1,5 @@
+import { latin1toString } from '@exodus/bytes/single-byte.js';
+
 /** How names were written before Unicode: what zip means where nothing says otherwise (APPNOTE, appendix D), and what Windows still writes. */
 const CODE_PAGE_437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
@@ -16,7 +18,7 @@ export interface ReadName {
  * the same, the later gets a number. UTF-8 is taken for UTF-8 whether or not the archive says so: macOS
  * leaves that out, and nobody's name in the code page looks like it.
  */
-export function nameReader(): (raw: Buffer) => ReadName {
+export function nameReader(): (raw: Uint8Array) => ReadName {
   const takenBy = new Map<string, string>();
   const free = (name: string, raw: string): string => {
     let own = name;
@@ -24,11 +26,11 @@ export function nameReader(): (raw: Buffer) => ReadName {
     takenBy.set(own, raw);
     return own;
   };
-  const part = (raw: Buffer): string => free(decoded(raw).name, raw.toString('latin1'));
-  return (raw) => ({ name: partsOf(raw).map((each) => (each.length === 1 && SLASHES.has(each[0]!) ? each.toString() : part(each))).join(''), inCodePage: decoded(raw).inCodePage });
+  const part = (raw: Uint8Array): string => free(decoded(raw).name, latin1toString(raw));
+  return (raw) => ({ name: partsOf(raw).map((each) => (each.length === 1 && SLASHES.has(each[0]!) ? latin1toString(each) : part(each))).join(''), inCodePage: decoded(raw).inCodePage });
 }
 
-function decoded(raw: Buffer): ReadName {
+function decoded(raw: Uint8Array): ReadName {
   try {
     return { name: utf8.decode(raw), inCodePage: false };
   } catch {
@@ -39,8 +41,8 @@ function decoded(raw: Buffer): ReadName {
 const SLASHES = new Set([...'/\\'].map((slash) => slash.charCodeAt(0)));
 
 /** A path taken apart: names, and the slashes between them. */
-function partsOf(raw: Buffer): Buffer[] {
-  const parts: Buffer[] = [];
+function partsOf(raw: Uint8Array): Uint8Array[] {
+  const parts: Uint8Array[] = [];
   let from = 0;
   raw.forEach((byte, at) => {
     if (!SLASHES.has(byte)) return;

@@ -1,4 +1,4 @@
-import { decode, encodingOf } from '../../platform/fs/text-encoding.ts';
+import { decode, encodingOf } from '../../platform/text/encoding.ts';
 import { plural } from '../../platform/text/line.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { isLowerBound } from '../result.ts';

@@ -33,7 +33,7 @@ export function findOtherWork(root: string, submission: Submission): OtherWork {
     else {
       const bytes = readFileSync(path);
       // A misnamed file that stands in for a missing step file is packed under the correct name.
-      if (packed.some((each) => each.equals(bytes))) continue;
+      if (packed.some((each) => bytes.equals(each))) continue;
       files.set(name, bytes);
       room -= bytes.length;
     }

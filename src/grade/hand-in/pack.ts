@@ -7,7 +7,7 @@ import { Refusal } from '../../platform/refusal.ts';
 import { releaseOf } from '../../platform/release.js';
 import { findOtherWork, type OtherWork } from './other-work.ts';
 import { learnerOf } from '../submissions/identify.ts';
-import { takeIn } from '../submissions/take-in.ts';
+import { takeIn } from '../submissions/on-disk.ts';
 import { RECORD_FILE, serializeRecord, type Learner, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
 

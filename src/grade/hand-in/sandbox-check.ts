@@ -41,7 +41,7 @@ export function createSandboxCheck(code: string): SecondOpinion {
 async function gradeStep(folder: string, step: Step, signal?: AbortSignal): Promise<StepResult | undefined> {
   const [{ judge, setUp }, { takeIn }] = await Promise.all([
     import('../scoring/judge.ts'),
-    import('../submissions/take-in.ts'),
+    import('../submissions/on-disk.ts'),
   ]);
   let hasFinished = false;
   const bench = await setUp([step], { get: () => undefined, set: () => void (hasFinished = true) });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import type { Report } from './report.ts';

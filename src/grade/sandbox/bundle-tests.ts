@@ -86,7 +86,7 @@ async function bundle(entry: string, options: Parameters<typeof build>[0]): Prom
 /** What the tests import that a realm does not have, and what stands there instead. */
 const STAND_INS: Readonly<Record<string, string>> = {
   // The host stops what does not come back, and the world is forbidden for good.
-  [resolve(ROOT, 'src/host/watchdog/cpu-limit.ts')]: 'export class EndlessError extends Error {} export const stopIfEndless = (_, body) => body(); export const renewTimeLimit = () => {};',
+  [resolve(ROOT, 'src/host/watchdog/cpu-limit.ts')]: 'export const stopIfEndless = (_, body) => body(); export const renewTimeLimit = () => {};',
   [resolve(ROOT, 'src/host/node/forbid-globals.ts')]: 'export const withoutWorld = (body) => body(); export const forbidWorld = () => () => {};',
   [resolve(ROOT, 'src/runner/tests/heartbeat.ts')]: 'export const beat = () => {}; export const tellFailure = () => {}; export const patienceSeconds = () => 2;',
   // Repeating a failed test would count against its time limit, and could change the state that later tests see.

@@ -1,6 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq, parseDocument, visit, type Node } from 'yaml';
 import type { Entry } from '../archives/entry.ts';
 import type { Submitter } from './person.ts';
+import { decode } from '../../platform/text/encoding.ts';
 
 const MAX_FILE_BYTES = 16 << 20;
 /** The parser needs about 100 times the size of its input, so it gets one submission at a time, up to this size. */
@@ -13,7 +14,7 @@ const BULKY_FIELD = /^ {2}:?(results|history):/;
 export function submittersIn(metadata: Entry): ReadonlyMap<string, readonly Submitter[]> {
   const reader = new RecordReader();
   const submitters = new Map<string, readonly Submitter[]>();
-  for (const record of metadata.bytes(MAX_FILE_BYTES).toString().split(RECORD_START)) {
+  for (const record of decode(metadata.bytes(MAX_FILE_BYTES)).split(RECORD_START)) {
     for (const [folder, people] of reader.read(withinLimit(record))) {
       if (people.length > 0) submitters.set(folder, people);
     }

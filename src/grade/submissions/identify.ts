@@ -6,7 +6,7 @@ import { zipEntries } from '../archives/zip.ts';
 import { ownerKey, sharedFolder } from './group-by-name.ts';
 import type { Part } from './part.ts';
 import type { Person } from './person.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 
 export interface Upload {
   readonly part: Part;

@@ -4,6 +4,7 @@ import type { Entry } from '../archives/entry.ts';
 import { submittersIn } from './gradescope.ts';
 import { itemOf } from './part.ts';
 import type { Submitter } from './person.ts';
+import { decode } from '../../platform/text/encoding.ts';
 
 /** Month prefixes in Dutch, French, German, Portuguese and Spanish, where they differ from English. */
 const MONTHS = Object.entries({
@@ -248,7 +249,7 @@ function readBlackboardName(entry: Entry, rest: string): Partial<Submitter> {
   if (rest !== 'comment.txt') return {};
   try {
     const [, name, id] =
-      /^Name:\s*(\S[^\r\n]*?)\s*\(([^()\r\n]+)\)/m.exec(entry.bytes(MAX_COMMENT_BYTES).toString()) ?? [];
+      /^Name:\s*(\S[^\r\n]*?)\s*\(([^()\r\n]+)\)/m.exec(decode(entry.bytes(MAX_COMMENT_BYTES))) ?? [];
     return name === undefined ? {} : { name, id };
   } catch {
     return {};

@@ -1,13 +1,9 @@
-import { lstatSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
 import { attemptSortKey, oldestFirst, readAttempts, readTogether } from './attempts.ts';
 import { regroupByLearner } from './regroup-by-learner.ts';
 import { crowded } from './crowd.ts';
 import { divide } from './divide.ts';
 import type { Entry } from '../archives/entry.ts';
 import { groupBySubmitter, type LmsSubmission } from './lms-exports.ts';
-import type { Handed } from './find-submissions.ts';
-import { folderEntries, readPlain } from '../archives/folder.ts';
 import { assignFiles, type FileAssignment } from './assign-files.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE, MOST_IN_A_CLASS, shareOf, stepFileOf, WHOLE_SHARE, type Share } from '../archives/limits.ts';
 import { classifyUnownedFiles } from './unowned-files.ts';
@@ -15,14 +11,12 @@ import { joinPieces, withSiblingFiles } from './combine-uploads.ts';
 import { groupByPerson, withGroupWarning, isGenericName, shortestLabel } from './group-by-name.ts';
 import { learnerOf, ownFolderOf, splitByLearner, withRecordedName, type Upload } from './identify.ts';
 import { NoStepsError, otherFilesIn, withOtherFiles, estimateAuthorCount } from './ungraded-files.ts';
-import { IS_LINK, IS_SPECIAL, IS_WEB_PAGE, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, WEB_PAGE, type Item, type Part } from './part.ts';
+import { IS_WEB_PAGE, isSeen, itemOf, NO_STEPS, NO_SUBMISSION, WEB_PAGE, type Item, type Part } from './part.ts';
 import type { Person } from './person.ts';
 import { readSteps, type Steps } from './read-steps.ts';
-import { looksLikeArchive } from './detect-archive.ts';
 import { isTarFile, tarEntries } from '../archives/tar.ts';
 import { findExtractedExports, separateExtractedSteps } from './extracted-archives.ts';
 import { zipEntries } from '../archives/zip.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 
 /** Told while people are looked for. */
 export interface Listener {
@@ -36,42 +30,33 @@ export interface Listener {
 
 export const NOBODY_LISTENS: Listener = { expect: () => {}, passOver: () => {} };
 
+/** A folder or an archive that was handed over, on disk or as an upload. */
+export interface Source {
+  /** Throws an IntakeError if it cannot be read. */
+  open(): { readonly entries: readonly Entry[]; readonly isFolder: boolean };
+  /** The name of the folder or the archive. Undefined if only some files of a folder are meant. */
+  readonly name: string | undefined;
+  /** The path of something inside it, for reports. */
+  pathOf(inside: readonly string[]): string;
+  /** Everything in it belongs to one learner, as in a Gradescope upload. */
+  readonly isOneLearner?: true | undefined;
+}
+
 /** Reads who is in a folder or an archive. One archive, and those in it, is open at a time. */
-export function* peopleAt({ path, only, isOneLearner }: Handed, listener: Listener): Generator<Person> {
+export function* peopleAt(source: Source, listener: Listener): Generator<Person> {
   try {
-    const item = lstatSync(path);
-    if (item.isSymbolicLink()) throw new IntakeError(`${IS_LINK}; pass its target instead`);
-    if (!item.isDirectory() && !item.isFile()) throw new IntakeError(IS_SPECIAL);
-    const entries = item.isDirectory() ? folderEntries(path, only) : fileEntries(path, item.size);
-    const nested = item.isDirectory() ? 0 : 1;
-    if (isOneLearner) yield { label: [], inside: [], read: () => readAsOne(entries, nested, WHOLE_SHARE) };
+    const { entries, isFolder } = source.open();
+    const nested = isFolder ? 0 : 1;
+    if (source.isOneLearner) yield { label: [], inside: [], read: () => readAsOne(entries, nested, WHOLE_SHARE) };
     else yield* peopleIn(entries, nested, WHOLE_SHARE, listener, true);
   } catch (error) {
     yield unread([], [], error);
   }
 }
 
-/** The step of a single source file, by its header comment or else its name. */
-export function stepOfFile(path: string): Step | undefined {
-  const [found, another] = otherFilesIn(folderEntries(dirname(path), [basename(path)]).map(itemOf));
-  const isMessage = found?.isAmbiguous === true || /\.md$/i.test(path);
-  const isCode = found?.code !== undefined || (isMessage && another === undefined);
-  return isCode ? ALL_STEPS.find((step) => fileOf(step) === found?.file) : undefined;
-}
-
-function fileEntries(path: string, size: number): Entry[] {
-  if (!looksLikeArchive({ name: path, kind: 'file', bytes: (most) => readPlain(path, path, most) })) {
-    const step = stepOfFile(path);
-    if (step === undefined) throw new IntakeError(WEB_PAGE.test(path) ? IS_WEB_PAGE : NO_SUBMISSION);
-    return folderEntries(dirname(path), [basename(path)]).map((entry) => ({ ...entry, name: `steps/${fileOf(step)}` }));
-  }
-  if (size > MOST_ARCHIVE) throw new IntakeError(`it is ${megabytes(size)}; the limit is ${megabytes(MOST_ARCHIVE)}. Submit only \`steps/\``);
-  return archiveEntries(path, readPlain(path, basename(path), MOST_ARCHIVE), WHOLE_SHARE);
-}
-
 /** What it is says the content, and where that says nothing, the name. */
-function archiveEntries(name: string, bytes: Buffer, { unpacked }: Share): Entry[] {
-  const isTar = isTarFile(bytes) || (/\.(tar|gz|tgz)$/i.test(name) && bytes.toString('latin1', 0, 2) !== 'PK');
+export function archiveEntries(name: string, bytes: Uint8Array, { unpacked }: Share = WHOLE_SHARE): Entry[] {
+  const isTar = isTarFile(bytes) || (/\.(tar|gz|tgz)$/i.test(name) && String.fromCharCode(...bytes.subarray(0, 2)) !== 'PK');
   return isTar ? tarEntries(bytes, unpacked) : zipEntries(bytes);
 }
 
@@ -194,7 +179,7 @@ function* eachOnce(copies: readonly Opened[], listener: Listener): Generator<Per
 
 function noStepsIn(entries: readonly Entry[]): string {
   const page = entries.find(({ name }) => WEB_PAGE.test(name));
-  if (page !== undefined) return `${NO_STEPS}. ${basename(page.name)}: ${IS_WEB_PAGE}`;
+  if (page !== undefined) return `${NO_STEPS}. ${page.name.split('/').at(-1)}: ${IS_WEB_PAGE}`;
   const linked = entries.some(({ name, kind }) => kind === 'link' && (/(^|\/)steps$/.test(name) || stepFileOf(`${name}/x.ts`) !== undefined));
   return linked ? 'its steps folder is a link, which is not followed; pass its target instead' : NO_STEPS;
 }

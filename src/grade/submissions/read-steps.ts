@@ -7,6 +7,7 @@ import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
 import { RECORD_FILE, readRecord, releaseInPackage, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
+import { decode } from '../../platform/text/encoding.ts';
 
 /** What one person wrote. */
 export interface Steps {
@@ -27,7 +28,7 @@ export interface Steps {
   /** Other ways to combine uploads from several computers, where a later one need not be the better one. */
   readonly alternatives?: readonly Steps[];
   /** The bytes of `files`, and of the unread ones, as they were sent. Absent if several uploads were combined. */
-  readonly originals?: ReadonlyMap<string, Buffer>;
+  readonly originals?: ReadonlyMap<string, Uint8Array>;
 }
 
 /** A file in a hand-in that was not taken for a step, and could be their work. */
@@ -56,7 +57,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   if (special !== undefined) throw new IntakeError(`${special.entry.name} is a pipe or a device; a step file must be a file`);
   const unread = new Map<string, string>();
   const files = new Map<string, string>();
-  const originals = new Map<string, Buffer>();
+  const originals = new Map<string, Uint8Array>();
   const named = new Set(found.map(({ name }) => name));
   const instead = [...near].filter(([name]) => !named.has(name));
   const importedBy = besideThem(found[0]?.root ?? '', named, other);
@@ -97,7 +98,7 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
 function textOfRecord(entry: Entry): string | undefined {
   try {
     const bytes = entry.bytes(MOST_OF_A_PERSON);
-    return bytes.length > MOST_OF_A_PERSON ? undefined : bytes.toString();
+    return bytes.length > MOST_OF_A_PERSON ? undefined : decode(bytes);
   } catch (error) {
     if (error instanceof IntakeError) return undefined;
     throw error;
@@ -143,7 +144,7 @@ function whyNoText(name: string, text: string): string | undefined {
 }
 
 /** The bytes, or why this one file has none. */
-function bytesOf(entry: Entry): Buffer | string {
+function bytesOf(entry: Entry): Uint8Array | string {
   try {
     return entry.bytes(MOST_FILE);
   } catch (error) {

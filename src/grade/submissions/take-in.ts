@@ -1,9 +1,7 @@
-import { basename, join } from 'node:path';
 import { printableName } from '../../platform/text/printable.ts';
-import type { Handed } from './find-submissions.ts';
 import { IntakeError, withoutExtension } from '../archives/limits.ts';
 import { NoStepsError, estimateAuthorCount } from './ungraded-files.ts';
-import { NOBODY_LISTENS, peopleAt, type Listener } from './people.ts';
+import { NOBODY_LISTENS, peopleAt, type Listener, type Source } from './people.ts';
 import type { Person, Lms } from './person.ts';
 import type { Steps } from './read-steps.ts';
 
@@ -42,12 +40,12 @@ export interface Found extends Pick<Submission, 'name' | 'path' | 'id' | 'system
  * @param among whether it is one of several: then a name from inside never stands alone, so that nobody makes
  *              a row that passes for another's
  */
-export function* findPeople(handed: Handed, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
-  const outer = handed.only === undefined ? [withoutExtension(basename(handed.path))] : [];
-  for (const { label, inside, submitter: who, learner, time, note, identityNote, read } of peopleAt(handed, listener)) {
+export function* findPeople(source: Source, among = false, listener: Listener = NOBODY_LISTENS): Generator<Found> {
+  const outer = source.name === undefined ? [] : [withoutExtension(source.name)];
+  for (const { label, inside, submitter: who, learner, time, note, identityNote, read } of peopleAt(source, listener)) {
     const found = {
       name: onOneLine((label.length === 0 ? outer : among ? [...outer, ...label] : label).join('/')),
-      path: onOneLine(join(handed.path, ...inside)),
+      path: onOneLine(source.pathOf(inside)),
       // In somebody's own archive, who is called what is theirs to say: it is no proof of who they are.
       id: who?.id === undefined || label.length !== 1 ? undefined : onOneLine(who.id),
       system: who?.system,
@@ -60,11 +58,6 @@ export function* findPeople(handed: Handed, among = false, listener: Listener = 
     }
     yield { ...found, learner, read: () => toSubmission(readAnyway(read)) };
   }
-}
-
-/** The same, each of them read. */
-export function* takeIn(path: string): Generator<Submission> {
-  for (const { read } of findPeople({ path })) yield read();
 }
 
 function readAnyway(read: Person['read']): Pick<Steps, 'files' | 'notes'> & Partial<Steps> & Pick<Submission, 'problem'> {

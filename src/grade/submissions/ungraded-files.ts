@@ -1,4 +1,4 @@
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { withStepNumber } from '../../course/content/gaps.ts';
 import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';

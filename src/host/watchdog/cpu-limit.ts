@@ -1,31 +1,7 @@
 import { Session } from 'node:inspector';
 import { stopAfter } from './stop-after.ts';
 import { canWatch, watch, WORD } from './watch.ts';
-import type { Failure } from '../failure/failure.ts';
-import { describeLimit, timeoutCause } from '../failure/describe.ts';
-
-/** Code that was stopped because it did not come back. */
-export class EndlessError extends Error {
-  override readonly name = 'EndlessError';
-  /** Whether one call is known to be the cause. Only the browser edition's loop counter can tell. */
-  readonly isSingleCall: boolean = false;
-  readonly because: string;
-  readonly printed: number;
-  /** Undefined in the browser edition, which has no limit on CPU time. */
-  readonly failure: Failure | undefined;
-
-  constructor(milliseconds: number, printed: number) {
-    const failure: Failure = { kind: 'timeout', limit: seconds(milliseconds), printed };
-    super(`${describeLimit(failure)} and was stopped`);
-    this.failure = failure;
-    this.printed = printed;
-    this.because = timeoutCause(printed);
-  }
-}
-
-export function seconds(milliseconds: number): string {
-  return `${Math.round(milliseconds / 100) / 10} s`;
-}
+import { EndlessError } from '../failure/endless.ts';
 
 /** Where no second thread can look, the clock must do: so many times as long, since other programs want the processor too. */
 const BY_THE_CLOCK = 30;

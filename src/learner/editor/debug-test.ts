@@ -6,6 +6,7 @@ import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line } from '../../platform/text/line.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** Evaluating expressions at a breakpoint uses CPU time, which must not count as an infinite loop. */
 const CPU_SECONDS_WHILE_DEBUGGING = 3600;
@@ -18,7 +19,7 @@ export async function debugFirstFailure(step: Step, folder: string): Promise<boo
   const display = displayOf({ plain: true });
   const outcome = await withoutDebugger(() => runOnce(step, folder, {}));
   const only = firstFailure(outcome)?.title;
-  display.print(verdictLines(outcome, { width: display.width ?? Infinity }));
+  display.print(verdictLines(WORKSHOP, outcome, { width: display.width ?? Infinity }));
   const isLoadable = outcome.trouble === undefined || outcome.tests.length > 0;
   if (!isLoadable) return false;
   display.print([line(only === undefined ? 'No test fails, so all of them will run.' : `Debugging: ${only}`, 'bold')]);

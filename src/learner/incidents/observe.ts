@@ -8,13 +8,14 @@ import { codeFolder } from '../../course/source/code-folder.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { measureRuns } from '../../runner/claims/measure-runs.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 
 /** The learner's code failed in an incident's run. */
 export class IncidentFault extends Error {}
 
 export function observerOf(ownCode: string): Observe {
   return async (query, isReference) => {
-    const run = planRun(query);
+    const run = planRun(query, runForArguments);
     const { step, scenario } = run;
     if (isReference && needsDemo(join(ROOT, 'solutions'), step)) {
       const file = join(ROOT, observationFile(run));

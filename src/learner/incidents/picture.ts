@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Investigation, RemedyResult } from '../../course/incidents/investigation.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
 import { ROOT } from '../../platform/fs/root.ts';

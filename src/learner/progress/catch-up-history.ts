@@ -9,7 +9,7 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { parseRecord, readRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { finishInterruptedChange } from '../../platform/fs/change-together.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { lookAt } from './written-files.ts';

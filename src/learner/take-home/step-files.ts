@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { join, posix } from 'node:path';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { importCandidates } from '../../course/source/import-candidates.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';

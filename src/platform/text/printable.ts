@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from 'node:util';
+import stripAnsi from 'strip-ansi';
 import { line, type Line } from './line.ts';
 
 export const MOST_LINES = 12;
@@ -22,7 +22,7 @@ export function tellPrinted(text: string, most = MOST_LINES): Line[] {
 
 /** What somebody's code printed, as lines of plain characters. */
 export function printable(text: string): string {
-  return stripVTControlCharacters(text)
+  return stripAnsi(text)
     .replaceAll('\t', '  ')
     .replaceAll(/[\x00-\x09\x0b-\x1f\x7f-\x9f]/g, '');
 }

@@ -9,6 +9,7 @@ import { reportProgress } from '../jobs/serve-job.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { loadRun } from '../playback/record-run.ts';
 import { workloadOf } from '../../sim/clients/workloads.ts';
+import { NODE } from '../jobs/node-runtime.ts';
 
 export interface RunToMeasure extends Pick<RunRequest, 'app' | 'isObvious'> {
   readonly step: Step;
@@ -51,14 +52,14 @@ async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
   let round = 0;
   try {
-    const { createNode, applications } = await loadRun(run.step, { ...run, code });
+    const { createNode, applications } = await loadRun(NODE, run.step, { ...run, code });
     const workload = workloadOf(run.app ?? run.step.topic, applications);
     const guard = <T>(work: () => T): T => {
       reportProgress<ClaimJob>({ type: 'playing', round: round++ });
-      return guarded({ nodes, fanout, step: run.step.number }, work);
+      return guarded(NODE, { nodes, fanout, step: run.step.number }, work);
     };
     return observeRun(run, createNode, guard, workload);
   } catch (error) {
-    return { fault: faultOutside(error, code).sentence };
+    return { fault: faultOutside(NODE, error, code).sentence };
   }
 }

@@ -4,12 +4,9 @@ import { NodeFault } from '../../host/node/node-fault.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { workOf } from '../../sim/membership-load.ts';
 import type { Simulation } from '../../sim/simulate.ts';
-import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
+import { EndlessError } from '../../host/failure/endless.ts';
 import { turns } from '../../host/watchdog/turns.ts';
-import { countCall, theyRun, weRun } from '../../host/watchdog/watch.ts';
-import { loadCode } from '../../course/source/load-code.ts';
 import { isGivenCode, placeIn } from '../../course/source/stack-location.ts';
-import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
 import { forbidWorld } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
@@ -17,6 +14,8 @@ import type { RunFault } from './job.ts';
 import { describeSlowOutput } from '../../host/failure/describe.ts';
 import { type Failure, classifyTodo, isBareTodo } from '../../host/failure/failure.ts';
 import { isWritten } from '../../course/scenario/variant.ts';
+import type { Runtime } from './runtime.ts';
+import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
 function patienceFor(nodes: number, step = 1): number {
@@ -73,23 +72,23 @@ const TOO_SLOW =
 const TOO_SLOW_FOR_KEYS = 'your code is too slow for this many keys: does it search an array where it could use a Map?';
 
 /** One piece of a run, in a world without clocks. */
-export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: Size, body: () => T): T {
+export function guarded<T>(runtime: Runtime, { nodes, step, fanout = 1, keys = 1, accused = 0 }: Size, body: () => T): T {
   // Each push copies every key, and from step 04 on each of them is looked up in a list of all that are hot.
   const forKeys = Math.min(MOST_FOR_KEYS, Math.floor(nodes * (keys - 1) * (1 / 100 + keys / 5000)));
   const forAccused = patienceForAccused(nodes, fanout, accused);
   const moreCalls = nodes * (Math.min(fanout, nodes - 1) - 1);
   const forCalls = Math.min(MOST_FOR_CALLS, 1000 * Math.floor(Math.max(0, moreCalls) / CALLS_A_SECOND));
   const patience = patienceFor(nodes, step) + (keys > FEW_KEYS ? forKeys : 0) + forAccused + forCalls;
-  if (keys > FEW_KEYS || forAccused + forCalls > 0) theyRun(patience);
+  if (keys > FEW_KEYS || forAccused + forCalls > 0) runtime.watchStepCode(patience);
   // Code that is stopped skips its `finally`, so the clocks are given back out here.
   let restore: (() => void) | undefined;
   let lastCall = now();
   turns.onBegin = () => {
-    countCall();
+    runtime.countCall();
     lastCall = now();
   };
   try {
-    return stopIfEndless(patience, () => {
+    return runtime.stopIfEndless(patience, () => {
       restore = forbidWorld();
       return body();
     });
@@ -103,9 +102,9 @@ export function guarded<T>({ nodes, step, fanout = 1, keys = 1, accused = 0 }: S
 }
 
 /** Does the code have this decay? If it never comes back we say yes, so that the run itself shows where it hangs. */
-export function hasDecay(createNode: CreateNode<Message>, decay: Decay): boolean {
+export function hasDecay(runtime: Runtime, createNode: CreateNode<Message>, decay: Decay): boolean {
   try {
-    return guarded({ nodes: 2 }, () => isWritten(createNode, decay));
+    return guarded(runtime, { nodes: 2 }, () => isWritten(createNode, decay));
   } catch (error) {
     if (error instanceof EndlessError || error instanceof TooSlowError) return true;
     throw error;
@@ -115,16 +114,16 @@ export function hasDecay(createNode: CreateNode<Message>, decay: Decay): boolean
 const MOST_FOR_LOADING = 10_000;
 
 /** The code of a step while it loads, and after it has: what it leaves behind is watched from outside, too. */
-export async function loadGuarded(folder: string, step: Step, nodes: number): Promise<CreateNode> {
+export async function loadGuarded(runtime: Runtime, folder: string, step: Step, nodes: number): Promise<CreateNode> {
   // On a busy machine the compiler can take many seconds, which must not count as the step's code waiting.
-  weRun();
+  runtime.stopWatching();
   // A process with nothing left to do ends. A file that waits for what never comes is to be told as that.
   const awake = setInterval(() => undefined, 1000);
   try {
-    return await loadCode(folder, step, () => theyRun(Math.min(MOST_FOR_LOADING, patienceFor(nodes))));
+    return await runtime.loadCode(folder, step, () => runtime.watchStepCode(Math.min(MOST_FOR_LOADING, patienceFor(nodes))));
   } finally {
     clearInterval(awake);
-    theyRun(patienceFor(nodes, step.number));
+    runtime.watchStepCode(patienceFor(nodes, step.number));
   }
 }
 
@@ -132,12 +131,12 @@ export async function loadGuarded(folder: string, step: Step, nodes: number): Pr
  * What went wrong in a guarded piece of a run. Throws `error` again if it is nobody's fault here.
  * `asked` is the function of the learner that a node is, or that it asks.
  */
-export function faultOf(error: unknown, simulation: Simulation<Message> | undefined, code: string, asked = 'handle'): RunFault {
+export function faultOf({ files }: Runtime, error: unknown, simulation: Simulation<Message> | undefined, code: string, asked = 'handle'): RunFault {
   if (error instanceof NodeFault) {
     const { cause, node, round = 0 } = error;
     const isTodo = cause instanceof Error && isBareTodo(cause.message);
     const sentence = isTodo ? `node ${node}, round ${round}: ${cause.message}` : error.message;
-    return { sentence, round, node, failure: error.failure ?? classifyTodo(sentence), ...placeOf(error, code) };
+    return { sentence, round, node, failure: error.failure ?? classifyTodo(sentence), ...placeOf(files, error, code) };
   }
   if (error instanceof FloodError && simulation !== undefined) return { sentence: `round ${simulation.round}: ${error.message}`, round: simulation.round, failure: error.failure };
   if (error instanceof TooSlowError) {
@@ -152,18 +151,18 @@ export function faultOf(error: unknown, simulation: Simulation<Message> | undefi
 }
 
 /** The fault of a file that throws while it is loaded, or of code that throws where no node is at work. */
-export function faultOutside(error: unknown, code: string): RunFault {
+export function faultOutside({ files }: Runtime, error: unknown, code: string): RunFault {
   if (error instanceof Refusal) return { sentence: error.message, round: 0 };
   const sentence = error instanceof Error ? `${error.name}: ${error.message}` : `it threw ${brief(error)}`;
-  return { sentence, round: 0, failure: error instanceof EndlessError || error instanceof TooSlowError ? error.failure : classifyTodo(sentence), ...placeOf(error, code) };
+  return { sentence, round: 0, failure: error instanceof EndlessError || error instanceof TooSlowError ? error.failure : classifyTodo(sentence), ...placeOf(files, error, code) };
 }
 
 /** The innermost line of the learner's code in the stack of an error, or of what caused it. */
-function placeOf(error: unknown, code: string): { place?: string } {
+function placeOf(files: WorkshopFiles, error: unknown, code: string): { place?: string } {
   for (let each = error; each instanceof Error; each = each.cause) {
-    const place = placeIn(each.stack ?? '', code, ROOT);
+    const place = placeIn(each.stack ?? '', code, files);
     if (place === undefined) continue;
-    const { file, line } = isGivenCode(place, ROOT) ? (place.caller ?? place) : place;
+    const { file, line } = isGivenCode(place, files) ? (place.caller ?? place) : place;
     return { place: `${file}:${line}` };
   }
   return {};

@@ -21,6 +21,7 @@ import { measureAll, type ClaimJob } from '../claims/measure.ts';
 import { warmUp } from './warm-up.ts';
 import { LOOKAHEAD_ROUNDS } from '../../recording/story/moment.ts';
 import { hasGain, measureGain } from './measure-gain.ts';
+import { NODE } from '../jobs/node-runtime.ts';
 
 export interface RecordJob {
   /** With `streams`, the rounds so far are sent while later ones are recorded. */
@@ -38,7 +39,7 @@ const INTERVAL_FACTOR = 1.5;
 serveJob<RecordJob | ClaimJob>((request) => ('runs' in request ? measureAll(request) : play(request)), { warmUp });
 
 function tryRun(request: RunRequest): Promise<RunRecording> {
-  return recordRun(request, { onRound: () => undefined });
+  return recordRun(NODE, request, { onRound: () => undefined });
 }
 
 async function play(wanted: RecordJob['request']): Promise<RecordJob['result']> {
@@ -49,7 +50,7 @@ async function play(wanted: RecordJob['request']): Promise<RecordJob['result']> 
   let sentFrames = 0;
   const isDemo = needsDemo(request.code, step);
   const isCompared = hasGain(request) && !isDemo;
-  const recording = await recordRun(request, {
+  const recording = await recordRun(NODE, request, {
     listener: request.trace ? tracePrinter() : undefined,
     motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
     hasReport: !request.trace,
@@ -72,7 +73,7 @@ async function play(wanted: RecordJob['request']): Promise<RecordJob['result']> 
       if (sentFrames > 0) await nextTurn();
     },
   });
-  const gain = isCompared && recording.fault === undefined ? await measureGain(request, () => undefined) : undefined;
+  const gain = isCompared && recording.fault === undefined ? await measureGain(NODE, request, () => undefined) : undefined;
   weRun();
   const fault = recording.fault && { ...recording.fault, sentence: `step ${labelOf(step.number)}, ${recording.fault.sentence}` };
   return { film: request.trace ? undefined : packRecording({ ...recording, gain, fault }, sentFrames), fault, note: recording.note };

@@ -6,6 +6,7 @@ import { filledSource } from '../tests/verdict.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 export interface FilledWorkspace {
   /** A copy of the code with the reference solution in the open gaps. Line numbers are preserved. */
@@ -16,7 +17,7 @@ export interface FilledWorkspace {
 
 /** Fills the open gaps of `step` with the reference solution, if at least one gap is written. */
 export function fillOpenGaps(code: string, step: Step): FilledWorkspace | undefined {
-  const partial = readPartialStep(ROOT, code, step);
+  const partial = readPartialStep(WORKSHOP, code, step);
   if (partial === undefined || filledSource(partial) === undefined) return undefined;
   // A misnamed file can only be diagnosed in the learner's own folder.
   if (firstUnreadable(code, step) !== undefined) return undefined;

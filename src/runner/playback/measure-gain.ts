@@ -13,6 +13,7 @@ import { figureOf, needsBaseline } from '../../recording/story/gain.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { recordRun, type RecordOptions } from './record-run.ts';
 import { median } from '../../platform/median.ts';
+import type { Runtime } from '../jobs/runtime.ts';
 
 /** A plain `selectPeers` reads the whole member list, so a larger cluster would take seconds. */
 const GROWTH_SIZES = [10, 100, 1000];
@@ -44,28 +45,36 @@ export function baselineOf(step: Step): number | undefined {
 }
 
 /** Undefined if the previous step's code fails. */
-export async function measureGain(request: RunRequest, onRound: RecordOptions['onRound']): Promise<Gain | undefined> {
+export async function measureGain(
+  runtime: Runtime,
+  request: RunRequest,
+  onRound: RecordOptions['onRound'],
+): Promise<Gain | undefined> {
   const step = ALL_STEPS[request.step - 1]!;
   const gain = { metric: metricOf(request)!, mechanism: step.mechanism ?? step.title.toLowerCase() };
   if (gain.metric === 'reach' && request.scenario.seed === step.featuredSeed) {
-    return { ...gain, growth: await measureGrowth(request, onRound) };
+    return { ...gain, growth: await measureGrowth(runtime, request, onRound) };
   }
   if (!needsBaseline(gain.metric)) return gain;
   const earlier = baselineOf(step);
   if (earlier === undefined) return undefined;
-  const run = await recordRun({ ...request, step: earlier, whole: true }, { onRound, isSilent: true });
+  const run = await recordRun(runtime, { ...request, step: earlier, whole: true }, { onRound, isSilent: true });
   if (run.fault !== undefined) return undefined;
   return { ...gain, baseline: figureOf(gain.metric, run) };
 }
 
 /** Undefined unless every run reaches all of its nodes. */
-async function measureGrowth(request: RunRequest, onRound: RecordOptions['onRound']): Promise<Gain['growth']> {
+async function measureGrowth(
+  runtime: Runtime,
+  request: RunRequest,
+  onRound: RecordOptions['onRound'],
+): Promise<Gain['growth']> {
   const growth = [];
   for (const nodes of GROWTH_SIZES) {
     const rounds: number[] = [];
     for (const seed of GROWTH_SEEDS) {
       const scenario = { ...request.scenario, nodes, seed };
-      const round = knownByAll(await recordRun({ ...request, scenario }, { onRound, isSilent: true }));
+      const round = knownByAll(await recordRun(runtime, { ...request, scenario }, { onRound, isSilent: true }));
       if (round === undefined) return undefined;
       rounds.push(round);
     }

@@ -1,14 +1,5 @@
 /** Turns a request into a recording of untrusted code. It runs in a child process or a browser worker. */
-import { join } from 'node:path';
-import {
-  ALL_STEPS,
-  viewsOf,
-  reportedViewOf,
-  exportsOf,
-  fileOf,
-  kindOf,
-  type Step,
-} from '../../course/content/steps.ts';
+import { ALL_STEPS, viewsOf, reportedViewOf, exportsOf, kindOf, type Step } from '../../course/content/steps.ts';
 import {
   asksForVariant,
   ignoresBudget,
@@ -27,7 +18,8 @@ import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../jobs/g
 import type { RunFault } from '../jobs/job.ts';
 import { Recorder } from '../../recording/recorder.ts';
 import { storeCode } from '../../course/source/store-code.ts';
-import { loadIsolated } from '../../course/challenge/load-isolated.ts';
+import type { Runtime } from '../jobs/runtime.ts';
+import { INSTRUMENTS } from '../../recording/instruments.ts';
 
 export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener' | 'isSilent'>> {
   /** The run may be printed as text, so it needs its `report`. */
@@ -46,7 +38,7 @@ export interface RunRecording extends Recording {
   readonly history?: NodeHistory | undefined;
 }
 
-export async function recordRun(request: RunRequest, options: RecordOptions): Promise<RunRecording> {
+export async function recordRun(runtime: Runtime, request: RunRequest, options: RecordOptions): Promise<RunRecording> {
   const { scenario, code, key, whole, minRounds, app, inspect } = request;
   const step = ALL_STEPS[request.step - 1]!;
   const views = viewsOf(step, scenario);
@@ -73,12 +65,12 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
       flood.listen(event);
       options.listener?.(event);
     },
-    guard: (body) => guarded({ ...size, accused: flood.accused.size }, body),
-    describeError: (error, simulation) => faultOf(error, simulation, code, kindOf(step).handler),
+    guard: (body) => guarded(runtime, { ...size, accused: flood.accused.size }, body),
+    describeError: (error, simulation) => faultOf(runtime, error, simulation, code, kindOf(step).handler),
   };
   try {
-    const { createNode, note, ...loaded } = await loadRun(step, request, options.loadDemo);
-    const session = new Session({ ...settings, ...loaded }, createNode);
+    const { createNode, note, ...loaded } = await loadRun(runtime, step, request, options.loadDemo);
+    const session = new Session({ ...settings, ...loaded }, createNode, INSTRUMENTS);
     for (let round = 0; ; round = session.record(round + 1)) {
       const { isOver } = session;
       const stop = (await options.onRound(session, round)) ?? undefined;
@@ -89,7 +81,7 @@ export async function recordRun(request: RunRequest, options: RecordOptions): Pr
   } catch (error) {
     const empty = new Recorder(settings);
     empty.closeRound();
-    return { ...empty.soFar(), fault: faultOutside(error, code) };
+    return { ...empty.soFar(), fault: faultOutside(runtime, error, code) };
   }
 }
 
@@ -99,6 +91,7 @@ export interface LoadedRun extends Pick<SessionOptions, 'applications' | 'title'
 }
 
 export async function loadRun(
+  runtime: Runtime,
   step: Step,
   request: Omit<RunRequest, 'step' | 'trace'>,
   loadDemo?: () => CreateNode,
@@ -107,12 +100,12 @@ export async function loadRun(
   const { nodes, decay, budget } = request.scenario;
   function withBudgetNote(note: string | undefined, createNode: CreateNode | undefined): string | undefined {
     if (createNode === undefined || budget === Infinity || !step.settings.includes('budget')) return note;
-    if (!guarded({ nodes: 2 }, () => ignoresBudget(createNode))) return note;
+    if (!guarded(runtime, { nodes: 2 }, () => ignoresBudget(createNode))) return note;
     return note === undefined ? NO_BUDGET : `${NO_BUDGET} ${note}`;
   }
   if (!kindOf(step).hasApplications) {
-    const createNode = loadDemo?.() ?? (await loadGuarded(code, step, nodes));
-    const isWritten = !asksForVariant(step, decay) || hasDecay(createNode, decay);
+    const createNode = loadDemo?.() ?? (await loadGuarded(runtime, code, step, nodes));
+    const isWritten = !asksForVariant(step, decay) || hasDecay(runtime, createNode, decay);
     // Published nodes only replay their run, so they cannot be asked.
     const note = withBudgetNote(
       isWritten ? simulatedNote(step) : unwrittenNote(decay),
@@ -120,12 +113,14 @@ export async function loadRun(
     );
     return { createNode, title: runTitle(step, decay, isWritten), note };
   }
-  const { folder, step: storeStep, note } = storeCode(code);
+  const { folder, step: storeStep, note } = storeCode(runtime.files, code);
   const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;
   const title = folder === code ? name : `${name}, on the reference store`;
-  const createNode = await (isObvious ? loadGuarded(folder, storeStep, nodes) : loadGuarded(code, step, nodes));
+  const createNode = await (isObvious
+    ? loadGuarded(runtime, folder, storeStep, nodes)
+    : loadGuarded(runtime, code, step, nodes));
   const loaded = { createNode, title, note: withBudgetNote(note, createNode) };
   if (isObvious) return loaded;
-  const factories = exportsOf(step).map((each) => [each, loadIsolated(join(code, fileOf(step)), undefined, each)]);
+  const factories = exportsOf(step).map((each) => [each, runtime.loadIsolated(code, step, each)]);
   return { ...loaded, applications: Object.fromEntries(factories) };
 }

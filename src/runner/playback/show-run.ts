@@ -19,6 +19,7 @@ import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../platform/text/printable.ts';
 import type { FollowSaves } from '../../view/playing/follow-saves.ts';
 import { firstFailure, type StepOutcome } from '../tests/outcome.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** How to show a run. */
 export interface ShowOptions extends Pick<PlayOptions, 'followGrowth'> {
@@ -125,7 +126,7 @@ export function tellAbout({ film, fault, note, printed }: RecordedRun, shown: bo
   if (fault !== undefined && !shown) lines.push(line(`Nothing to show: ${fault.sentence}`));
   if (fault === undefined && film?.frames.length === 1) lines.push(line('Nothing to show: nothing happens in this run. Does the scenario include a write?'));
   if (fault?.place !== undefined) lines.push(line(`  at ${fault.place}`));
-  const advice = adviceOnMissing(fault && classifyMissingName(fault.sentence), fault?.place?.replace(/:\d+$/, ''));
+  const advice = adviceOnMissing(WORKSHOP, fault && classifyMissingName(fault.sentence), fault?.place?.replace(/:\d+$/, ''));
   lines.push(...advice.map((each) => line(`  ${each}`)));
   if (lines.length > 0) process.stderr.write(`${lines.map(textOf).join('\n')}\n`);
 }

@@ -1,16 +1,13 @@
 /** Plays the learner's own moves on one of step 10's applications. It runs in a child process or a browser worker. */
-import { join } from 'node:path';
-import { loadIsolated } from '../../course/challenge/load-isolated.ts';
 import { applicationIn } from '../../course/content/applications.ts';
-import { APPLICATIONS_STEP, fileOf } from '../../course/content/steps.ts';
+import { APPLICATIONS_STEP } from '../../course/content/steps.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { withoutWorld } from '../../host/node/forbid-globals.ts';
-import { EndlessError, stopIfEndless } from '../../host/watchdog/cpu-limit.ts';
-import { ROOT } from '../../platform/fs/root.ts';
+import { EndlessError } from '../../host/failure/endless.ts';
 import { faultFrame, type ReplicaFrame } from '../../recording/replicas/frame.ts';
 import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
 import { USE_COUNTERS, type Move } from '../../sim/histories/history.ts';
-import { patienceSeconds } from '../tests/heartbeat.ts';
+import type { Runtime } from '../jobs/runtime.ts';
 
 export interface TryJob {
   readonly request: { readonly code: string; readonly gap: string; readonly moves: readonly Move[] };
@@ -19,13 +16,17 @@ export interface TryJob {
   readonly result: { readonly frame: ReplicaFrame; readonly isObvious: boolean };
 }
 
-export async function tryApplication({ code, gap, moves }: TryJob['request']): Promise<TryJob['result']> {
+export async function tryApplication(
+  runtime: Runtime,
+  { code, gap, moves }: TryJob['request'],
+): Promise<TryJob['result']> {
   const application = applicationIn(gap)!;
-  const isObvious = readPartialStep(ROOT, code, APPLICATIONS_STEP)?.open.some(({ name }) => name === gap) === true;
+  const isObvious =
+    readPartialStep(runtime.files, code, APPLICATIONS_STEP)?.open.some(({ name }) => name === gap) === true;
   try {
-    const own = isObvious ? {} : { [gap]: loadIsolated(join(code, fileOf(APPLICATIONS_STEP)), undefined, gap) };
+    const own = isObvious ? {} : { [gap]: runtime.loadIsolated(code, APPLICATIONS_STEP, gap) };
     const play = (): ReplicaFrame => application.frameAfter({ ...OBVIOUS_DESIGNS, ...own }, moves);
-    return { isObvious, frame: withoutWorld(() => stopIfEndless(patienceSeconds() * 1000, play), USE_COUNTERS) };
+    return { isObvious, frame: withoutWorld(() => runtime.stopIfEndless(runtime.patience(), play), USE_COUNTERS) };
   } catch (error) {
     const verdict =
       error instanceof EndlessError

@@ -1,4 +1,5 @@
 import { serveJob } from '../jobs/serve-job.ts';
 import { tryApplication, type TryJob } from './try-application.ts';
+import { NODE } from '../jobs/node-runtime.ts';
 
-serveJob<TryJob>(tryApplication);
+serveJob<TryJob>((request) => tryApplication(NODE, request));

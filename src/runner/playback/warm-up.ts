@@ -7,6 +7,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { packRecording } from '../../recording/packed-motion.ts';
 import type { RunFault } from '../jobs/job.ts';
 import { recordRun } from './record-run.ts';
+import { NODE } from '../jobs/node-runtime.ts';
 
 type Push = { readonly type: 'push'; readonly updates: readonly Update[] };
 
@@ -45,7 +46,7 @@ export async function warmUp(isNeeded: () => boolean): Promise<void> {
   for (const step of ALL_STEPS.slice(1, 5)) {
     const request = { step: step.number, code: '', scenario: standardScenario(step), trace: false };
     const loadDemo = (): CreateNode => createNode as CreateNode;
-    const recording = await recordRun(request, { loadDemo, motion: 'outline', onRound });
+    const recording = await recordRun(NODE, request, { loadDemo, motion: 'outline', onRound });
     if (isNeeded()) return;
     packRecording(recording);
   }

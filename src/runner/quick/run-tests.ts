@@ -1,10 +1,10 @@
-import { join } from 'node:path';
 import { placeIn, type Place } from '../../course/source/stack-location.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { FURTHER, maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
 import { expect, runTask, type registered, type Task } from './vitest-shim.ts';
+import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 
 export interface Trial {
   /** Code to load instead of the step's solution. */
@@ -27,7 +27,12 @@ export interface TestLoader {
 }
 
 /** Runs a step's tests in this process. Errors from loading a file propagate. */
-export async function runTests(root: string, step: Step, loader: TestLoader, trial: Trial): Promise<StepOutcome> {
+export async function runTests(
+  files: WorkshopFiles,
+  step: Step,
+  loader: TestLoader,
+  trial: Trial,
+): Promise<StepOutcome> {
   Error.stackTraceLimit = STACK_FRAMES;
   const tests = await loader.load(step, trial.source);
   const outcomes: TestOutcome[] = [];
@@ -37,7 +42,7 @@ export async function runTests(root: string, step: Step, loader: TestLoader, tri
     if (failures.some(({ further }) => !further)) break;
     if (failures.length > 0 && task.name.startsWith(FURTHER)) continue;
     if (trial.titles?.includes(task.name) === false) outcomes.push(testOutcome(task.name, 'skip'));
-    else if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), root, loader));
+    else if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), files, loader));
     else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
     else outcomes.push(testOutcome(task.name, 'skip', task.meta));
   }
@@ -59,7 +64,12 @@ async function errorOf(task: Task, { setup }: typeof registered): Promise<readon
   return errors;
 }
 
-function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string, loader: TestLoader): TestOutcome {
+function outcomeOf(
+  task: Task,
+  errors: readonly [error?: unknown],
+  files: WorkshopFiles,
+  loader: TestLoader,
+): TestOutcome {
   const outcome = testOutcome(task.name, task.result.state, task.meta);
   if (errors.length === 0) return outcome;
   // Like Vitest, this takes a thrown primitive for a message.
@@ -69,8 +79,8 @@ function outcomeOf(task: Task, errors: readonly [error?: unknown], root: string,
     .map(({ message = '', stack = '' }) =>
       placeIn(
         `${message.split('\n')[0]}\n${loader.mapStack?.(stack) ?? stack}`,
-        join(root, loader.codeFolder ?? 'solutions'),
-        root,
+        files.resolve(loader.codeFolder ?? 'solutions'),
+        files,
       ),
     )
     .find((found) => found !== undefined);

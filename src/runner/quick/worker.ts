@@ -3,6 +3,7 @@ import { hasStoppedCode } from '../../host/watchdog/cpu-limit.ts';
 import type { StepOutcome } from '../tests/outcome.ts';
 import { runTests, type Trial } from './run-tests.ts';
 import { createTestLoader } from './test-loader.ts';
+import { filesOnDisk } from '../../course/source/files-on-disk.ts';
 
 export interface Request extends Trial {
   readonly step: number;
@@ -21,7 +22,7 @@ const loader = createTestLoader(root);
 
 process.on('message', async ({ step, env, ...trial }: Request) => {
   Object.assign(process.env, env);
-  const outcome = await runTests(root, ALL_STEPS[step - 1]!, loader, trial).catch(() => undefined);
+  const outcome = await runTests(filesOnDisk(root), ALL_STEPS[step - 1]!, loader, trial).catch(() => undefined);
   for (const name of Object.keys(env)) delete process.env[name];
   process.send!({ outcome, spent: outcome === undefined || hasStoppedCode() } satisfies Answer);
 });

@@ -11,6 +11,7 @@ import type { Failure } from '../../host/failure/failure.ts';
 import { columnsOf, firstColumns } from '../../platform/text/width.ts';
 import { UNBREAKABLE } from '../../host/node/notation.ts';
 import { listText } from '../../platform/text/list.ts';
+import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
@@ -27,25 +28,25 @@ export interface Telling {
   /** Keys can be pressed here, so say which one helps. */
   readonly keys?: boolean;
   /** Whose tests these are, so that what comes from an earlier step can be said. */
-  readonly step?: number;
+  readonly tested?: { readonly step: number; readonly files: WorkshopFiles };
 }
 
 /** What the learner is told about the tests of a step, with a heading. */
-export function renderVerdict(step: Step, outcome: StepOutcome, code: string, advice: readonly Line[] = [], width = Infinity): Line[] {
+export function renderVerdict(files: WorkshopFiles, step: Step, outcome: StepOutcome, code: string, advice: readonly Line[] = [], width = Infinity): Line[] {
   return [
     join(line(`Step ${String(step.number).padStart(2, '0')}  ${step.title}`, 'bold'), isDone(outcome) ? line(': done', 'good') : []),
     line(`  ${code}/${fileOf(step)}`),
     BLANK,
     ...advice,
-    ...verdictLines(outcome, { width }),
+    ...verdictLines(files, outcome, { width }),
     ...furtherLines(outcome),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];
 }
 
 /** The first failure explained, and the rest counted. */
-export function verdictLines(outcome: StepOutcome, telling: Telling = {}): Line[] {
-  const { explained, counted } = verdictParts(outcome, telling);
+export function verdictLines(files: WorkshopFiles, outcome: StepOutcome, telling: Telling = {}): Line[] {
+  const { explained, counted } = verdictParts(files, outcome, telling);
   return [...warningLines(outcome, telling), ...explained, ...counted];
 }
 
@@ -59,9 +60,9 @@ export function warningLines(outcome: StepOutcome, { width = Infinity }: Telling
 }
 
 /** The same in two parts: where there is little room, the first can be shortened. */
-export function verdictParts(outcome: StepOutcome, telling: Telling = {}): { readonly explained: Line[]; readonly counted: Line[] } {
+export function verdictParts(files: WorkshopFiles, outcome: StepOutcome, telling: Telling = {}): { readonly explained: Line[]; readonly counted: Line[] } {
   const failure = firstFailure(outcome);
-  const ofStep = { ...telling, step: outcome.step };
+  const ofStep = { ...telling, tested: { step: outcome.step, files } };
   const explained = outcome.trouble !== undefined ? troubleLines(outcome.step, outcome.trouble, ofStep) : failure === undefined ? nextGapLines(outcome, telling) : failureLines(failure, ofStep);
   return { explained, counted: counts(outcome, failure, telling) };
 }
@@ -162,7 +163,7 @@ export function shorterGivens(given: readonly string[], width: number): Line[][]
 /** Where a failure happened, and whether an earlier step or a lost import caused it. */
 export function locationLines(
   { missing, place, failure, inReference }: Pick<TestOutcome, 'missing' | 'place' | 'failure' | 'inReference'>,
-  { width = Infinity, step }: Telling,
+  { width = Infinity, tested }: Telling,
 ): Line[] {
   const lines: Line[] = [];
   const caller = failure?.kind === 'todo' ? undefined : place?.caller;
@@ -170,12 +171,12 @@ export function locationLines(
   if (place?.cycle !== undefined) lines.push(...wrap(`    ${describeCycle(place.cycle)}`, width).map((each) => line(each)));
   if (place !== undefined) lines.push(placeLine('    at ', caller ?? place));
   if (caller !== undefined) lines.push(placeLine('    that call fails at ', place!));
-  if (step !== undefined) {
-    const lost = adviceOnMissing(missing, place?.file);
+  if (tested !== undefined) {
+    const lost = adviceOnMissing(tested.files, missing, place?.file);
     const besides = [
       ...lost,
       ...(inReference === undefined || lost.length > 0 ? [] : [describeReferenceError(inReference)]),
-      ...fromEarlier(failure, caller ?? place, step),
+      ...fromEarlier(failure, caller ?? place, tested.step),
     ];
     lines.push(...besides.flatMap((each) => wrap(`    ${each}`, width)).map((each) => line(each)));
   }

@@ -17,7 +17,8 @@ import {
   runsTest,
 } from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
-import { causes, doesNotParse, early, ended, isInGeneratedCode, type VitestError, classify } from './explain.ts';
+import { causes, early, ended, type VitestError, classify } from './explain.ts';
+import { doesNotParse, isInGeneratedCode } from './parse-errors.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import { wantsWarmUp } from '../jobs/job.ts';
@@ -44,6 +45,7 @@ import {
   keepCourseTests,
   type EditedTest,
 } from '../../course/source/edited-tests.ts';
+import { filesOnDisk } from '../../course/source/files-on-disk.ts';
 
 export interface RunnerOptions {
   /** The folder of the repository. */
@@ -175,9 +177,9 @@ export class TestRunner {
       step: step.number,
       path: slashed(relative(root, resolve(root, code, fileOf(step)))),
       source,
-      given: givenCode(root, step) ?? source,
+      given: givenCode(filesOnDisk(root), step) ?? source,
       exports: testedExports(root, step),
-      partial: options.source === undefined ? readPartialStep(root, code, step) : undefined,
+      partial: options.source === undefined ? readPartialStep(filesOnDisk(root), code, step) : undefined,
       otherCause: strayCopyProblem(root, code, step),
     };
     const judged = await judgeFile(
@@ -243,7 +245,7 @@ export class TestRunner {
   /** Runs the test files in the step's folder. Each has its own process, so a loop in one spares the others. */
   async runOwnTests(step: Step, options: Pick<RunOptions, 'source' | 'signal' | 'isBackground' | 'onBusy'> = {}): Promise<OwnResults> {
     const code = resolve(this.#root, this.#code);
-    this.#standIn(step, options.source ?? filledSource(readPartialStep(this.#root, this.#code, step)));
+    this.#standIn(step, options.source ?? filledSource(readPartialStep(filesOnDisk(this.#root), this.#code, step)));
     this.#forgetChanged(step);
     for (const file of ownTestSources(code, step)) this.invalidate(file);
     const files = ownTestsOf(code, step);
@@ -417,7 +419,7 @@ export class TestRunner {
     const code = resolve(this.#root, this.#code);
     for (const { message = '', stacks = [], stack = '' } of causes(error)) {
       const frames = stacks.map(({ file, line, method }) => ({ file: resolve(file), line, method }));
-      const place = placeAmong(frames, message, code, this.#root) ?? placeIn(stack, code, this.#root);
+      const place = placeAmong(frames, message, code, filesOnDisk(this.#root)) ?? placeIn(stack, code, filesOnDisk(this.#root));
       if (place !== undefined) return place;
     }
     return undefined;

@@ -2,7 +2,7 @@
  * A fork or a template copy may hold course commits that the instructor has since amended or withdrawn, and that this
  * computer never fetched. Git cannot tell those from the student's own.
  */
-import { EDITION_FOLDER } from '../../course/source/edition.ts';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { CHECKSUMS_FILE } from '../../course/source/file-lists.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import {

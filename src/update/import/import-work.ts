@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, posix, relative, resolve } from 'node:path';
 import { changeTogether } from '../../platform/fs/change-together.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
-import { decode } from '../../platform/fs/text-encoding.ts';
+import { decode } from '../../platform/text/encoding.ts';
 import { helpersOf, isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';

@@ -11,6 +11,7 @@ import { reusableResults } from '../../learner/progress/listed-results.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { DOES_NOT_RUN, DONE, PERFECT } from '../../learner/progress/test-steps.ts';
 import { inCopyOfSteps } from '../../course/source/workspace.ts';
+import { filesOnDisk } from '../../course/source/files-on-disk.ts';
 
 const FLAGS = ['--ignoreConfig', '--noEmit', '--pretty', 'false', '--lib', 'esnext'];
 /** "Cannot find name", "Property does not exist", and the forms of these that make a suggestion. */
@@ -130,7 +131,7 @@ class DryRun {
     this.usedReference = true;
     for (const folder of [before, after]) {
       // Later steps may use what the learner has added to this one, so we first try to fill only its open gaps.
-      const completed = readPartialStep(root, folder, step)?.completed;
+      const completed = readPartialStep(filesOnDisk(root), folder, step)?.completed;
       put(folder, step, completed ?? reference);
       if (completed !== undefined && (await score(root, folder, step)) < DONE) put(folder, step, reference);
     }

@@ -12,7 +12,7 @@ import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { helpersOf, isFile } from '../../course/source/imported-files.ts';
 import { isCopyOf, missingIn, originOf } from '../../course/source/starter-origin.ts';
-import { decode, decodeAsSaved, savedLike } from '../../platform/fs/text-encoding.ts';
+import { decode, decodeAsSaved, savedLike } from '../../platform/text/encoding.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -153,8 +153,8 @@ function mergedFor(root: string, step: Step, { comments }: { comments: boolean }
   return mergeStepFile(mine, before, now, restoreFormatting) ?? inUtf8;
 }
 
-function encodedFor(root: string, step: Step, text: string): string | Buffer {
-  return savedLike(readFileSync(join(root, 'steps', fileOf(step))), text);
+function encodedFor(root: string, step: Step, text: string): Buffer {
+  return Buffer.from(savedLike(readFileSync(join(root, 'steps', fileOf(step))), text));
 }
 
 function textOf(root: string, step: Step): string {

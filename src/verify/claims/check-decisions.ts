@@ -2,7 +2,7 @@
 import { conditionsOf, describeRow, isDecision, SEEDS, trialArguments, Trials } from '../../course/claims/decision.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { measureRuns } from '../../runner/claims/measure-runs.ts';
 import type { Finding } from '../finding.ts';
 

@@ -8,7 +8,7 @@ import { incidentPages } from '../../course/content/incidents.ts';
 import { filesIn, readText } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { ClaimedRun } from '../../runner/claims/measure.ts';
 import type { Finding } from '../finding.ts';
 import { isApplication } from '../../sim/clients/workloads.ts';

@@ -12,6 +12,7 @@ import type { StepMessage } from '../../host/node/notation.ts';
 import { writeSteps } from '../../course/source/workspace.ts';
 import { serveJob, reportProgress } from '../../runner/jobs/serve-job.ts';
 import type { RoundProgress } from '../../runner/jobs/job.ts';
+import { NODE } from '../../runner/jobs/node-runtime.ts';
 
 /** The implementations to search, in order. */
 export interface Request {
@@ -50,7 +51,7 @@ async function searchAll({ root, sources }: Request): Promise<SearchJob['result'
 
 async function findViolation(folder: string, step: Step, source: string): Promise<string | undefined> {
   replaceFile(join(folder, fileOf(step)), source);
-  const createNode = (await loadGuarded(folder, step, CLUSTER_SIZE.nodes)) as CreateNode<StepMessage>;
-  return findCounterexample(createNode, step.number, STATES, (piece) => guarded(CLUSTER_SIZE, piece)).failure?.violation
-    .actual;
+  const createNode = (await loadGuarded(NODE, folder, step, CLUSTER_SIZE.nodes)) as CreateNode<StepMessage>;
+  return findCounterexample(createNode, step.number, STATES, (piece) => guarded(NODE, CLUSTER_SIZE, piece)).failure
+    ?.violation.actual;
 }

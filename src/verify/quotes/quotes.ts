@@ -1,9 +1,10 @@
 /** Checks and updates the command output that the documentation quotes. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { savedLike } from '../../platform/fs/text-encoding.ts';
+import { savedLike } from '../../platform/text/encoding.ts';
 import { readText } from '../../course/content/material.ts';
-import { readDocument, type Document, type Fence } from '../../course/content/markdown.ts';
+import type { Document, Fence } from '../../course/content/markdown.ts';
+import { readDocument } from '../../course/content/read-document.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { readCommandLine, type CommandLine } from '../command-line.ts';
 import { regenerateCommand, type Finding } from '../finding.ts';

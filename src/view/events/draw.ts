@@ -3,7 +3,8 @@ import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../r
 import { ascii, cut, cutMark, inline, join, line, type Line, type Size, type Style } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { drawHelp } from '../panels/help.ts';
-import { EVENT_KEYS, eventRows, fieldRows, rowsOf, suggestionsOf, type EventPage, type Row } from './page.ts';
+import { EVENT_KEYS, rowsOf, suggestionsOf, type EventPage } from './page.ts';
+import { eventRows, fieldRows, type Row } from './rows.ts';
 import { matchingIndexes } from './filter.ts';
 import { listedIndexes } from './navigation.ts';
 import { fitMenu, menuOf } from '../../terminal/bindings.ts';

@@ -1,5 +1,4 @@
 /** The keys of the terminal's event page. */
-import { detailText, fieldsAfter, type Detail, type Jump, type NodeEvent } from '../../recording/events/history.ts';
 import {
   currentEvent,
   goBack,
@@ -15,6 +14,7 @@ import {
 import { searchFilters, type Filter } from './filter.ts';
 import { bindingFor, type Binding } from '../../terminal/bindings.ts';
 import { pressInHelp } from '../panels/help.ts';
+import { eventRows, fieldRows, type Row } from './rows.ts';
 
 export interface EventPage {
   readonly navigation: Navigation;
@@ -26,13 +26,6 @@ export interface EventPage {
   readonly helpPage?: number | undefined;
   /** Present while the learner chooses a filter: what they typed, and how many suggestions they passed over. */
   readonly search?: { readonly text: string; readonly skipped: number } | undefined;
-}
-
-export interface Row {
-  readonly kind: Detail['kind'] | 'title' | 'field' | 'lost';
-  readonly text: string;
-  readonly jump?: Jump | undefined;
-  readonly path?: string | undefined;
 }
 
 /** A key returns undefined to leave the page. */
@@ -100,21 +93,6 @@ export const EVENT_KEYS: readonly EventKey[] = [
   },
   { keys: ['q'], aliases: ['e', 'escape'], help: 'leave the events', label: () => 'back', run: () => undefined },
 ];
-
-export function eventRows({ title, cause, details }: NodeEvent): Row[] {
-  const rows = details.map((detail): Row => ({
-    kind: detail.lostTo === undefined ? detail.kind : 'lost',
-    text: detail.kind === 'printed' ? `printed: ${detail.text}` : detailText(detail),
-    jump: detail.link && { ...detail.link, to: 'receiver' },
-    path: detail.path,
-  }));
-  return [{ kind: 'title', text: title, jump: cause && { ...cause, to: 'sender' } }, ...rows];
-}
-
-export function fieldRows(event: NodeEvent): Row[] {
-  const rows = fieldsAfter(event).map(({ path, text }): Row => ({ kind: 'field', text: `${path} = ${text}`, path }));
-  return rows.length > 0 ? rows : [{ kind: 'none', text: 'no fields' }];
-}
 
 export function rowsOf({ navigation, showsFields }: EventPage): Row[] {
   const event = currentEvent(navigation);

@@ -1,7 +1,7 @@
 /** Opens the events that led to a failure. They are recorded only when the learner asks for them. */
 import { hasFailureCard } from '../../course/content/steps.ts';
 import { argumentsOf } from '../../course/scenario/replay.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
 import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import { eventsOfRun } from '../../runner/playback/show-run.ts';

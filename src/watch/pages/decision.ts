@@ -1,6 +1,7 @@
 /** Draws a decision: one row for each value, with a mark for each run of the learner's code. */
 import { conditionsOf, describeRow, SEEDS, trialArguments, type GoalRow } from '../../course/claims/decision.ts';
-import { runForArguments, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { join, line, type Line, type Style } from '../../platform/text/line.ts';
 import { wrapLine } from '../../platform/text/wrap.ts';
 import type { DecisionPage, TrialRunner } from '../../learner/model/decision.ts';

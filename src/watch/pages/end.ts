@@ -1,7 +1,7 @@
 /** The summary after the core course, and the end of the whole one: the learner's cluster, and its scorecard. */
 import { FINALE } from '../../course/content/finale.ts';
 import { APPLICATIONS_STEP, labelOf, nextStep } from '../../course/content/steps.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';

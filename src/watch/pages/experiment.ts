@@ -1,8 +1,9 @@
 /** The lesson's experiment on a passing step: a prediction, the run, what happened, and why. */
 import type { Figure } from '../../course/claims/measures.ts';
-import { conclude, type Conclusion, type Prediction } from '../../course/content/experiments.ts';
+import { conclude, type Conclusion, type Prediction } from '../../course/claims/prediction.ts';
 import { labeledAnswer, LETTERS } from '../../course/content/questions.ts';
-import { runForArguments, type RunRequest } from '../../course/scenario/wanted-run.ts';
+import type { RunRequest } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { join, line } from '../../platform/text/line.ts';
 import { plainStory } from '../../view/plain.ts';
 import { textBlock, type Block, type Priority, type TextBlock } from '../screen/layout.ts';

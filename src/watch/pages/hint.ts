@@ -8,6 +8,7 @@ import { pageKey, type Page, type Session, type Shortcut } from '../session/page
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../session/state.ts';
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../course/content/steps.ts';
+import { blocksOf } from '../../course/content/markdown.ts';
 
 /** The hints for one gap, in the order that h reveals them. */
 interface Series {
@@ -107,13 +108,12 @@ function hintPage(series: Series, number: number, start: WatchState): Page {
 
 /** Joins the lines of each paragraph, so that the layout can wrap them. Code and lists keep their lines. */
 function markdownLines(markdown: string): Line[] {
-  const lines: string[] = [];
-  let inCode = false;
-  for (const text of markdown.split('\n')) {
-    if (text.startsWith('```')) inCode = !inCode;
-    else if (inCode) lines.push(`    ${text}`);
-    else if (/^[^\s\-*\d]/.test(text) && /^\S/.test(lines.at(-1) ?? '')) lines.push(`${lines.pop()} ${text}`);
-    else lines.push(text);
-  }
-  return lines.map((text) => line(text === '' ? '' : `  ${text}`));
+  const texts = blocksOf(markdown).map((block) => {
+    if (block.type === 'code') return block.text.replace(/^/gm, '    ') + /\n*$/.exec(block.raw)![0];
+    return block.type === 'paragraph' ? block.raw.replace(/\n(?=.)/g, ' ') : block.raw;
+  });
+  return texts
+    .join('')
+    .split('\n')
+    .map((text) => line(text === '' ? '' : `  ${text}`));
 }

@@ -1,7 +1,7 @@
 /** Steps through step 10's replicas, one event per key press: an application's opening, or a failure. */
 import { COUNTER, openingFrames, runOf, type Application } from '../../course/content/applications.ts';
 import type { Question } from '../../course/content/questions.ts';
-import { runForArguments } from '../../course/scenario/wanted-run.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { describeFrame, type ReplicaFrame } from '../../recording/replicas/frame.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';

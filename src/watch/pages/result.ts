@@ -33,6 +33,7 @@ import { actionLines, replayFromTakeaway, takeawayLines } from './takeaway.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
 import { leaveRun } from '../actions/next.ts';
 import { exampleShortcut } from './walkthrough.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -62,7 +63,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   // At step 09's milestone, the later levels may still be running.
   const outcome = state.tests.early === undefined ? state.tests.outcome! : { step: 0, tests: [], printed: '' };
   // The header has the count of the required tests.
-  const [, ...bonus] = verdictParts(outcome, { width: columns, keys: true }).counted;
+  const [, ...bonus] = verdictParts(WORKSHOP, outcome, { width: columns, keys: true }).counted;
   const hasTakeaway = state.flow.page === 'takeaway';
   const takeaway = hasTakeaway ? [...takeawayLines(state, columns, compact), ...(compact ? [] : [[]])] : [];
   return [
@@ -88,7 +89,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     return [...above, ...explanationBlocks(failureLines(belowAdvice(early, problems), telling), givens), ...below];
   if (outcome === undefined) return [directionsBlock(state, viewport)];
   const tests = outcome.tests.map((test) => belowAdvice(test, problems));
-  const { explained, counted } = verdictParts({ ...outcome, tests }, telling);
+  const { explained, counted } = verdictParts(WORKSHOP, { ...outcome, tests }, telling);
   const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
   const printed = printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES);
   const directions = directionsBlock(state, viewport);

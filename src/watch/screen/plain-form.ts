@@ -24,6 +24,7 @@ import type { View } from '../session/session.ts';
 import { shortcutsOn } from '../actions/shortcuts.ts';
 import { canRetryWithMoreTime, currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
 import { available, menuOf } from '../../terminal/bindings.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 /** What to print when the view changes from `before` to `now`. */
 export function describeChanges(before: View | undefined, now: View, columns = Infinity): Line[] {
@@ -98,7 +99,7 @@ function resultLines(state: WatchState, columns: number): Line[] {
   const levels = 'nextLevel' in phase && phase.nextLevel !== undefined ? phase.nextLevel - 1 : undefined;
   return [
     [],
-    ...(levels === undefined ? verdictLines(outcome, { width: columns, keys: true }) : [line(`  Levels 1 to ${levels} pass.`, 'good')]),
+    ...(levels === undefined ? verdictLines(WORKSHOP, outcome, { width: columns, keys: true }) : [line(`  Levels 1 to ${levels} pass.`, 'good')]),
     ...(canRetryWithMoreTime(state) ? [line('  If your code is only slow, press r to retry with more time.')] : []),
     ...guessLines(state),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),

@@ -27,6 +27,7 @@ import { isFailing, isPassing, phaseIn, shownFailure, stepOf } from '../session/
 import { showsRun, standardRun } from '../actions/view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
 import { hasFailingEvent, recordFailingEvent } from '../actions/show-events.ts';
+import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
 const SPARE_DELAY_MS = 250;
 /** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
@@ -100,7 +101,7 @@ export class BackgroundWork {
     const step = stepOf(state);
     const tryCode = (source: string): Promise<StepOutcome> =>
       this.#runTests(step, { source, untilFailure: true }, signal);
-    const gap = await findFaultyGap(ROOT, state.code, step, state.tests.outcome!, tryCode).catch(() => undefined);
+    const gap = await findFaultyGap(WORKSHOP, state.code, step, state.tests.outcome!, tryCode).catch(() => undefined);
     this.#runner.prepare();
     return gap;
   }

@@ -5,7 +5,6 @@ import { withoutWorld } from '../../../src/host/node/forbid-globals.ts';
 import { asReceived, NodeFault } from '../../../src/host/node/node-fault.ts';
 import { nodesText } from '../../../src/host/node/notation.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
-import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { FailedRun } from '../../../src/runner/tests/own-tests.ts';
 import { noOtherFields, object, probability, refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';
 import { KNOB_NAMES, MOST_MS, type Knobs } from '../../../src/sim/knobs.ts';
@@ -15,6 +14,7 @@ import { reportFailures, setLatestRun } from './failure-report.ts';
 import { Script, type LinkChange } from './script.ts';
 import { beliefOf, checkKey, checkType, subjectOf } from './subject.ts';
 import type { MessageOfType, MessageType, NodeFactory, PeerState, Subject } from './subject.ts';
+import { saveReplay } from '../../../src/course/scenario/save-replay.ts';
 
 const MAX_ROUNDS = 10_000;
 const OPTIONS = KNOB_NAMES.filter((name) => name !== 'rounds');
@@ -268,7 +268,7 @@ export class Cluster<M = unknown> {
     const { seed } = scenario;
     if (step === undefined || this.round === 0) return { seed };
     const played = { ...scenario, ...this.#script.history(), rounds: this.round };
-    return { seed, replay: replayCommand(ROOT, step, played, { round: this.round, node: this.#selected }) };
+    return { seed, replay: replayCommand(saveReplay, step, played, { round: this.round, node: this.#selected }) };
   }
 
   #running(): NodeId[] {

@@ -12,7 +12,7 @@ import {
 } from '../../../src/canvas/model/tour.ts';
 import { scenarioOf } from '../../../src/canvas/model/settings.ts';
 import { trialSettings } from '../../../src/canvas/model/trial.ts';
-import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { describeRow, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { readText } from '../../../src/course/content/material.ts';

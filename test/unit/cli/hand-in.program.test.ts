@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
-import { takeIn } from '../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../src/grade/submissions/on-disk.ts';
 import { rumorHere, withoutBusy } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { grade } from '../../../src/grade/grade.ts';
 import { findSubmissions } from '../../../src/grade/submissions/find-submissions.ts';
-import { takeIn } from '../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../src/grade/submissions/on-disk.ts';
 import { renderCsv } from '../../../src/grade/report/csv.ts';
 import { renderJson } from '../../../src/grade/report/json.ts';
 import { renderJunit } from '../../../src/grade/report/junit.ts';

@@ -8,7 +8,7 @@ import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
 import { Buffer as BufferShim, isUtf8 } from '../../../src/grade/sandbox/guest/buffer-shim.ts';
-import { takeIn } from '../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../src/grade/submissions/on-disk.ts';
 import { judge } from '../../../src/grade/scoring/judge.ts';
 import { createSandboxCheck } from '../../../src/grade/hand-in/sandbox-check.ts';
 import { findRiskyFeatures } from '../../../src/grade/sandbox/unsupported-apis.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createNode } from '../../../solutions/07-anti-entropy/anti-entropy.ts';
 import * as reference from '../../../solutions/10-applications/applications.ts';
-import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { Session } from '../../../src/recording/session.ts';

@@ -3,10 +3,11 @@ import { createNode as push } from '../../../solutions/02-push/push.ts';
 import type { CreateNode, GossipNode } from '../../../src/gossip/types.ts';
 import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';
 import { Session } from '../../../src/recording/session.ts';
+import { INSTRUMENTS } from '../../../src/recording/instruments.ts';
 
 function end(createNode: CreateNode<never>, changes: Partial<Scenario>, minRounds = 0) {
   const options = { scenario: defineScenario(changes), view: 'rumor', endsEarly: true, minRounds } as const;
-  const session = new Session(options, createNode as CreateNode);
+  const session = new Session(options, createNode as CreateNode, INSTRUMENTS);
   const round = session.record();
   const { ending, fault, frames } = session.recording;
   return { round, ending, fault, knowing: frames[round]!.knowing };

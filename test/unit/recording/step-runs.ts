@@ -8,6 +8,7 @@ import { Session } from '../../../src/recording/session.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { RECIPES } from '../view/films.ts';
 import type { TraceListener } from '../../../src/host/node/trace.ts';
+import { INSTRUMENTS } from '../../../src/recording/instruments.ts';
 
 /** A step's standard run on the reference solution, with motion. */
 export async function runOf(
@@ -25,6 +26,7 @@ export async function runOf(
   const session = new Session(
     { scenario, view, features, title, card, endsEarly, motion: 'outline', listener },
     createNode,
+    INSTRUMENTS,
   );
   session.record();
   return session.recording;

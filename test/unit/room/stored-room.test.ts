@@ -49,5 +49,9 @@ test.each(stored('joined.json'))('a learner who joined with $commit is still in 
   const root = temporaryFolder();
   const code = data.code.replace(ROOT_PLACEHOLDER, root);
   replaceFile(join(root, '.workshop', 'joined.json'), JSON.stringify({ ...data, code }));
-  expect(new MembershipKeeper(root, code).membership).toEqual({ address: '127.0.0.1', secret: ROOM_SECRET, name: LEARNER });
+  expect(new MembershipKeeper(root, code).membership).toEqual({
+    address: '127.0.0.1',
+    secret: ROOM_SECRET,
+    name: LEARNER,
+  });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
-import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { demoFile } from '../../../src/course/source/recorded-nodes.ts';
 import { firstRoundOver } from '../../../src/sim/membership-load.ts';
 import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';

@@ -5,7 +5,7 @@ import { textOf, type Slide } from '../../../slides/slides.ts';
 import { readSettings, type Attributes } from '../../../src/canvas/model/settings.ts';
 import { withProtocolListings, withReliableListings } from '../../../src/deck/protocol-listing.ts';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
-import { questionsOf } from '../../../src/course/content/questions.ts';
+import { questionsOf } from '../../../src/course/content/read-questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 

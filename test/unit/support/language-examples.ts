@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { beforeAll, expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
-import { readDocument } from '../../../src/course/content/markdown.ts';
+import { readDocument } from '../../../src/course/content/read-document.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { alternativesOf } from '../../../src/course/content/variants.ts';

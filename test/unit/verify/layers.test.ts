@@ -40,6 +40,18 @@ test.each([
   ]);
 });
 
+test.each(['node:fs', '../terminal/io.ts'])('a module that the browser loads may not import %s', (target) => {
+  const problemsWith = (page: string) =>
+    problemsIn({
+      'src/terminal/io.ts': '',
+      'src/view/frame.ts': `import '${target}';\nexport class Frame {}\n`,
+      'src/view/page.ts': "export { Frame } from './frame.ts';\n",
+      'web/page/main.ts': `${page} { Frame } from '../../src/view/page.ts';\n`,
+    });
+  expect(problemsWith('import').join()).toMatch(/^src\/view\/frame.ts:1: imports .*, but runs in the browser \(through src\/view\/page.ts\)$/);
+  expect(problemsWith('import type')).toEqual([]);
+});
+
 test('src may not import the slides', () => {
   expect(problemsIn({ 'src/verify/before-class.ts': "import '../../slides/slides.ts';\n" }).join()).toContain('may not import them');
 });

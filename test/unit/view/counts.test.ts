@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { runForArguments } from '../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
 import { outcomeOf } from '../../../src/recording/views/scene.ts';
 import { textOf } from '../../../src/platform/text/line.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { CLUSTER_KEYS } from '../../../src/cluster/live.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
-import { questionsOf } from '../../../src/course/content/questions.ts';
+import { questionsOf } from '../../../src/course/content/read-questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { shortcutsOn } from '../../../src/watch/actions/shortcuts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

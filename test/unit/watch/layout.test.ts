@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { observeRun } from '../../../src/course/claims/claims.ts';
 import { hintsOf, whyOf } from '../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { questionsOf } from '../../../src/course/content/questions.ts';
+import { questionsOf } from '../../../src/course/content/read-questions.ts';
 import { ALL_STEPS, type Step } from '../../../src/course/content/steps.ts';
 import { planRun } from '../../../src/course/incidents/queries.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
@@ -14,6 +14,7 @@ import { line, textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { ROOT } from '../support/cli.ts';
 import { found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import { available } from '../../../src/terminal/bindings.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 
 const SIZES = [
   [60, 8],
@@ -126,7 +127,7 @@ test("an incident's briefing, evidence and hints can be read in full", async () 
   const createNode = await loadCode(join(ROOT, 'solutions'), step);
   const watch = openSession({ ...setupOf(step), files: ALL_STEPS.map(() => 'own') });
   watch.host.observe.mockImplementation(async (query) => {
-    const run = planRun(query);
+    const run = planRun(query, runForArguments);
     return { scenario: run.scenario, ...observeRun(run, createNode) };
   });
   watch.after(tested({ ...GREEN, step: step.number }), 'g');

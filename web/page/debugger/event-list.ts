@@ -20,7 +20,7 @@ import {
   type Destination,
   type Navigation,
 } from '../../../src/view/events/navigation.ts';
-import { eventRows, fieldRows, type Row } from '../../../src/view/events/page.ts';
+import { eventRows, fieldRows, type Row } from '../../../src/view/events/rows.ts';
 import type { Files } from '../../protocol.ts';
 import { asSentence, byId, withInlineCode } from '../dom.ts';
 import { markExecuted, revealLine } from '../editor/editor.ts';

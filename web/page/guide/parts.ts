@@ -3,7 +3,7 @@ import { lessons } from 'generated:page';
 import { renderCard } from '../../../src/canvas/draw/cards.ts';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { APPLICATIONS, COUNTER, runOf, type Application } from '../../../src/course/content/applications.ts';
-import type { Prediction } from '../../../src/course/content/experiments.ts';
+import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import {
   dependenciesOf,
   featuredArguments,

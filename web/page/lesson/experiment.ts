@@ -1,7 +1,8 @@
 /** A question beside its network, then the run, and at its end what happened. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
-import type { Experiment, Prediction } from '../../../src/course/content/experiments.ts';
+import type { Experiment } from '../../../src/course/content/experiments.ts';
+import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
 import { DecisionPage } from '../../../src/learner/model/decision.ts';
 import type { Files, PageRecording } from '../../protocol.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { concludeFinale, FINALE } from '../../../../src/course/content/finale.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { runOf } from '../../recording/step-runs.ts';
 
 const [run, baseline] = await Promise.all(

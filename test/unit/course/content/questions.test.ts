@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { questionsOf } from '../../../../src/course/content/questions.ts';
+import { questionsOf } from '../../../../src/course/content/read-questions.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const LESSON = `# Step 02: Push

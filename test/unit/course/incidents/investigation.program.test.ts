@@ -11,10 +11,11 @@ import { swapFor } from '../../../../src/course/incidents/variants.ts';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { ROOT } from '../../support/cli.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 
 const incidents = readIncidents(ROOT);
 const observe: Observe = (query) => {
-  const run = planRun(query);
+  const run = planRun(query, runForArguments);
   return Promise.resolve({ ...observeRun(run, createNode), scenario: run.scenario });
 };
 const open = (number: number, variant = 1) => investigate(incidents[number - 1]!, variant, true, observe);
@@ -97,7 +98,10 @@ test('without the reference, a later variant gives way to the published one', as
 describe('the overload', () => {
   const overload = incidents[5]!;
   const runWith = (flags = '') =>
-    planRun(queryFor(overload, { run: [...overload.run, ...(flags.match(/\S+/g) ?? [])], conditions: [] }));
+    planRun(
+      queryFor(overload, { run: [...overload.run, ...(flags.match(/\S+/g) ?? [])], conditions: [] }),
+      runForArguments,
+    );
 
   test('ends by itself if a failed probe starts no rumor', async () => {
     const run = runWith();

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { planRun } from '../../../../src/course/incidents/queries.ts';
 import { swapFor, withSwap } from '../../../../src/course/incidents/variants.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 
 const incident = {
   diagnosis: { culprit: 3, candidates: [1, 2, 3, 4] },
@@ -31,7 +32,7 @@ test("a variant renames both nodes in the incident's text and claims, and no oth
 const symptom = '7 --slow 3@2:700 --kill 1@5'.split(' ');
 
 test("a variant's faults move with its nodes", () => {
-  const { faults } = planRun({ run: symptom, swap: [3, 1], conditions: [] } as never).scenario;
+  const { faults } = planRun({ run: symptom, swap: [3, 1], conditions: [] } as never, runForArguments).scenario;
   expect(faults).toEqual(
     expect.arrayContaining([
       expect.objectContaining({ type: 'link', from: [1], to: 'all' }),
@@ -42,7 +43,7 @@ test("a variant's faults move with its nodes", () => {
 
 test("a remedy is applied to the node that the learner has named, and the incident's faults stay", () => {
   const query = { run: [...symptom, '--kill', '3@9'], target: { symptom, node: 8 }, conditions: [] };
-  const { faults } = planRun(query as never).scenario;
+  const { faults } = planRun(query as never, runForArguments).scenario;
   expect(faults.filter(({ type }) => type === 'crash')).toEqual([
     { type: 'crash', node: 1, at: 5 },
     { type: 'crash', node: 8, at: 9 },

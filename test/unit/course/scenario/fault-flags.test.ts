@@ -8,6 +8,8 @@ import { scenarioFromFlags } from '../../../../src/course/scenario/scenario-flag
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
 import type { Fault, Scenario } from '../../../../src/sim/scenario.ts';
+import { readScenario } from '../../../../src/course/scenario/command-line.ts';
+import { saveReplay } from '../../../../src/course/scenario/save-replay.ts';
 
 const STEP = STEPS[4]!;
 const BELOW = Array.from({ length: 20 }, (_, id) => id);
@@ -15,18 +17,18 @@ const OTHERS = Array.from({ length: 20 }, (_, id) => 20 + id);
 
 function read(...flags: string[]): Scenario {
   const { positionals, ...args } = parse(play, ['5', ...flags]);
-  return scenarioFromFlags(STEP, { positionals, ...args });
+  return scenarioFromFlags(STEP, { positionals, ...args }, readScenario);
 }
 
 /** The replay of a scenario, written and read back. */
 function again(changes: Partial<Scenario>): { readonly text: string; readonly scenario: Scenario } {
   const root = mkdtempSync(join(tmpdir(), 'rumor-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  const text = replayCommand(root, STEP, { ...standardScenario(STEP), ...changes });
+  const text = replayCommand((step, json) => saveReplay(step, json, root), STEP, { ...standardScenario(STEP), ...changes });
   const words = argumentsOf(text).map((word) => (word.startsWith('.workshop') ? join(root, word) : word));
   for (const word of words) if (word.endsWith('.json')) expect(existsSync(word)).toBe(true);
   const args = parse(play, words);
-  return { text, scenario: scenarioFromFlags(STEP, args) };
+  return { text, scenario: scenarioFromFlags(STEP, args, readScenario) };
 }
 
 test.each<[string, Fault]>([

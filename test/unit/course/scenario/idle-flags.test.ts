@@ -3,6 +3,7 @@ import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { describeIdleFlags } from '../../../../src/course/scenario/idle-flags.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from '../../../../src/course/scenario/scenario-flags.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
+import { readScenario } from '../../../../src/course/scenario/command-line.ts';
 
 test.each([
   [5, '--suspicion-timeout 9s', ['Warning: --suspicion-timeout has no effect before step 06.']],
@@ -12,7 +13,7 @@ test.each([
 ])('step %i with %s', (number, flags, warnings) => {
   const step = ALL_STEPS[number - 1]!;
   const args = parse({ name: 'play', flags: SCENARIO_FLAGS }, flags.split(' '));
-  expect(describeIdleFlags(step, scenarioFromFlags(step, args), args)).toEqual(warnings);
+  expect(describeIdleFlags(step, scenarioFromFlags(step, args, readScenario), args)).toEqual(warnings);
 });
 
 test.each([
@@ -26,6 +27,6 @@ test.each([
 ])('%s runs, with a warning if it is doubtful', (flags, settings, expected) => {
   const warnings: string[] = [];
   const args = parse({ name: 'play', flags: SCENARIO_FLAGS }, flags.split(' '), (warning) => warnings.push(warning));
-  expect(scenarioFromFlags(ALL_STEPS[6]!, args)).toMatchObject(settings);
+  expect(scenarioFromFlags(ALL_STEPS[6]!, args, readScenario)).toMatchObject(settings);
   expect(warnings).toEqual(expected);
 });

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { argumentsOf } from '../../../../src/course/scenario/replay.ts';
 import { runCommand, runLink, runQuery } from '../../../../src/course/scenario/link.ts';
-import { RUN_FLAGS, wantedRun } from '../../../../src/course/scenario/wanted-run.ts';
+import { RUN_FLAGS } from '../../../../src/course/scenario/wanted-run.ts';
+import { wantedRun } from '../../../../src/course/scenario/command-line.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { parse } from '../../../../src/terminal/usage.ts';

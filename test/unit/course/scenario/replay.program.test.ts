@@ -7,7 +7,7 @@ import { argumentsOf, type Spot } from '../../../../src/course/scenario/replay.t
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
-import { wantedRun } from '../../../../src/course/scenario/wanted-run.ts';
+import { wantedRun } from '../../../../src/course/scenario/command-line.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { mistakeSource } from '../../support/variants.ts';

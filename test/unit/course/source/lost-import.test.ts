@@ -5,9 +5,10 @@ import { classifyMissingName } from '../../../../src/host/failure/failure.ts';
 import { adviceOnMissing } from '../../../../src/course/source/lost-import.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { WORKSHOP, filesOnDisk } from '../../../../src/course/source/files-on-disk.ts';
 
-const lostImport = (message: string, file?: string) => adviceOnMissing(classifyMissingName(message), file);
-const lostMethod = (message: string, root: string) => adviceOnMissing(classifyMissingName(message), undefined, root);
+const lostImport = (message: string, file?: string) => adviceOnMissing(WORKSHOP, classifyMissingName(message), file);
+const lostMethod = (message: string, root: string) => adviceOnMissing(filesOnDisk(root), classifyMissingName(message));
 
 test("Safari's wording gets the same advice", () => {
   expect(lostImport("ReferenceError: Can't find variable: selectPeers", '02-push/push.ts')[0]).toContain('Add it back');

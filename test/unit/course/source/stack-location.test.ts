@@ -6,6 +6,7 @@ import { isGivenCode, placeIn } from '../../../../src/course/source/stack-locati
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { filesOnDisk, WORKSHOP } from '../../../../src/course/source/files-on-disk.ts';
 
 const STEPS = join(ROOT, 'steps');
 const FILE = join(STEPS, '02-push', 'push.ts');
@@ -17,22 +18,22 @@ test.each([
   ['a method under another name', `    at Object.handle [as again] (${FILE}:7:3)`],
   ['an address, with the mark that makes it new', `    at handle (${pathToFileURL(FILE)}?t=12:7:3)`],
 ])('finds the file and the line in %s', (_what, frame) => {
-  expect(placeIn(`Error: no\n    at test (/elsewhere/x.ts:1:1)\n${frame}\n    at main (${FILE}:90:1)`, STEPS, ROOT)).toEqual(IN_PUSH);
+  expect(placeIn(`Error: no\n    at test (/elsewhere/x.ts:1:1)\n${frame}\n    at main (${FILE}:90:1)`, STEPS, WORKSHOP)).toEqual(IN_PUSH);
 });
 
 test('a folder with a space and a bracket in its name is found', () => {
   const steps = resolve(ROOT, '..', 'a (b) c', 'steps');
-  expect(placeIn(`    at f (${join(steps, 'x.ts')}:4:2)`, steps, ROOT)).toMatchObject({ line: 4 });
+  expect(placeIn(`    at f (${join(steps, 'x.ts')}:4:2)`, steps, WORKSHOP)).toMatchObject({ line: 4 });
 });
 
 test('a folder whose name begins alike is another one, and a message is no frame', () => {
-  expect(placeIn(`Error: at (${FILE}:1:1)\n    at f (${STEPS}-old/02-push/push.ts:7:3)\n    at Array.map (<anonymous>)`, STEPS, ROOT)).toBe(undefined);
+  expect(placeIn(`Error: at (${FILE}:1:1)\n    at f (${STEPS}-old/02-push/push.ts:7:3)\n    at Array.map (<anonymous>)`, STEPS, WORKSHOP)).toBe(undefined);
 });
 
 test('calls that call each other without end are placed where they do: which of them came last is chance', () => {
   const frames = [91, 7, 8, 7, 8, 7, 8, 7, 8].map((line) => `    at f (${FILE}:${line}:1)`).join('\n');
-  expect(placeIn(`RangeError: Maximum call stack size exceeded\n${frames}`, STEPS, ROOT)).toEqual({ ...IN_PUSH, cycle: ['f'] });
-  expect(placeIn(`TypeError: no\n${frames}`, STEPS, ROOT)).toMatchObject({ line: 91 });
+  expect(placeIn(`RangeError: Maximum call stack size exceeded\n${frames}`, STEPS, WORKSHOP)).toEqual({ ...IN_PUSH, cycle: ['f'] });
+  expect(placeIn(`TypeError: no\n${frames}`, STEPS, WORKSHOP)).toMatchObject({ line: 91 });
 });
 
 const SUSPICION = '06-suspicion/suspicion.ts';
@@ -49,7 +50,7 @@ test.each([
   };
   const frames = [find(file, text), find(REPAIR, 'of message.updates'), find(REPAIR, 'return this.answer(')];
   const stack = frames.map((frame) => `    at f (${join(ROOT, frame.file)}:${frame.line}:1)`).join('\n');
-  expect(placeIn(stack, join(ROOT, 'solutions'), ROOT)).toEqual({ ...frames[0], caller: frames[1] });
+  expect(placeIn(stack, join(ROOT, 'solutions'), WORKSHOP)).toEqual({ ...frames[0], caller: frames[1] });
 });
 
 test.each([
@@ -61,7 +62,7 @@ test.each([
   const calls = { hearing: 'effects.push(...this.hear(', write: 'this.hearing([update]', hear: 'this.write(statement(member' };
   const cycle = Object.entries(calls).map(([name, code]) => frame(name, `${file}:${lineOf(code)}:1`));
   const stack = [message, frame('statement', `${file}:${lineOf('const version = 3')}:1`), ...cycle, ...cycle, ...cycle].join('\n');
-  expect(placeIn(stack, join(ROOT, 'solutions'), ROOT)).toMatchObject({ line: lineOf(calls.hear), cycle: ['hear', 'write', 'hearing'] });
+  expect(placeIn(stack, join(ROOT, 'solutions'), WORKSHOP)).toMatchObject({ line: lineOf(calls.hear), cycle: ['hear', 'write', 'hearing'] });
 });
 
 test.each([0, 1, 2])('a recursion is blamed on the same line if the stack runs out in its function %i', (offset) => {
@@ -70,7 +71,7 @@ test.each([0, 1, 2])('a recursion is blamed on the same line if the stack runs o
     return `    at f${index} (${join(STEPS, '02-push', 'unmarked.ts')}:${index + 1}:1)`;
   });
   const stack = ['RangeError: Maximum call stack size exceeded', ...frames].join('\n');
-  expect(placeIn(stack, STEPS, ROOT)).toMatchObject({ line: 1, cycle: ['f0', 'f2', 'f1'] });
+  expect(placeIn(stack, STEPS, WORKSHOP)).toMatchObject({ line: 1, cycle: ['f0', 'f2', 'f1'] });
 });
 
 test("a line that the learner wrote outside the markers is not the course's", () => {
@@ -81,5 +82,5 @@ test("a line that the learner wrote outside the markers is not the course's", ()
   replaceFile(join(root, 'solutions/03-merge/merge.ts'), solution);
   replaceFile(join(root, file), source);
   const line = source.split('\n').findIndex((text) => text.startsWith('export function isNewer')) + 1;
-  expect([line, line + 1].map((each) => isGivenCode({ file, line: each }, root))).toEqual([true, false]);
+  expect([line, line + 1].map((each) => isGivenCode({ file, line: each }, filesOnDisk(root)))).toEqual([true, false]);
 });

@@ -24,7 +24,9 @@ test('recognizes the v7 tar format by its checksum', () => {
     148,
   );
   tar.write('ok', 512);
-  expect(tarEntries(tar, 1e6).map(({ name, bytes }) => [name, String(bytes(9))])).toEqual([['push.ts', 'ok']]);
+  expect(tarEntries(tar, 1e6).map(({ name, bytes }) => [name, String(Buffer.from(bytes(9)))])).toEqual([
+    ['push.ts', 'ok'],
+  ]);
   tar.write('q');
   expect(() => tarEntries(tar, 1e6)).toThrow('corrupted');
 });

@@ -101,10 +101,9 @@ test.each([
   ],
 ] as const)('preserves the format of a gradebook with %s', (_, bytes, encoding, written) => {
   const filled = fill(bytes, [person('Jürgen', 7.5, '11')], 50);
-  const { rows } = parseCsv(bytes);
-  const { from, to } = rows[1]![2]!;
   const before = bytes.toString(encoding);
-  expect(filled.bytes.toString(encoding)).toBe(before.slice(0, from) + written.replaceAll('"', '') + before.slice(to));
+  const expected = before.replace(/(?<=Jürgen M"?[;\t,])/, written.replaceAll('"', ''));
+  expect([filled.bytes.toString(encoding), expected === before]).toEqual([expected, false]);
 });
 
 test('a name with a comma is not listed as two people', () => {
@@ -455,4 +454,12 @@ test('a row that one zip matches by name, and another by email, gets neither sco
   const roster = 'Name,Email,Grade\nAnn Miller,ann@example.org,\n';
   const { count, unmatched } = fill(Buffer.from(roster), [person('Ann Miller', 0), person('ann', 10)], 10);
   expect([count, unmatched[1]]).toEqual([0, 'ann (another submission matches Ann Miller too)']);
+});
+
+test('a gradebook in Windows-1252 matches Š, Ž and œ, and keeps its bytes', () => {
+  const sheet = (cell: string) =>
+    Buffer.from(`Name,Grade\r\n\x8Aime \x8Eagar,${cell}\r\n"Anne Leb\x9Cuf",\r\n`, 'latin1');
+  const { rows, replaceCells } = parseCsv(sheet(''));
+  expect(rows.map(([name]) => name!.text)).toEqual(['Name', 'Šime Žagar', 'Anne Lebœuf']);
+  expect(replaceCells(new Map([[rows[1]![1]!, '10 œ →']]))).toEqual(sheet('10 \x9C ?'));
 });

@@ -7,7 +7,7 @@ import { CHALLENGE, fileOf, STEPS } from '../../../../src/course/content/steps.t
 import { currentStarter } from '../../../../src/course/source/edition.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { archiveFor, packSteps } from '../../../../src/grade/hand-in/pack.ts';
-import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../../src/grade/submissions/on-disk.ts';
 import { zipEntries } from '../../../../src/grade/archives/zip.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { writeWithBackup } from '../../../../src/platform/fs/write-with-backup.ts';

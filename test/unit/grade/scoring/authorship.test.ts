@@ -8,7 +8,7 @@ import { renderGradescope } from '../../../../src/grade/report/gradescope.ts';
 import { renderJunit } from '../../../../src/grade/report/junit.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
-import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../../src/grade/submissions/on-disk.ts';
 import { importWork } from '../../../../src/update/import/import-work.ts';
 import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';

@@ -5,7 +5,7 @@ import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
 import { inOrder } from '../../../../src/grade/grade.ts';
-import { takeIn } from '../../../../src/grade/submissions/take-in.ts';
+import { takeIn } from '../../../../src/grade/submissions/on-disk.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { benchFor, ownOf, solutionOf } from '../bench.ts';

@@ -11,6 +11,7 @@ import { serializeRecord } from '../../../../src/course/content/submission-recor
 import { findSubmissions } from '../../../../src/grade/submissions/find-submissions.ts';
 import { findPeople } from '../../../../src/grade/submissions/take-in.ts';
 import { findPossibleDuplicates } from '../../../../src/grade/submissions/possible-duplicates.ts';
+import { onDisk } from '../../../../src/grade/submissions/on-disk.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-people-'));
 afterAll(() => removeFolder(folder));
@@ -50,7 +51,7 @@ type Row = readonly [name: string, id: string | undefined, what: string];
 /** Each learner's name, ID and file contents. */
 function rowsIn(path: string): Row[] {
   const [input] = findSubmissions([path]);
-  return [...findPeople(input!)]
+  return [...findPeople(onDisk(input!))]
     .map(({ read }) => read())
     .map(({ name, id, files, problem }): Row => [
       name,
@@ -288,7 +289,7 @@ test('reports unrelated files as skipped, and treats an empty folder as a learne
   mkdirSync(join(root, 'bob'));
   const passedOver: string[] = [];
   const rows = [
-    ...findPeople({ path: root }, false, { expect: () => {}, passOver: (name) => passedOver.push(name) }),
+    ...findPeople(onDisk({ path: root }), false, { expect: () => {}, passOver: (name) => passedOver.push(name) }),
   ].map(({ name }) => name);
   expect([rows, passedOver.sort()]).toEqual([
     ['ann', 'bob'],
@@ -406,7 +407,7 @@ test('reads a small zip64 archive', () => {
 test('reports an extra archive that is corrupt, but not one that has no steps', () => {
   const noteWith = (later: Buffer): string | undefined => {
     const path = writeTree({ 'ann_1_901_ann.zip': work('ann'), 'ann_1_902_ann-1.zip': later });
-    return [...findPeople({ path })][0]!.read().note;
+    return [...findPeople(onDisk({ path }))][0]!.read().note;
   };
   expect(noteWith(work('later').subarray(0, 50))).toEqual(expect.stringMatching(/ann-1\.zip was not read: .*corrupt/));
   expect(noteWith(zipOf({ 'picture.png': 'x' }))).toBeUndefined();
@@ -428,7 +429,9 @@ test('archives named after their folder belong to one learner, unless they are n
 test('the expected total counts a learner who submitted twice only once', () => {
   const path = writeTree({ 'ann.zip': signed('1', 'A'), 'ann (1).zip': signed('2', 'A'), 'bob.zip': work('bob') });
   let expected = 1;
-  const found = [...findPeople({ path }, false, { expect: (more) => void (expected += more), passOver: () => {} })];
+  const found = [
+    ...findPeople(onDisk({ path }), false, { expect: (more) => void (expected += more), passOver: () => {} }),
+  ];
   expect([expected, found.length]).toEqual([2, 2]);
 });
 
@@ -492,7 +495,7 @@ test('lists each learner once when an export is next to its gradebook, its archi
 
 test('reports why the last attempt could not be read', () => {
   const path = writeTree({ 'ann.zip': work('ann'), 'ann (1).zip': 'cut' });
-  expect([...findPeople({ path })][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*corrupt/);
+  expect([...findPeople(onDisk({ path }))][0]!.read().note).toMatch(/ann \(1\)\.zip was not read: .*corrupt/);
 });
 
 test.each<[string, Tree]>([
@@ -509,7 +512,7 @@ test.each<[string, Tree]>([
 
 test('notes that a missing step may be in an unreadable upload', () => {
   const tree = { 'ann_1_901_a.zip': zipOf({ [FIRST]: 'ann' }), 'ann_1_902_b.zip': 'cut', 'ann_1_903_merge.pdf': 'x' };
-  const { unread, others } = [...findPeople({ path: writeTree(tree) })][0]!.read();
+  const { unread, others } = [...findPeople(onDisk({ path: writeTree(tree) }))][0]!.read();
   expect([unread?.get(SECOND), others?.map(({ path }) => path)]).toEqual([
     expect.stringContaining('b.zip'),
     ['903/merge.pdf'],
@@ -538,7 +541,7 @@ test('a submission that was unzipped among the others does not hide them', () =>
   const tree = { 'ann.zip': work('ann'), 'bob.zip': work('bob'), [`steps/${FIRST}`]: 'ann' };
   expect(rowsIn(writeTree(tree)).map(String)).toEqual(['ann,,ann', 'bob,,bob', 'unzipped steps,,ann']);
   const [path, named] = [writeTree({ ...tree, 'package.json': '{}' }), [] as string[]];
-  const rows = [...findPeople({ path }, false, { expect: () => {}, passOver: (name) => named.push(name) })];
+  const rows = [...findPeople(onDisk({ path }), false, { expect: () => {}, passOver: (name) => named.push(name) })];
   expect([rows.length, named]).toEqual([1, ['ann.zip', 'bob.zip']]);
 });
 

@@ -8,7 +8,8 @@ import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { inOrder, withOwnNames } from '../../../../src/grade/grade.ts';
 import { findSubmissions } from '../../../../src/grade/submissions/find-submissions.ts';
 import { shareOf } from '../../../../src/grade/archives/limits.ts';
-import { findPeople, takeIn, type Submission } from '../../../../src/grade/submissions/take-in.ts';
+import { findPeople, type Submission } from '../../../../src/grade/submissions/take-in.ts';
+import { takeIn, onDisk } from '../../../../src/grade/submissions/on-disk.ts';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { tar } from '../class.ts';
@@ -51,7 +52,7 @@ function written(tree: Tree): string {
 /** What the grader makes rows of, handed over by these names. */
 function rowsOf(top: string, ...names: string[]): Submission[] {
   const handed = findSubmissions(names.length === 0 ? [top] : names.map((name) => join(top, name)));
-  return withOwnNames(inOrder(handed.flatMap((each, place) => [...findPeople(each, handed.length > 1)].map(({ read }) => ({ ...read(), place })))));
+  return withOwnNames(inOrder(handed.flatMap((each, place) => [...findPeople(onDisk(each), handed.length > 1)].map(({ read }) => ({ ...read(), place })))));
 }
 
 /** Each row with whose steps are in it, or why there are none. */

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { EndlessError, stopIfEndless } from '../../../../src/host/watchdog/cpu-limit.ts';
+import { stopIfEndless } from '../../../../src/host/watchdog/cpu-limit.ts';
+import { EndlessError } from '../../../../src/host/failure/endless.ts';
 import { timeoutCause } from '../../../../src/host/failure/describe.ts';
 
 const LITTLE = 200;

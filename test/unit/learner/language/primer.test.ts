@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { leakFinder } from '../../../../src/distribution/handout/leaks.ts';
-import { readDocument } from '../../../../src/course/content/markdown.ts';
+import { readDocument } from '../../../../src/course/content/read-document.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 

@@ -1,7 +1,7 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { EndlessError } from '../../../../src/host/watchdog/cpu-limit.ts';
+import { EndlessError } from '../../../../src/host/failure/endless.ts';
 import { isRepeatable, reusableResults, saveResults } from '../../../../src/learner/progress/listed-results.ts';
 import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';

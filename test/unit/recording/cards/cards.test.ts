@@ -18,6 +18,7 @@ import { runOf } from '../step-runs.ts';
 import { EventCards } from '../../../../src/recording/cards/event-cards.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../../src/sim/knobs.ts';
 import { seeded } from '../../../support/seed.ts';
+import { INSTRUMENTS } from '../../../../src/recording/instruments.ts';
 
 const NODES = 5;
 const MEMBER = 2;
@@ -93,6 +94,7 @@ function play(step: number, scenario: Scenario, createNode: CreateNode) {
       },
     },
     spied,
+    INSTRUMENTS,
   );
   session.record();
   const { cards, fault } = session.recording;

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import * as applications from '../../../../solutions/10-applications/applications.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { recordNodes, replayNodes } from '../../../../src/course/source/recorded-nodes.ts';
 import type { CreateNode, Update } from '../../../../src/gossip/types.ts';
 import { EventRecorder } from '../../../../src/recording/events/event-recorder.ts';
@@ -8,6 +8,7 @@ import { detailText, fieldsAfter, indexOfJump, type NodeEvent } from '../../../.
 import { Session } from '../../../../src/recording/session.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { inspect, solutionWith } from './load-source.ts';
+import { INSTRUMENTS } from '../../../../src/recording/instruments.ts';
 
 const textsOf = ({ details }: NodeEvent) => details.map(detailText);
 const fieldTexts = (event: NodeEvent) => fieldsAfter(event).map(({ path, text }) => `${path} = ${text}`);
@@ -152,7 +153,7 @@ test('the last event shows an error, and what was printed before it', () => {
 test('in an ordinary run, each printed line names its node and round', () => {
   const createNode = solutionWith(2, "      case 'message':", "case 'message': process.stdout.write('one\\ntwo\\n');");
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  new Session({ scenario: defineScenario({ nodes: 2, rounds: 1 }), view: 'rumor' }, createNode).record();
+  new Session({ scenario: defineScenario({ nodes: 2, rounds: 1 }), view: 'rumor' }, createNode, INSTRUMENTS).record();
   const printed = write.mock.calls.map(([text]) => text);
   write.mockRestore();
   expect(printed).toEqual(['node 1, round 1: one\nnode 1, round 1: two\n']);

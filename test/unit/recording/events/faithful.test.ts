@@ -10,6 +10,7 @@ import type { Value } from '../../../../src/recording/events/value.ts';
 import { Session } from '../../../../src/recording/session.ts';
 import { defineScenario, type Scenario } from '../../../../src/sim/scenario.ts';
 import { compileStep } from './load-source.ts';
+import { INSTRUMENTS } from '../../../../src/recording/instruments.ts';
 
 const NODES = 5;
 /** Some mistakes cause a broadcast storm. */
@@ -28,6 +29,7 @@ function play(scenario: Scenario, createNode: CreateNode, node?: number) {
       },
     },
     createNode,
+    INSTRUMENTS,
   );
   session.record();
   return { trace, fault: session.recording.fault, history: session.history };

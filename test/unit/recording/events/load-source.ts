@@ -3,10 +3,11 @@ import { compileFunction } from 'node:vm';
 import { buildSync } from 'esbuild';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { Session, type SessionOptions } from '../../../../src/recording/session.ts';
+import { INSTRUMENTS } from '../../../../src/recording/instruments.ts';
 
 /** Compiles `source` in place of a step's solution. Each call of the result evaluates it anew. */
 export function compileStep(number: number, source: string): () => CreateNode {
@@ -31,7 +32,7 @@ export function solutionWith(number: number, original = '', replacement = ''): C
 export function inspect(args: string, createNode: CreateNode, node: number, options: Partial<SessionOptions> = {}) {
   const { scenario, step, app } = runForArguments(args.split(' '), 'solutions').request;
   const view = app ?? ALL_STEPS[step - 1]!.topic;
-  const session = new Session({ scenario, view, inspect: { node }, ...options }, createNode);
+  const session = new Session({ scenario, view, inspect: { node }, ...options }, createNode, INSTRUMENTS);
   session.record();
   return { history: session.history!, film: session.recording };
 }

@@ -6,7 +6,7 @@ import { alternativesOf } from '../../../../src/course/content/variants.ts';
 import { styledFolder } from '../../../../src/course/source/code-folder.ts';
 import { inCopyOfSteps } from '../../../../src/course/source/workspace.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { contextOf } from '../../../../src/recording/views/scene.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
 import { baselineOf, hasGain } from '../../../../src/runner/playback/measure-gain.ts';

@@ -8,6 +8,7 @@ import { chooseHarmedRun } from '../../../../src/runner/playback/choose-run.ts';
 import { recordRun } from '../../../../src/runner/playback/record-run.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { compileStep } from '../events/load-source.ts';
+import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';
 
 /** Returns a function that gives the condition of the chosen run, and its harm. */
 function judge(step: Step, source: string) {
@@ -19,7 +20,7 @@ function judge(step: Step, source: string) {
       scenario: { ...featuredScenario(step), ...changes },
       trace: false,
     };
-    const record = (each: typeof request) => recordRun(each, { loadDemo, onRound() {} });
+    const record = (each: typeof request) => recordRun(NODE, each, { loadDemo, onRound() {} });
     const recording = await record(await chooseHarmedRun(request, record));
     return [recording.condition, harmIn(recording, step.improves)];
   };

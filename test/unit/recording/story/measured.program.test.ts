@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { APPLICATIONS, describeCost, runOf } from '../../../../src/course/content/applications.ts';
 import { ALL_STEPS, featuredArguments } from '../../../../src/course/content/steps.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { describeGrowth } from '../../../../src/recording/story/gain.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
 import { record } from '../../../../src/runner/playback/record.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { readIncidents } from '../../../../src/course/content/incidents.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../../src/recording/recording.ts';
@@ -12,6 +12,7 @@ import { inspect, solutionWith } from '../events/load-source.ts';
 import { runOf } from '../step-runs.ts';
 import { isTrue } from './facts.ts';
 import { recordRun } from '../../../../src/runner/playback/record-run.ts';
+import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';
 
 function sentencesOf(recording: Recording): string[] {
   const { moments, ending } = storyOf(recording);
@@ -55,7 +56,7 @@ const TIE_BREAK = 'update.writer > current.writer';
 
 function play(args: string, createNode = solutionWith(parseInt(args))) {
   const { request } = runForArguments(args.split(' '), 'solutions');
-  return recordRun(request, { loadDemo: () => createNode, motion: 'outline', hasReport: true, onRound() {} });
+  return recordRun(NODE, request, { loadDemo: () => createNode, motion: 'outline', hasReport: true, onRound() {} });
 }
 
 test('step 06 tells both causes of a false death, and the trace confirms them', async () => {

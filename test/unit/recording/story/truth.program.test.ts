@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { factsOf } from '../../../../src/recording/story/facts.ts';
 import { LOOKAHEAD_ROUNDS } from '../../../../src/recording/story/moment.ts';
@@ -10,6 +10,7 @@ import { storyOf } from '../../../../src/recording/story/story.ts';
 import { recordRun } from '../../../../src/runner/playback/record-run.ts';
 import { compileStep } from '../events/load-source.ts';
 import { isTrue, outcomeOf } from './facts.ts';
+import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';
 
 const SEED = Number(process.env['STORY_SEED'] ?? 1);
 const AS_NODE = `
@@ -50,7 +51,7 @@ test.each(ALL_STEPS.slice(0, 7))(
         const { request } = runForArguments(flags.match(/\S+/g)!, 'solutions');
         const trace: object[] = [];
         const toldLive: string[] = [];
-        const recording = await recordRun(request, {
+        const recording = await recordRun(NODE, request, {
           loadDemo,
           motion: 'outline',
           listener: (event) => void trace.push(JSON.parse(JSON.stringify(event))),

@@ -5,6 +5,7 @@ import { Flood } from '../../../../src/runner/jobs/flood.ts';
 import { faultOf } from '../../../../src/runner/jobs/guard.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { Simulation } from '../../../../src/sim/simulate.ts';
+import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';
 
 test('stops a message storm before it exhausts memory', () => {
   const scenario = defineScenario({ nodes: 40 });
@@ -17,7 +18,7 @@ test('stops a message storm before it exhausts memory', () => {
   try {
     simulation.playRound();
   } catch (error) {
-    fault = faultOf(error, simulation, 'steps');
+    fault = faultOf(NODE, error, simulation, 'steps');
   }
   const sentence =
     'round 1: more than 48000 messages were sent; nodes are probably replying to each other in an infinite loop';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runForArguments } from '../../../../src/course/scenario/wanted-run.ts';
+import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import type { Recording } from '../../../../src/recording/recording.ts';
 import { record } from '../../../../src/runner/playback/record.ts';
 import { plainLines } from '../../../../src/view/plain.ts';

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { RUN_FLAGS, wantedRun } from '../../../../src/course/scenario/wanted-run.ts';
+import { RUN_FLAGS } from '../../../../src/course/scenario/wanted-run.ts';
+import { wantedRun } from '../../../../src/course/scenario/command-line.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
 import { rumorHere } from '../../support/cli.ts';

@@ -10,6 +10,7 @@ import { TestRunner, type RunOptions } from '../../../../src/runner/tests/runner
 import { ROOT } from '../../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
 import { expectLineInSimulatedNode } from './simulated-node.ts';
+import { WORKSHOP } from '../../../../src/course/source/files-on-disk.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
 const BODY = 'const others = members.length - (hasSelf ? 1 : 0);';
@@ -204,7 +205,7 @@ describe('a step that is written in part', () => {
     const { outcome, failures } = await withFirstGap((code) => code);
     expect([holds(outcome), isDone(outcome), failures]).toEqual([true, false, []]);
     expect(outcome.gaps?.open.map(({ name }) => name)).toEqual(['merge']);
-    expect(verdictLines(outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*reference solution fills in the other gaps/);
+    expect(verdictLines(WORKSHOP, outcome).map(textOf).join('\n')).toMatch(/isNewer passes\. Next: merge[^]*reference solution fills in the other gaps/);
   });
 
   test('fails for what is written, and never for what is open', async () => {
@@ -218,6 +219,6 @@ describe('a step that is written in part', () => {
     const { outcome, failures, todos } = await withFirstGap(() => gapsIn(starterOf(solution, step.number))[0]!.lines.join('\n'));
     expect([firstFailure(outcome), failures]).toEqual([undefined, []]);
     // The early report already shows what the final one will.
-    expect(todos.map((todo) => verdictLines(todo))).toEqual([verdictLines(outcome)]);
+    expect(todos.map((todo) => verdictLines(WORKSHOP, todo))).toEqual([verdictLines(WORKSHOP, outcome)]);
   });
 });

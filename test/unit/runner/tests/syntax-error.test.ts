@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { transformWithOxc } from 'vite';
 import { expect, test } from 'vitest';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { doesNotParse } from '../../../../src/runner/tests/explain.ts';
+import { doesNotParse } from '../../../../src/runner/tests/parse-errors.ts';
 import { troubleLines } from '../../../../src/runner/tests/render-outcome.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';

@@ -13,6 +13,7 @@ import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { outdated, update } from '../../../../src/update/starters/update.ts';
 import { ROOT } from '../../support/cli.ts';
 import { learnersRepository } from '../../learner/progress/repository.ts';
+import { filesOnDisk } from '../../../../src/course/source/files-on-disk.ts';
 
 /** The last version of each step in test/earlier that has the old markers. */
 const VERSIONS = ['9c4d9fa', '7091b64', '3f1dab4', 'f72982b', '3d166f9', '7e04b12', '6e01138', 'badc2d0'];
@@ -58,7 +59,7 @@ describe.each(STEPS)('$folder with the old markers', (step) => {
 
   test.each([...gaps.keys()])('with %i gaps written, runs and has task text and hints', (count) => {
     const { root } = repositoryWith(withWork(old, count));
-    const { open: inWritingOrder, completed } = readPartialStep(root, 'steps', step)!;
+    const { open: inWritingOrder, completed } = readPartialStep(filesOnDisk(root), 'steps', step)!;
     const open = inWritingOrder.toSorted((a, b) => a.line - b.line);
     expect(open.map(({ name }) => name)).toEqual(Object.keys(shuffledGaps(current)).slice(count));
     expect(open[0]!.todo).toBe(`TODO step 0${step.number}: ${gaps[count]!.wording}`);

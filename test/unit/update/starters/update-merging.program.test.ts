@@ -11,6 +11,7 @@ import { undo } from '../../../../src/learner/progress/undo.ts';
 import { outdated, tellSpared, update } from '../../../../src/update/starters/update.ts';
 import { ROOT } from '../../support/cli.ts';
 import { learnersRepository, numbers } from '../../learner/progress/repository.ts';
+import { filesOnDisk } from '../../../../src/course/source/files-on-disk.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');
 const RELEASED_05 = 'test/earlier/05-failure-detection/failure-detection-640c0a9.ts.txt';
@@ -204,9 +205,9 @@ test('what was caught up or not begun in an earlier version stays so, before an 
 test('in a file of an earlier version, the reference that stands in needs no helper of today', async () => {
   const { root, read, write } = fromBefore();
   write(5, starterOf(read(5), 5));
-  expect(howFarWritten(root, 'steps', STEPS[4]!)!.completed).not.toContain('timerId(');
+  expect(howFarWritten(filesOnDisk(root), 'steps', STEPS[4]!)!.completed).not.toContain('timerId(');
   await updateAll(root);
-  expect(howFarWritten(root, 'steps', STEPS[4]!)!.completed).toContain('id: timerId(seq)');
+  expect(howFarWritten(filesOnDisk(root), 'steps', STEPS[4]!)!.completed).toContain('id: timerId(seq)');
 });
 
 test('a step that nobody has begun gets the comments of today', async () => {

@@ -1,7 +1,8 @@
 /** Browsers cannot measure CPU time or interrupt a call, so the time limit becomes a budget of loop iterations. */
-import { timeoutCause } from '../../src/host/failure/describe.ts';
+import { EndlessError } from '../../src/host/failure/endless.ts';
 import type * as CpuLimit from '../../src/host/watchdog/cpu-limit.ts';
 
+export const PATIENCE_MS = 2000;
 const ITERATIONS_PER_MILLISECOND = 2500;
 /** For one execution of one loop. It stops a loop that allocates in each iteration before memory runs short. */
 const MAX_ITERATIONS_PER_LOOP = 300_000;
@@ -10,19 +11,6 @@ const PATIENT_FACTOR = 10;
 let factor = 1;
 let budget = Infinity;
 let remaining = Infinity;
-
-export class EndlessError extends Error {
-  override readonly name = 'EndlessError';
-  readonly failure = undefined;
-  readonly printed = 0;
-  readonly because = timeoutCause(0);
-  /** The budget is renewed for each call, so one call used all of it. */
-  readonly isSingleCall = true;
-
-  constructor() {
-    super('did not return after too many loop iterations and was stopped');
-  }
-}
 
 /** The compiler inserts a call to this into each of the learner's loops, with that loop's own count. */
 export function countIteration(inThisLoop = 0): void {
@@ -36,11 +24,6 @@ export function countCall(): void {
 }
 
 export { countCall as renewTimeLimit };
-
-/** The page's own timeout replaces the watchdog thread. */
-export function theyRun(): void {}
-
-export function weRun(): void {}
 
 export const stopIfEndless: typeof CpuLimit.stopIfEndless = (milliseconds, body) => {
   const outer = { budget, remaining };

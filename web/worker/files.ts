@@ -1,0 +1,47 @@
+/** The workshop folder of the browser edition: what the page was built with, and the learner's work, in memory. */
+import { files as material } from 'generated:files';
+import { versions } from 'generated:tests';
+import type { WorkshopFiles } from '../../src/course/source/workshop-files.ts';
+import type { Files } from '../protocol.ts';
+
+let files = new Map<string, string>();
+
+export function mount(work: Files): void {
+  files = new Map(Object.entries({ ...material, ...work }));
+}
+
+/** The path from the root, without a leading slash. */
+export function normalize(path: string): string {
+  const parts: string[] = [];
+  for (const part of path.split('/')) {
+    if (part === '..') parts.pop();
+    else if (part !== '.' && part !== '') parts.push(part);
+  }
+  return parts.join('/');
+}
+
+export const WORKSHOP: WorkshopFiles = {
+  read: (path) => files.get(normalize(path)),
+  resolve: (path) => `/${normalize(path)}`,
+  nameIn(folder, file) {
+    const path = file.startsWith('file:') ? new URL(file).pathname : file;
+    return path.startsWith(`${folder}/`) ? normalize(path) : undefined;
+  },
+  solution: ({ number }) => versions[number - 1]!.solutions[0],
+  solutions: ({ number }) => versions[number - 1]!.solutions,
+  starters: ({ number }) => versions[number - 1]!.starters,
+};
+
+export function readText(path: string): string {
+  const text = WORKSHOP.read(path);
+  if (text === undefined) throw new Error(`${path} does not exist`);
+  return text;
+}
+
+export function replaceFile(path: string, text: string): void {
+  files.set(normalize(path), text);
+}
+
+export function filesBelow(folder: string): Files {
+  return Object.fromEntries([...files].filter(([name]) => name.startsWith(`${folder}/`)));
+}
