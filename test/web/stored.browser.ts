@@ -63,5 +63,5 @@ test.each([...links])('the link %s opens its run', async (link) => {
   const page = await newPage();
   await page.goto(inject('lightPage') + link);
   await expect.poll(() => page.inputValue('#flags')).toBe(RUN_FLAGS);
-  await expectText(page, '#run', /\b17\b/);
+  await expectText(page, '#run', '17 nodes');
 });

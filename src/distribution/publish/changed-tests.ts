@@ -15,48 +15,25 @@ const SEEN_FILE = '.workshop/test-checksums.json';
 const VERSION = 1;
 /** Git resolves a date before its reflog begins to the oldest commit that this copy is known to have had. */
 const FIRST_CHECKOUT = 'HEAD@{1990-01-01}';
-/** Releases without this file scored unfinished steps by the rubric alone. */
-const GAP_CREDIT = 'src/grade/scoring/gap-credit.ts';
-const SCORING_NOTICE = [
-  'Unfinished steps now score higher, because each correct gap earns points.',
-  'If you teach this course, grade a whole assignment with one release.',
-];
 
 /** Of the specification with its checks, and of the other code that they import, by step folder. */
 const Checksums = validEntries(v.object({ own: v.string(), shared: v.string() }));
 type Checksums = Shape<typeof Checksums>;
-const SeenTests = v.object({
-  version: v.literal(VERSION),
-  steps: Checksums,
-  hasGapCredit: v.fallback(v.boolean(), false),
-});
+const SeenTests = v.object({ version: v.literal(VERSION), steps: Checksums });
 
 /** Returns no sentences if nothing changed. A step is compared only if both copies have its tests. */
 export function describeChangedTests(from: string, root: string): string[] {
-  const before = checksumsOf(readerOf(from));
-  // A zip of steps has neither tests nor a grader.
-  const isRescored = Object.keys(before).length > 0 && !creditsGaps(readerOf(from)) && creditsGaps(readerOf(root));
-  return [...describeChanges(before, checksumsOf(readerOf(root))), ...(isRescored ? SCORING_NOTICE : [])];
+  return describeChanges(checksumsOf(readerOf(from)), checksumsOf(readerOf(root)));
 }
 
 /** Describes the changes since the previous call, or at first since the clone, and remembers the current tests. */
 export function takeTestChanges(root: string): string[] {
   const file = join(root, SEEN_FILE);
-  const { steps: before, hasGapCredit: hadGapCredit } = readJson(SeenTests, readIfThere(file)) ?? testsAtFirst(root);
-  const hasGapCredit = creditsGaps(readerOf(root));
+  const before = readJson(SeenTests, readIfThere(file))?.steps ?? checksumsOf(firstCheckout(root));
   // A step that lacks a file keeps its checksums, so that restoring the file is no change either.
   const steps = { ...before, ...checksumsOf(readerOf(root)) };
-  replaceFile(file, `${JSON.stringify({ version: VERSION, steps, hasGapCredit })}\n`);
-  return [...describeChanges(before, steps), ...(hasGapCredit && !hadGapCredit ? SCORING_NOTICE : [])];
-}
-
-function testsAtFirst(root: string): Omit<Shape<typeof SeenTests>, 'version'> {
-  const read = firstCheckout(root);
-  return { steps: checksumsOf(read), hasGapCredit: creditsGaps(read) };
-}
-
-function creditsGaps(read: FileReader): boolean {
-  return read(GAP_CREDIT) !== undefined;
+  replaceFile(file, `${JSON.stringify({ version: VERSION, steps })}\n`);
+  return describeChanges(before, steps);
 }
 
 /** Without git, this reads the current files. */

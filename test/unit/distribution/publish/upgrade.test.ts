@@ -16,7 +16,6 @@ import { isCaughtUp } from '../../../../src/learner/progress/catch-up-history.ts
 import { followRenumbering } from '../../../../src/update/starters/renumbered-steps.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
-import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const MERGE = ALL_STEPS[2]!;
@@ -71,17 +70,6 @@ test('an upgrade names the steps whose tests changed, and ignores comments', () 
   expect(describeChangedTests(old, copy('a();', 'b();', 'c(1);'))).toEqual([
     'Only shared test code changed for step 03.',
   ]);
-});
-
-test('an upgrade says once that unfinished steps score higher', () => {
-  const tests = { 'test/02-push.test.ts': 'a();' };
-  const root = folderWith(tests);
-  expect(takeTestChanges(root)).toEqual([]);
-  const grader = 'src/grade/scoring/gap-credit.ts';
-  cpSync(join(ROOT, grader), join(root, grader));
-  expect(describeChangedTests(folderWith(tests), root).join()).toMatch(/score higher.*one release/);
-  expect(takeTestChanges(root).join()).toMatch(/score higher.*one release/);
-  expect(takeTestChanges(root)).toEqual([]);
 });
 
 test('an upgrade keeps the room that was saved last', () => {
