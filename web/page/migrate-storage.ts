@@ -46,7 +46,7 @@ function separateSteps(files: Snapshot): { steps: Snapshot; others: Snapshot } {
 function migrateResults(lesson: Lesson): void {
   const { number } = lesson;
   // Only the source that passed was stored. Without a fingerprint, the pass is shown until the step is tested again.
-  const hadPassed = load(`passed:${number}`, '') === workOn(lesson).source;
+  const hadPassed = has(`passed:${number}`) && load(`passed:${number}`, '') === workOn(lesson).source;
   if (hadPassed && !has(`tested:${number}`)) save(`tested:${number}`, { of: '', passed: true } satisfies Tested);
   // The reference solution was stored as the learner's last pass, too.
   if (load(`last-pass:${number}`, undefined, Work)?.caughtUp === true) remove(`last-pass:${number}`);

@@ -1,6 +1,5 @@
 import { filesIn, readText } from './material.ts';
 import { labelOf, type Step } from './steps.ts';
-import { sectionsOf } from './markdown.ts';
 
 export const HINTS_FILE = /^hints\.md(\.txt)?$/i;
 const NUMBERED = /^\d+\. (.*)/;
@@ -37,8 +36,10 @@ function hintsText(root: string, step: Step): string {
   return readText(root, `steps/${step.folder}/${name}`);
 }
 
+/** Every `## ` line starts a part. In Markdown, a fence that is left open would swallow the withheld hints below it. */
 function partsIn(markdown: string): Hint[] {
-  return sectionsOf(markdown, (level) => level === 2).map(({ title, body }) => ({ title, text: body.trim() }));
+  const [, ...parts] = markdown.split(/^## +(.*)$/m).map((part) => part.trim());
+  return parts.flatMap((title, index) => (index % 2 === 0 ? [{ title, text: parts[index + 1]! }] : []));
 }
 
 /** Which hints students get for a step whose solution is unreleased. The strictest limit comes first. */

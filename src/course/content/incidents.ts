@@ -148,12 +148,13 @@ function parseFollowUp(page: string, section: string): Incident['followUp'] {
   return { question, choices };
 }
 
+/** Rows are read one by one. A Markdown table would end at a comment, and cut a response at its first `|`. */
 function choicesIn(section: string): Choice[] {
-  const rows = blocksOf(section).flatMap((block) => (block.type === 'table' ? block.rows : []));
-  return rows.map(([choice, response]) => ({
-    text: choice!.text.replaceAll('**', ''),
-    isRight: choice!.text.startsWith('**'),
-    response: response?.text ?? '',
+  const rows = [...section.matchAll(/^\| (?![-: ]+\|)(.+?) \| (.+) \|\s*$/gm)].slice(1);
+  return rows.map(([, text, response]) => ({
+    text: text!.replaceAll('**', ''),
+    isRight: text!.startsWith('**'),
+    response: response!,
   }));
 }
 

@@ -51,8 +51,9 @@ export function parseDocument(where: string, markdown: string): Document {
     // A nested block has lost its indentation, so its position is found by its first line.
     const [first = '', ...rest] = block.raw.trimEnd().split('\n');
     const index = lines.findIndex(
-      (text, i) => i >= next && text.replace(/^[\s>]*([-*+]|\d+\.)? */, '').trim() === first.trim(),
+      (text, i) => i >= next && text.replace(/^\s*(([-*+]|\d+[.)]) +)*/, '').trim() === first.trim(),
     );
+    if (index === -1) continue;
     next = index + 1 + rest.length;
     if (block.type === 'heading') {
       headings.push({ level: block.depth, text: block.text, line: index + 1 });
@@ -86,7 +87,7 @@ export function sectionsOf(markdown: string, splits: (level: number) => boolean 
 
 /** The text of a paragraph on one line, without links, emphasis and backticks. */
 export function plain(markdown: string): string {
-  return textOf(Lexer.lexInline(markdown.replace(/\s+/g, ' ').trim()));
+  return textOf(Lexer.lexInline(markdown.replace(/\s+/g, ' ').trim(), { gfm: false }));
 }
 
 function textOf(tokens: readonly Token[]): string {

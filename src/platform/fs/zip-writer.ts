@@ -1,4 +1,4 @@
-import { Zip, ZipDeflate, ZipPassThrough } from 'fflate';
+import { Zip, ZipDeflate } from 'fflate';
 
 /** A file to put into an archive. Names have slashes on every system. */
 export interface ZipEntry {
@@ -26,8 +26,8 @@ export function* zip(entries: Iterable<ZipEntry>): Generator<Uint8Array> {
   });
   for (const { name, bytes } of entries) {
     const start = String.fromCharCode(...bytes.subarray(0, 2));
-    // Compressing a gzip file again takes long, and gains nothing.
-    const file = start === GZIP ? new ZipPassThrough(name) : new ZipDeflate(name);
+    // Compressing a gzip file again takes long, and gains nothing. Streaming readers reject a stored entry.
+    const file = new ZipDeflate(name, start === GZIP ? { level: 0 } : {});
     // Windows keeps no modes, so a script is recognized by its first line.
     archive.add(Object.assign(file, { mtime: DATE, os: UNIX, attrs: (start === '#!' ? PROGRAM : FILE) << 16 }));
     file.push(bytes, true);
