@@ -19,7 +19,7 @@ export async function bundle(
     target: ['es2023', 'safari16.4'],
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
-    define: { 'process.env': '{}', 'process.platform': '"browser"' },
+    define: { global: 'globalThis', 'process.env': '{}', 'process.platform': '"browser"' },
     plugins: [virtualModules(generated)],
   });
   // An input with a colon in its name is not a file.
