@@ -28,6 +28,7 @@ import type { Spot } from '../src/course/scenario/replay.ts';
 import type { NodeHistory } from '../src/recording/events/history.ts';
 import type { Inspection } from '../src/recording/session.ts';
 import type { Walkthrough } from '../src/recording/walkthrough.ts';
+import type { Reading } from '../src/course/claims/claims.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -150,6 +151,8 @@ export interface RunnerApi {
   /** Repeats an experiment's run to measure it, with `flags` added to its command. */
   conclude: (files: Files, experiment: Prediction, prediction: string) => Promise<Conclusion>;
   tryApplication: (files: Files, request: TryJob['request']) => Promise<TryJob['result']>;
+  /** `args` is what follows `node rumor play`. */
+  measure: (files: Files, args: string, readings: readonly Reading[]) => Promise<Figure[]>;
   /** Measures one run of a decision. */
   trial: (files: Files, decision: Decision, value: string, seed: number) => Promise<Figure[]>;
   /** These three repeat a run, a failing test or a search, and record events with the lines that ran. */
@@ -158,7 +161,6 @@ export interface RunnerApi {
   inspectHunt: (files: Files, command: string) => Promise<HuntInspection>;
   /** Runs a `lab`, `hunt` or `scorecard` command, and reports each intermediate `Exploration` as progress. */
   explore: (files: Files, command: string) => Promise<Exploration>;
-  ownScorecard: (files: Files) => Promise<Scorecard>;
   /** Loads the nodes' code for the calls of `playRound` that follow. */
   loadPlayground: (files: Files, step: number) => Promise<CodeAuthor>;
   playRound: (input: RoundInput) => Round | { readonly fault: RunFault };

@@ -8,6 +8,7 @@ import { simulatedNode, simulatedReliableNode } from './standalone.ts';
 import * as presenter from './presenter-code.ts';
 import type { Runtime } from '../../src/canvas/walkthrough/record-members.ts';
 import type { Settings } from '../../src/canvas/model/settings.ts';
+import { memberNodes, type MemberCode } from '../../src/sim/members/member-host.ts';
 
 /** Whose code runs: the reference solutions, or the presenter's own (dev server only). */
 export type Code = 'solutions' | 'steps';
@@ -93,7 +94,7 @@ function nodeIn(module: unknown, step: number, where: string, chooser: Settings[
   const { createNode, selectPeers } = module as { createNode?: CreateNode; selectPeers?: SelectPeers };
   if (step === 1 && selectPeers !== undefined) return callerNode(chooser === 'coin' ? sortedByCoin : selectPeers);
   if (createNode === undefined) throw new Error(`${where} does not export createNode.`);
-  return createNode;
+  return step === CLUSTER_STEP.number ? memberNodes(module as unknown as MemberCode) : createNode;
 }
 
 if (import.meta.hot) {

@@ -2,8 +2,8 @@ import type { Fault, LinkFault, Scenario, Write } from '../sim/scenario.ts';
 import { numberVersions } from '../sim/scenario.ts';
 import { readScript } from './script.ts';
 
-/** The simulator has no graceful leave, and models a paused process as a crash that keeps its state. */
-const FAILURES = { kill: 'crash', leave: 'crash', stop: 'crash', go: 'recover', start: 'restart' } as const;
+/** The simulator models a paused process as a crash that keeps its state. */
+const FAILURES = { kill: 'crash', leave: 'leave', stop: 'crash', go: 'recover', start: 'restart' } as const;
 
 /** The simulator's equivalent of a `cluster --script`, for places that cannot start processes. */
 export function simulatedScript(script: string, rounds: number, nodes: number): Pick<Scenario, 'writes' | 'faults'> {

@@ -12,6 +12,7 @@ import {
   type Stored,
   type Frame,
   type Outcome,
+  type ViewName,
 } from './recording.ts';
 
 /** A message of a frame. */
@@ -153,6 +154,11 @@ function sideOf(fault: LinkFault | undefined): readonly NodeId[] | undefined {
 /** While a run is being recorded, this is the scenario's limit. */
 export function finalRound({ frames, scenario, isGrowing }: Recording): number {
   return isGrowing === true ? scenario.rounds : frames.at(-1)!.round;
+}
+
+/** Such a run is not over just because its writes have converged. */
+export function isAboutMembers(view: ViewName): boolean {
+  return view === 'beliefs' || view === 'members';
 }
 
 export function isFinal({ frames, ending }: Recording, frame: Frame): boolean {

@@ -1,6 +1,6 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
-import { DEFAULT_KEY, type Scenario } from '../sim/scenario.ts';
+import { DEFAULT_KEY, changesMembership, newcomersOf, type Scenario } from '../sim/scenario.ts';
 import { Beliefs } from './beliefs.ts';
 import { ChangeLog } from './change-log.ts';
 import { MotionLog, type MotionDetail } from './motion.ts';
@@ -12,6 +12,7 @@ import { Refutations } from './refutations.ts';
 import { Traffic } from './traffic.ts';
 import { Values } from './values.ts';
 import { VIEWS } from './views/views.ts';
+import { Census } from '../sim/members/census.ts';
 
 export interface RecorderOptions {
   readonly scenario: Scenario;
@@ -41,6 +42,7 @@ export class Recorder {
   /** Present only if the view explains beliefs. */
   readonly #probes: Probes | undefined;
   readonly #motion: MotionLog | undefined;
+  readonly #census: Census | undefined;
   #round = 0;
   #isOpen = true;
   /** The message being handled, which is the cause of any belief that follows. */
@@ -55,6 +57,8 @@ export class Recorder {
     this.#beliefs = new Beliefs(options.scenario, (node) => this.#values.isDown(node));
     this.#refutations = new Refutations(options.scenario, (node) => this.#values.isDown(node));
     this.#traffic = new Traffic(nodes, view, this.key);
+    if (options.view === 'members' || changesMembership(options.scenario)) this.#census = new Census(options.scenario);
+    for (const node of newcomersOf(options.scenario)) this.#values.toggleDown(node);
     if (view.detail === 'causes') this.#probes = new Probes();
     if (options.motion !== undefined) {
       const source = { nodes, key: this.key, stateOf: this.#stateOf, valueIn: this.#valueIn };
@@ -66,6 +70,7 @@ export class Recorder {
 
   readonly listen = (event: TraceEvent): void => {
     if (event.type !== 'round') this.#motion?.advanceTo(event);
+    this.#census?.listen(event);
     switch (event.type) {
       case 'round':
         this.#openRound(event.round, event.at);
@@ -108,8 +113,10 @@ export class Recorder {
       case 'crashed':
       case 'recovered':
       case 'restarted':
-        this.#setDown(event.node, event.type === 'crashed');
-        if (event.type === 'restarted') this.#restart(event.node);
+      case 'joined':
+      case 'left':
+        this.#setDown(event.node, event.type === 'crashed' || event.type === 'left');
+        if (event.type === 'restarted' || event.type === 'joined') this.#restart(event.node);
         break;
     }
     this.#motion?.listen(event);
@@ -125,7 +132,8 @@ export class Recorder {
   closeRound(clients?: Frame['clients']): Frame {
     if (this.#isOpen) {
       const counts = { ...this.#values.close(), ...this.#beliefs.close(), ...this.#traffic.close() };
-      this.#frames.push({ round: this.#round, ...counts, clients, motion: this.#motion?.close() });
+      const members = this.#census && { members: this.#census.close() };
+      this.#frames.push({ round: this.#round, ...counts, ...members, clients, motion: this.#motion?.close() });
     }
     this.#isOpen = false;
     return this.#frames.at(-1)!;

@@ -6,8 +6,9 @@ import type { Probe, ProbeMessage } from './probes.ts';
 import type { ClientReport } from '../sim/clients/clients.ts';
 import type { ApplicationName } from '../sim/clients/workloads.ts';
 import type { CardHistory } from './cards/card-log.ts';
+import type { MemberCounts } from '../sim/members/census.ts';
 
-export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'replicas' | ApplicationName;
+export type ViewName = 'calls' | 'rumor' | 'values' | 'beliefs' | 'members' | 'replicas' | ApplicationName;
 
 /** A mechanism that the recorded protocol has. Steps declare theirs. */
 export type Feature = 'merge' | 'decay' | 'probes' | 'suspicion' | 'sync';
@@ -98,6 +99,8 @@ export interface Frame extends ValueCounts, BeliefCounts, TrafficCounts {
   readonly motion?: Motion;
   /** Present from round 1 on, if the nodes run an application. */
   readonly clients?: ClientReport;
+  /** Present if members join, leave or are forgotten. */
+  readonly members?: MemberCounts | undefined;
 }
 
 /** What happened within a round. Times are milliseconds since its start. */

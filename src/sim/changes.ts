@@ -1,6 +1,6 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
-import { DEFAULTS, isNodeFailure, type Fault, type Scenario } from './scenario.ts';
+import { DEFAULTS, isNodeFailure, newcomersOf, takesDown, type Fault, type Scenario } from './scenario.ts';
 
 /*
  * Changes to the world from the start of a round on. The rounds before it stay as they were, for a
@@ -25,11 +25,11 @@ export interface Change {
 
 /** Is `node` down in `round`? */
 export function isDownIn({ faults }: Scenario, node: NodeId, round: number): boolean {
-  let down = false;
+  let down = newcomersOf({ faults }).has(node);
   let since = -1;
   for (const fault of faults) {
     if (!isNodeFailure(fault) || fault.node !== node || fault.at > round || fault.at < since) continue;
-    down = fault.type === 'crash';
+    down = takesDown(fault);
     since = fault.at;
   }
   return down;
@@ -41,7 +41,9 @@ export function toggleNode(scenario: Scenario, node: NodeId, round: number): Cha
   const wanted = !isDownIn(scenario, node, round);
   const said = `node ${node} ${wanted ? 'goes down' : 'recovers'} in round ${round}`;
   if (isDownIn({ ...scenario, faults: others }, node, round) === wanted) return { scenario: withFaults(scenario, others, round), said };
-  const faults: Fault[] = [...others, { type: wanted ? 'crash' : 'recover', node, at: round }];
+  // A node that has left, or has yet to join, has no state to recover.
+  const latest = others.filter(isNodeFailure).filter((fault) => fault.node === node && fault.at < round).sort((a, b) => b.at - a.at)[0];
+  const faults: Fault[] = [...others, { type: wanted ? 'crash' : latest?.type === 'crash' ? 'recover' : 'join', node, at: round }];
   return { scenario: withFaults(scenario, faults, round, wanted ? ROUNDS_AFTER : ROUNDS_AFTER_REPAIR), said };
 }
 

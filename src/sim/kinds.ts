@@ -111,3 +111,23 @@ export function limit(least: number, quantity = COUNT): Kind<number> {
     write: (value) => (value === Infinity ? UNLIMITED : String(value)),
   };
 }
+
+const MAX_LISTED_NODES = 20;
+
+/** Node IDs. A flag lists them as `0,8,16` or `0-2`. */
+export const nodeList: Kind<readonly number[]> = {
+  check(field, ids) {
+    if (!Array.isArray(ids) || ids.length === 0 || ids.length > MAX_LISTED_NODES) refuse(field, ids, `1 to ${MAX_LISTED_NODES} node IDs`);
+    for (const id of ids) wholeNumber(field, id, 0, Number.MAX_SAFE_INTEGER);
+  },
+  read(text) {
+    // PowerShell passes 0,8,16 with spaces in place of the commas.
+    if (!/^\d+(-\d+)?([, ]\d+(-\d+)?)*$/.test(text)) return NaN;
+    return text.split(/[, ]/).flatMap((part) => {
+      const [first, last = first] = part.split('-').map(Number);
+      return Array.from({ length: Math.min(last! - first!, MAX_LISTED_NODES) + 1 }, (_, index) => first! + index);
+    });
+  },
+  write: (ids) => ids.join(','),
+  quantity: { ...COUNT, expected: 'node IDs, such as 0,8,16 or 0-2' },
+};

@@ -1,7 +1,7 @@
 import type { Decay, NodeSetup, ProbeOrder } from '../gossip/types.ts';
 import { ROUND } from '../host/node/round.ts';
 import { BYTES, KILOBYTES_PER_SECOND, MILLISECONDS, ROUNDS } from '../platform/text/read-number.ts';
-import { choice, fraction, limit, schedule, span, whole, type Kind, type Schedule } from './kinds.ts';
+import { choice, fraction, limit, nodeList, schedule, span, whole, type Kind, type Schedule } from './kinds.ts';
 
 /** What a node is told besides who it is. */
 export type NodeKnobs = Omit<NodeSetup, 'id' | 'members' | 'random'>;
@@ -96,6 +96,9 @@ const KNOBS = {
   // Long enough for six comparisons, after which every living node of the usual 40 has heard of a delete.
   graceRounds: { kind: whole(1, MOST_ROUNDS, ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: a tombstone is discarded after twice this many rounds; with the bonus task, it is synced only for this many' },
   budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07 bonus task: maximum updates per message, or unlimited' },
+  seeds: { kind: nodeList, default: [0, 1, 2] as readonly number[], to: 'world', flag: 'seed-nodes', value: 'IDS', help: 'step 08: the nodes that a newcomer contacts, such as 0,8,16' },
+  rememberDead: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'remember-dead', value: 'N', help: 'step 08: forget a member N rounds after its death, or unlimited' },
+  rejoinEvery: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'rejoin-every', value: 'N', help: 'step 08: every N rounds, sync with a seed node that is not a live member' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;
 
 type ValueOf<K> = K extends { readonly kind: Kind<infer T> } ? T : never;

@@ -18,6 +18,8 @@ export interface Write {
  * - `crash`: the node falls silent. What is sent to it is lost, and so are its timers.
  * - `recover`: it goes on with the state it had.
  * - `restart`: it begins anew, made by `createNode` under its old id, and knows nothing. It need not be down.
+ * - `join`: it starts, and contacts the seed nodes. If that is its first fault, it is absent until then.
+ * - `leave`: it announces that it is leaving, and stops.
  * - `forget`: it removes the written keys without leaving a tombstone, which is the wrong way to delete them.
  * - `link`: messages from `from` to `to` (and back, unless `oneWay`) are lost with probability
  *   `loss`, or take `latency` milliseconds, until the start of round `until`. A partition is a
@@ -27,6 +29,8 @@ export type Fault =
   | { readonly type: 'crash'; readonly node: NodeId; readonly at: number }
   | { readonly type: 'recover'; readonly node: NodeId; readonly at: number }
   | { readonly type: 'restart'; readonly node: NodeId; readonly at: number }
+  | { readonly type: 'join'; readonly node: NodeId; readonly at: number }
+  | { readonly type: 'leave'; readonly node: NodeId; readonly at: number }
   | { readonly type: 'forget'; readonly node: NodeId; readonly at: number }
   | {
       readonly type: 'link';
@@ -46,6 +50,33 @@ export type NodeFailure = Exclude<Fault, LinkFault | { readonly type: 'forget' }
 
 export function isNodeFailure(fault: Fault): fault is NodeFailure {
   return fault.type !== 'link' && fault.type !== 'forget';
+}
+
+export function takesDown({ type }: Fault): boolean {
+  return type === 'crash' || type === 'leave';
+}
+
+export function isJoinOrLeave({ type }: Fault): boolean {
+  return type === 'join' || type === 'leave';
+}
+
+/** Whether members join, leave or are forgotten. */
+export function changesMembership({ faults, rememberDead }: Scenario): boolean {
+  return rememberDead !== Infinity || faults.some(isJoinOrLeave);
+}
+
+/** The nodes that are absent when the run begins. */
+export function newcomersOf({ faults }: Pick<Scenario, 'faults'>): Set<NodeId> {
+  const firsts = new Map<NodeId, NodeFailure>();
+  for (const fault of faults.filter(isNodeFailure)) {
+    if (fault.at < (firsts.get(fault.node)?.at ?? Infinity)) firsts.set(fault.node, fault);
+  }
+  return new Set([...firsts.values()].filter(({ type }) => type === 'join').map(({ node }) => node));
+}
+
+export function foundersOf(scenario: Scenario): NodeId[] {
+  const newcomers = newcomersOf(scenario);
+  return [...Array(scenario.nodes).keys()].filter((node) => !newcomers.has(node));
 }
 
 /** Everything that decides how a run goes. The same scenario and the same code give the same run. */
@@ -118,6 +149,8 @@ const FAULT_FIELDS = {
   crash: ['type', 'node', 'at'],
   recover: ['type', 'node', 'at'],
   restart: ['type', 'node', 'at'],
+  join: ['type', 'node', 'at'],
+  leave: ['type', 'node', 'at'],
   forget: ['type', 'node', 'at'],
   link: ['type', 'from', 'to', 'oneWay', 'loss', 'latency', 'at', 'until'],
 };

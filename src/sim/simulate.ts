@@ -8,9 +8,11 @@ import type { TraceListener } from '../host/node/trace.ts';
 import { fetchAhead, type Batch } from './event-queue.ts';
 import { nodeKnobs, type NodeKnobs } from './knobs.ts';
 import { NodeSet } from './node-set.ts';
-import { hasSteadyWrites, lastScripted, type NodeFailure, type Scenario, type Write } from './scenario.ts';
+import { hasSteadyWrites, lastScripted, foundersOf, newcomersOf, type NodeFailure, type Scenario, type Write } from './scenario.ts';
 import { SimulatedWorld, Timer, type Due } from './simulated-world.ts';
 import { steadyWritesIn } from './steady-writes.ts';
+import { hasRuntime, type HostEvent, type HostSettings } from '../host/node/host-event.ts';
+import { ListObserver } from './members/list-observer.ts';
 
 /** So many messages are read before the first of them is handed out … */
 const AHEAD = 128;
@@ -47,6 +49,11 @@ export class Simulation<M extends Message> {
   readonly #polled: readonly { readonly key: string }[] | undefined;
   readonly #awake: NodeSet;
   readonly #crashed: NodeSet;
+  /** The nodes that are down and have no state to come back with: they have left, or not yet joined. */
+  readonly #absent: Set<NodeId>;
+  /** Present if the nodes have a runtime of their own. */
+  readonly #founders: readonly NodeId[] | undefined;
+  readonly #lists: ListObserver | undefined;
   /** How often a node has begun anew. */
   readonly #births = new Map<NodeId, number>();
   #lastScripted: number;
@@ -67,6 +74,10 @@ export class Simulation<M extends Message> {
     this.#lastScripted = lastScripted(scenario);
     this.#nodes = this.#world.nodes;
     for (let id = 0; id < scenario.nodes; id++) this.#nodes.push(this.#create(id));
+    this.#absent = newcomersOf(scenario);
+    for (const id of this.#absent) this.#stop(id);
+    this.#founders = hasRuntime(this.#nodes[0]!) ? foundersOf(scenario) : undefined;
+    this.#lists = this.#founders && this.#observer && new ListObserver(this.#observer, scenario.nodes, this.#founders);
   }
 
   /** The round being played, or the last one that was. */
@@ -97,7 +108,7 @@ export class Simulation<M extends Message> {
 
   /** True when nothing is left to happen: everybody idle, nothing under way, nothing scripted. */
   get quiet(): boolean {
-    return this.#awake.size === 0 && this.inFlight === 0 && this.round >= this.#lastScripted;
+    return this.#awake.size === 0 && this.inFlight === 0 && this.round >= Math.max(this.#lastScripted, this.#founders ? 1 : 0);
   }
 
   /** How many messages and timers are on their way. */
@@ -128,11 +139,13 @@ export class Simulation<M extends Message> {
     world.round++;
     world.moveTo(world.round * ROUND);
     this.#observer?.tell({ type: 'round' });
+    if (world.round === 1) this.#startFounders();
     this.#applyFaults();
     this.#applyWrites(this.#scenario.writes);
     if (hasSteadyWrites(this.#scenario)) this.#applyWrites(steadyWritesIn(world.round, this.#scenario));
     this.#awake.forEach((id) => this.#act(id, ROUND_EVENT));
     while (world.queue.nextInstant < (world.round + 1) * ROUND) world.queue.drain(this.#play);
+    if (this.#lists !== undefined) for (const node of this.#nodes) if (!this.#crashed.has(node.id)) this.#lists.compare(node);
   }
 
   /** What a node holds under `key`. In a traced run, an invalid result is reported as that node's fault. */
@@ -173,24 +186,53 @@ export class Simulation<M extends Message> {
   }
 
   #befall({ type, node: id }: NodeFailure): void {
-    if (type === 'crash') {
-      this.#crashed.add(id);
-      this.#awake.delete(id);
-      this.#world.endLife(id);
-      this.#observer?.tell({ type: 'crashed', node: id });
+    if (type === 'restart' || type === 'join') return this.#startAnew(id, type === 'join' ? 'joined' : 'restarted');
+    const wasDown = this.#crashed.has(id);
+    if (this.#absent.has(id) || (type === 'leave' && wasDown)) return;
+    if (type === 'leave') {
+      this.#tellRuntime(id, { type: 'leave' });
+      this.#absent.add(id);
+    }
+    if (type !== 'recover') {
+      this.#stop(id);
+      this.#observer?.tell({ type: type === 'crash' ? 'crashed' : 'left', node: id });
       return;
     }
     this.#crashed.delete(id);
-    if (type === 'restart') {
-      this.#world.endLife(id);
-      this.#births.set(id, (this.#births.get(id) ?? 0) + 1);
-      this.#awake.delete(id);
-      this.#nodes[id] = this.#create(id);
-      this.#observer?.restarted(this.#nodes[id]);
-      return;
-    }
     if (!this.#caller.isIdle(id, this.#nodes[id]!)) this.#awake.add(id);
     this.#observer?.tell({ type: 'recovered', node: id });
+    if (wasDown) this.#tellRuntime(id, { type: 'resume' });
+  }
+
+  #stop(id: NodeId): void {
+    this.#crashed.add(id);
+    this.#awake.delete(id);
+    this.#world.endLife(id);
+  }
+
+  #startAnew(id: NodeId, how: 'joined' | 'restarted'): void {
+    this.#stop(id);
+    this.#crashed.delete(id);
+    this.#absent.delete(id);
+    this.#births.set(id, (this.#births.get(id) ?? 0) + 1);
+    this.#nodes[id] = this.#create(id);
+    this.#observer?.restarted(this.#nodes[id], how);
+    this.#tellRuntime(id, { type: 'join', settings: this.#hostSettings() });
+  }
+
+  #startFounders(): void {
+    const founders = this.#founders ?? [];
+    for (const id of founders) this.#tellRuntime(id, { type: 'start', settings: this.#hostSettings(), founders });
+  }
+
+  /** The default seed nodes include some that a tiny cluster does not have. */
+  #hostSettings(): HostSettings {
+    const { seeds, nodes, rememberDead, rejoinEvery } = this.#scenario;
+    return { seeds: seeds.filter((seed) => seed < nodes), rememberDead, rejoinEvery };
+  }
+
+  #tellRuntime(id: NodeId, event: HostEvent): void {
+    if (this.#founders !== undefined) this.#act(id, event as unknown as GossipEvent<M>);
   }
 
   #applyWrites(writes: readonly Write[]): void {

@@ -13,10 +13,12 @@ export class WrongPairs {
         this.#believes(event.node, event.peer, event.belief === 'dead');
         break;
       case 'crashed':
+      case 'left':
         this.#down.add(event.node);
         break;
       case 'recovered':
       case 'restarted':
+      case 'joined':
         this.#down.delete(event.node);
         break;
     }

@@ -102,8 +102,8 @@ function worldSentences(film: Recording, frame: Frame, before: Frame): string[] 
   const loss = lossIn(film.scenario, frame.round);
   const outage = outageIn(film.scenario, frame.round);
   return [
-    down.length > 0 ? `node ${named(down)} went down` : '',
-    up.length > 0 ? `node ${named(up)} recovered` : '',
+    down.length > 0 && film.view !== 'members' ? `node ${named(down)} went down` : '',
+    up.length > 0 && film.view !== 'members' ? `node ${named(up)} recovered` : '',
     outage === undefined ? '' : outage === 'partition' ? 'the network is partitioned' : 'a link is down',
     loss !== film.scenario.loss ? `loss is ${percent(loss, 1)}` : '',
   ];

@@ -62,7 +62,7 @@ test.runIf(HAS_TERMINAL)(
         watch.press('q');
       }
       await watch.shows(/all \d+ pass/);
-      if (step.simulates === undefined) await watch.shows(/round +\d+\/\d+/);
+      await watch.shows(/round +\d+\/\d+/);
 
       const { headline } = takeawayOf(ROOT, step)!;
       if (step.number !== 8) watch.press('\r');

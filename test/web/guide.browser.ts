@@ -127,10 +127,11 @@ test('the guide goes from the walkthrough to the example, the harmed run, a pass
   expect(await page.isVisible('.cm-content:focus')).toBe(true);
   await page.click('#guide .decision tr:has-text("fanout 3")');
   await expectText(page, '#guide .decision', 'This meets the goals');
-  await expectText(page, '#tests .takeaway', 'the messages per round from 200 to 600');
+  expect(await page.locator('.takeaway').count()).toBe(0);
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
-  await page.click('text=Back to the run');
+  await page.click('#tests button:text("See the takeaway")');
+  await expectText(page, '#tests .takeaway', 'the messages per round from 200 to 600');
 });
 
 test('the guide holds still for half-typed code, and while the learner uses it', async () => {

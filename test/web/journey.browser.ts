@@ -245,8 +245,8 @@ test('an incident and the cluster lesson draw their runs', async () => {
   await page.waitForSelector('#simulation [aria-label^="The network of 7 nodes"]');
   await choose(page, 'nav [href="#8"]');
   await page.click('[data-panel=lesson]');
-  await page.locator('figure.run').last().scrollIntoViewIfNeeded();
-  await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 40"]');
+  await page.locator('#lesson figure.run').first().scrollIntoViewIfNeeded();
+  await page.waitForSelector('figure.run [aria-label="The network of 8 nodes in round 30"]');
 });
 
 test("the cluster lesson's links keep the faults that the learner has added", async () => {

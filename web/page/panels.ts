@@ -23,7 +23,7 @@ import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
 import { isPass, type Pass } from '../../src/learner/model/phase.ts';
 import { currentPhase, currentVisit, moveOn } from './guide/visit.ts';
-import { renderActions, renderScorecard, renderTakeaway } from './guide/ending.ts';
+import { renderActions, renderTakeaway } from './guide/ending.ts';
 import { renderWaiting, takeawayOf } from './guide/parts.ts';
 
 let latestReport: TestReport;
@@ -134,8 +134,7 @@ function renderHuntOffer({ number }: Lesson): HTMLElement {
 }
 
 function renderSuccess(lesson: Lesson, phase: Pass): HTMLElement {
-  const { page, isFirstRun } = currentVisit().flow;
-  if (page === 'finish') return el('div', { class: 'success' }, renderScorecard());
+  const { isFirstRun } = currentVisit().flow;
   const row = el('div', { class: 'row wrap' }, ...renderActions());
   const idea = takeawayOf(phase, lesson);
   const takeaway = idea === undefined ? '' : renderTakeaway(idea);

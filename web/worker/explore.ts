@@ -9,7 +9,7 @@ import { stepsOf } from '../../src/explore/lab/experiments/experiment.ts';
 import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/request.ts';
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
-import { measureDesigns, type Scorecard } from '../../src/explore/scorecard/designs.ts';
+import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
 import type { Arguments, Flag, Flags } from '../../src/platform/arguments.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import type { Author, Exploration, HuntInspection } from '../protocol.ts';
@@ -92,13 +92,6 @@ function explorationOf({ step, author, result }: Search): Exploration {
   const { found } = result;
   const lines = found === undefined ? coverageLines(step, result) : violationLines(found);
   return { author, share: 1, findings: { kind: 'hunt', story: found?.story, lines }, printed: result.printed };
-}
-
-/** For the end of the course. */
-export function ownScorecard(): Promise<Scorecard> {
-  return measureDesigns(BROWSER, '/steps', { seed: 1, hasOwnStore: true }, (share) =>
-    report({ author: 'learner', share }),
-  );
 }
 
 async function scorecard(args: Arguments): Promise<Exploration> {

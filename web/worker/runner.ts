@@ -29,7 +29,7 @@ import { EndlessError } from '../../src/host/failure/endless.ts';
 import { process } from '../fakes/process.ts';
 import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../protocol.ts';
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
-import { explore, inspectHunt, ownScorecard } from './explore.ts';
+import { explore, inspectHunt } from './explore.ts';
 import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
 import { loadPlayground, playRound } from './playground.ts';
 import { compare, inspect, measure, observe, record, trial } from './record.ts';
@@ -50,6 +50,7 @@ serve<RunnerApi>(
     play: withFiles(record),
     observe: withFiles(observe),
     conclude: withFiles(concludeExperiment),
+    measure: withFiles(measure),
     trial: withFiles(trial),
     tryApplication: withFiles((request: TryJob['request']) => tryApplication(BROWSER, request)),
     inspect: withFiles(inspect, { marksLines: true }),
@@ -57,7 +58,6 @@ serve<RunnerApi>(
     inspectTest: withFiles(inspectTest, { marksLines: true }),
     inspectHunt: withFiles(inspectHunt, { marksLines: true }),
     explore: withFiles(explore),
-    ownScorecard: withFiles(ownScorecard),
     loadPlayground: withFiles(loadPlayground),
     playRound,
   },

@@ -24,11 +24,11 @@ export const BROWSER: Runtime = {
 
 async function loadCode(folder: string, step: Step): Promise<CreateNode> {
   const name = exportsOf(step)[0]!;
-  const exported = stopIfEndless(PATIENCE_MS, () => createLoader()(normalize(`${folder}/${fileOf(step)}`)))[name];
-  if (typeof exported !== 'function') throw new UsageError(`${fileOf(step)} must export a function named ${name}`);
+  const module = stopIfEndless(PATIENCE_MS, () => createLoader()(normalize(`${folder}/${fileOf(step)}`)));
+  if (typeof module[name] !== 'function') throw new UsageError(`${fileOf(step)} must export a function named ${name}`);
   const store = kindOf(step).hasApplications ? storeCode(WORKSHOP, folder) : undefined;
   if (store !== undefined) return loadCode(store.folder, store.step);
-  return nodesOf(step, exported, () => loadIsolated(folder, step));
+  return nodesOf(step, module, () => loadIsolated(folder, step));
 }
 
 function loadIsolated<T>(folder: string, step: Step, exported = 'createNode'): T {

@@ -12,6 +12,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   square: '<rect x="2" y="2" width="14" height="14"/>',
   diamond: '<path d="M9 0 18 9 9 18 0 9Z"/>',
   triangle: '<path d="M9 1 17 16 1 16Z"/>',
+  outline: '<rect x="3" y="3" width="12" height="12" fill="none" stroke-width="2"/>',
+  speck: '<circle cx="9" cy="9" r="2"/>',
   dot: '<circle cx="9" cy="9" r="4.5"/>',
   cross: '<path d="M3 3 15 15M15 3 3 15" fill="none" stroke-width="3.5"/>',
 };

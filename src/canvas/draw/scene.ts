@@ -21,6 +21,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   square: 'M-9-9H9V9H-9z',
   diamond: 'M0-12 12 0 0 12-12 0z',
   triangle: 'M0-13.5 12 7.5H-12z',
+  outline: 'M-9-9H9V9H-9z',
+  speck: 'M-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0',
   cross: 'M-8-8 8 8M8-8-8 8',
 };
 
@@ -166,7 +168,7 @@ export function drawShape(role: Role, radius: number): SVGElement {
 
 function fillOf(role: Role): string {
   const { shape, hue } = markerOf(role);
-  return shape === 'ring' || shape === 'cross' ? 'hollow' : hue;
+  return shape === 'ring' || shape === 'outline' || shape === 'cross' ? 'hollow' : hue;
 }
 
 function drawNode(card: Card, timer: number | undefined): [shape: SVGElement[], number: HTMLElement] {

@@ -2,7 +2,7 @@
  * Direct manipulation edits a `play` command, and the command is then run. So the command on screen always
  * reproduces the run on screen.
  */
-import { FAULT_FLAGS, flagNames } from '../../course/scenario/fault-flags.ts';
+import { FAULT_FLAGS, flagNames, REPLACE_FLAG } from '../../course/scenario/fault-flags.ts';
 import { runCommand } from '../../course/scenario/link.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { NodeId } from '../../gossip/types.ts';
@@ -18,7 +18,7 @@ export interface PlayCommand {
 
 /** Holds the faults and writes that flags cannot express. */
 export const SCENARIO_FILE = 'scenario.json';
-const FAULTS = FAULT_FLAGS.flatMap(flagNames);
+const FAULTS = [...FAULT_FLAGS.flatMap(flagNames), REPLACE_FLAG.name];
 const FLAG = /\s--([\w-]+)[= ]\s*(\S+)/g;
 
 export function flagValue({ args }: PlayCommand, name: string): string | undefined {

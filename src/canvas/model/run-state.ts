@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { isNodeFailure, type Scenario } from '../../sim/scenario.ts';
+import { isNodeFailure, takesDown, type Scenario } from '../../sim/scenario.ts';
 import type { Point } from './place.ts';
 import type { Playhead } from './playhead.ts';
 import type { Outcome } from './result.ts';
@@ -43,7 +43,7 @@ export interface RunState {
 /** What is written down for the start of `round`. */
 export function pendingIn({ writes, faults }: Scenario, round: number): Pending[] {
   const told = writes.filter((write) => write.round === round).map(({ node }): Pending => ({ node, what: 'is told' }));
-  const failing = faults.flatMap((fault): Pending[] => (!isNodeFailure(fault) || fault.at !== round ? [] : [{ node: fault.node, what: fault.type === 'crash' ? 'falls' : 'rises' }]));
+  const failing = faults.flatMap((fault): Pending[] => (!isNodeFailure(fault) || fault.at !== round ? [] : [{ node: fault.node, what: takesDown(fault) ? 'falls' : 'rises' }]));
   return [...told, ...failing];
 }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../gossip/types.ts';
-import { FAULT_FLAGS } from '../../course/scenario/fault-flags.ts';
+import { readFaults } from '../../course/scenario/fault-flags.ts';
 import { COUNT, describeRefusal } from '../../platform/text/read-number.ts';
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { DEFAULTS, defineScenario, withDefaultVersions, DEFAULT_KEY, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
@@ -55,7 +55,7 @@ export function readSettings(element: Attributes): Settings {
     speed: number('speed', DEFAULT_SPEED),
     view: viewOf(element.getAttribute('view') ?? 'rumor'),
     writes: readWrites(element.getAttribute('writes')),
-    faults: readFaults(element, knobs.nodes),
+    ...readFaults((name) => faultTexts(element, name), knobs.nodes),
     node: element.getAttribute('node') === null ? undefined : number('node', 0),
     theory: element.getAttribute('theory') !== null,
     mistake: element.getAttribute('mistake') ?? undefined,
@@ -117,10 +117,8 @@ function readStops(text: string | null): readonly Stop[] {
   });
 }
 
-/** `kill="17@5"`: as the flag of that name, several with spaces. */
-function readFaults(element: Attributes, nodes: number): readonly Fault[] {
-  return FAULT_FLAGS.flatMap(({ name, read }) => {
-    const texts = (element.getAttribute(name) ?? '').split(' ').filter(Boolean);
-    return texts.map((text) => read(text, nodes));
-  });
+/** `kill="17@5"` is like the flag of that name. Several values are separated by spaces. */
+function faultTexts(element: Attributes, name: string): string[] {
+  // A walkthrough with `seeds` has a script of its own, in which `join` and `leave` are rounds.
+  return element.getAttribute('seeds') === null ? (element.getAttribute(name) ?? '').split(' ').filter(Boolean) : [];
 }

@@ -2,7 +2,7 @@
 import { measureByRound } from '../../course/claims/claims.ts';
 import { conditionsOf, trialArguments, type Decision } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
-import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
+import { ALL_STEPS, standardScenario, topicOf } from '../../course/content/steps.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { readSettings, scenarioOf, type Settings } from './settings.ts';
@@ -17,9 +17,8 @@ export function trialSettings(decision: Decision, value: string, seed: number): 
   const standard = standardScenario(step);
   const valueOf = (flag: string): string | null =>
     words.filter((_, i) => words[i - 1] === `--${flag}`).join(' ') || null;
-  // These two attributes differ from their flags.
+  // This attribute differs from its flag.
   const renamed: Record<string, string | undefined> = {
-    cut: valueOf('partition') ?? undefined,
     writes: valueOf('write')?.replace(/(\d+)=(\S*)@(\d+)/g, '$3:$1:$2'),
   };
   const given = readSettings({ getAttribute: (name) => renamed[name] ?? valueOf(name) });
@@ -28,7 +27,8 @@ export function trialSettings(decision: Decision, value: string, seed: number): 
     ...given,
     ...Object.fromEntries(defaults.map((name) => [name, standard[name]])),
     step: step.number,
-    view: step.topic,
+    nodes: Math.max(given.nodes, valueOf('nodes') === null ? standard.nodes : 0),
+    view: topicOf(step, scenarioOf(given)),
     writes: renamed.writes === undefined ? standard.writes : given.writes,
     faults: given.faults.length > 0 ? given.faults : standard.faults,
   };

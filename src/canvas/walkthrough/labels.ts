@@ -12,6 +12,9 @@ const LOCAL_LABELS = {
   cooled: '',
   join: 'join',
   leave: 'leave',
+  joined: 'joins',
+  left: 'leaves',
+  lists: '',
 };
 
 export function describeEntry(entry: Entry, run: readonly Entry[], isEveryday: boolean): RowEvent {

@@ -110,12 +110,11 @@ function chooseRun(args: Arguments): { request: RunRequest; spot: Spot } {
   return { request: { ...request, scenario, code: join(ROOT, 'solutions'), isPreview: true }, spot };
 }
 
-/** Whether every gap still has only its TODO, also in the earlier step that a simulation of this one runs. */
+/** Whether every gap still has only its TODO. */
 function isUntouched(step: Step): boolean {
   const partial = readPartialStep(WORKSHOP, 'steps', step);
   // Work that was saved under another name needs its diagnosis.
-  if (partial === undefined || isBegun(partial) || strayCopyProblem(ROOT, 'steps', step) !== undefined) return false;
-  return step.simulates === undefined || isUntouched(ALL_STEPS[step.simulates - 1]!);
+  return partial !== undefined && !isBegun(partial) && strayCopyProblem(ROOT, 'steps', step) === undefined;
 }
 
 function tellPreview({ step }: RunRequest): void {

@@ -72,9 +72,9 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
-  // The standard run would look healthy below the failure if it lacks a level's faults, or runs another step's code.
+  // The standard run would look healthy below the failure if it lacks a level's faults.
   const picture = firstFailure(outcome)?.input?.picture;
-  const wouldMislead = !done && (picture !== undefined || kindOf(step).hasLevels || step.simulates !== undefined);
+  const wouldMislead = !done && (picture !== undefined || kindOf(step).hasLevels);
   if (wouldMislead || isWaitingForAll(outcome)) unwanted.abort();
   const inTime = await Promise.race([problems, sleep(ADVICE_WAIT_MS, undefined, { ref: false })]);
   const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);

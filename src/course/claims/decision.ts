@@ -15,6 +15,22 @@ const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
   allReached: (amount) => `took until round ${amount}`,
   sentPerRound: (amount) => `sent ${counted(amount, 'message')} per round`,
   syncs: (amount) => `took ${counted(amount, 'sync')}`,
+  bytes: (amount) => `sent ${counted(amount, 'byte')} per node and round`,
+  allKnown: (amount) => `healed in round ${amount}`,
+  unjoined: (amount) => `left ${counted(amount, 'newcomer')} outside`,
+};
+
+/** What their figures count. */
+const NOUNS: Partial<Record<Measure, string>> = {
+  missed: 'missed nodes',
+  sent: 'messages',
+  falseDeaths: 'false deaths',
+  allAware: 'crash known by round',
+  allReached: 'all reached by round',
+  sentPerRound: 'messages per round',
+  bytes: 'bytes per node and round',
+  allKnown: 'healed by round',
+  unjoined: 'newcomers left outside',
 };
 
 const UNKNOWN = 'n/a';
@@ -67,6 +83,10 @@ export interface Verdict {
   readonly text: string;
 }
 
+export function nounOf(measure: Measure): string {
+  return NOUNS[measure] ?? measure;
+}
+
 export function isDecision(experiment: Pick<Decision, 'title'>): experiment is Decision {
   return 'goals' in experiment;
 }
@@ -101,6 +121,21 @@ export class Trials {
   /** `figures` are those of the first pending seed, one for each goal. */
   add(value: string, figures: readonly Figure[]): void {
     this.#figures.set(value, [...(this.#figures.get(value) ?? []), figures]);
+  }
+
+  runsOf(value: string): readonly (readonly Figure[])[] {
+    return this.#figures.get(value) ?? [];
+  }
+
+  replace(value: string, runs: readonly (readonly Figure[])[]): void {
+    if (runs.length === 0) this.#figures.delete(value);
+    else this.#figures.set(value, [...runs]);
+  }
+
+  /** Infinity if in some run, the measured event never happened. */
+  mean(value: string, goal: number): number {
+    const mean = SEEDS.reduce((sum, seed) => sum + Number(this.#run(value, seed)[goal]), 0) / SEEDS.length;
+    return Number.isNaN(mean) ? Infinity : mean;
   }
 
   rows(value: string): GoalRow[] {
@@ -174,9 +209,8 @@ export class Trials {
   /** A median would be 0 for most values, and hide that failures keep getting rarer. */
   #average(value: string, goal: number): string {
     if (this.pendingSeeds(value).length > 0) return '…';
-    const mean = SEEDS.reduce((sum, seed) => sum + Number(this.#run(value, seed)[goal]), 0) / SEEDS.length;
-    // In some run, the measured event never happened.
-    return Number.isNaN(mean) ? UNKNOWN : formatAmount(mean);
+    const mean = this.mean(value, goal);
+    return mean === Infinity ? UNKNOWN : formatAmount(mean);
   }
 }
 

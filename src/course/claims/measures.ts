@@ -1,13 +1,15 @@
 /** The figures that a claim can state about a run. They come from the simulator's nodes and trace. */
 import type { CreateNode, GossipNode, Message, NodeId } from '../../gossip/types.ts';
 import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
-import type { Scenario } from '../../sim/scenario.ts';
+import { newcomersOf, type Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
-import { WINDOW_SECONDS } from '../incidents/dashboard.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { Clients } from '../../sim/clients/clients.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
+import { Census, recentCost, type MemberCounts } from '../../sim/members/census.ts';
+import { hasRuntime } from '../../host/node/host-event.ts';
+import { WINDOW_SECONDS } from '../incidents/dashboard.ts';
 
 export type Figure = number | string;
 export type Measure = keyof typeof MEASURES;
@@ -70,6 +72,20 @@ export const MEASURES = {
   },
   /** Nodes that were declared dead in the last ten rounds while they were running. */
   recentlyDead: (run) => [...run.falseDeaths.values()].filter((round) => round > run.simulation.round - 10).length,
+  /** Step 08: the bytes that the average node sends per round, and the percentage of syncs that go to the dead. */
+  bytes: (run) => recentCost(run.members).bytes,
+  wastedSyncs: (run) => recentCost(run.members).wasted,
+  /** The members that are gone, but that the average node still lists. */
+  remembered: (run) => Math.round(run.members.at(-1)?.listedGone ?? 0),
+  /** The newcomers that not every member lists. */
+  unjoined: (run) => run.members.at(-1)?.presence.filter((state) => state === 'joining').length ?? 0,
+  /** The running nodes that a peer has declared dead, whether or not it has forgotten them since. */
+  shunned: (run) => run.members.at(-1)?.presence.filter((state) => state === 'shunned').length ?? 0,
+  /** The round since which every running node has listed every other as alive. */
+  allKnown(run): Figure {
+    const round = run.members.findLastIndex(({ missing }) => missing > 0) + 2;
+    return round > run.members.length ? 'never' : round;
+  },
   /** What an application shows on the live replicas, such as `200` or `[eggs, milk]`. */
   shown(run) {
     const pages = [...new Set(run.clients?.report().shown)].filter((page) => page !== undefined).join(' and ');
@@ -95,6 +111,8 @@ export class MeasuredRun {
   readonly bytesByRound: number[] = [];
   readonly accusers = new Set<NodeId>();
   readonly wrongPairs = new WrongPairs();
+  /** One entry for each round, if the nodes have a runtime. */
+  readonly members: MemberCounts[] = [];
   peakFalsePositives = 0;
   sentBefore = 0;
   syncs = 0;
@@ -108,8 +126,11 @@ export class MeasuredRun {
   readonly #unhealthy: Set<NodeId>;
   /** True until the round's first delivery. Until then, a new belief is the node's own conclusion. */
   #isRoundStart = true;
+  /** The nodes that have yet to join. */
+  readonly #absent: Set<NodeId>;
   readonly #listener: TraceListener | undefined;
   readonly #countsBytes: boolean;
+  readonly #census: Census | undefined;
 
   constructor(
     scenario: Scenario,
@@ -131,10 +152,12 @@ export class MeasuredRun {
     const nodes = this.clients?.hostedOn(createNode) ?? createNode;
     this.simulation = new Simulation(scenario, nodes, (event) => this.#listen(event), polledKey);
     this.simulation.ignoreCooling();
+    if (hasRuntime(this.simulation.nodes[0]!)) this.#census = new Census(scenario);
+    this.#absent = newcomersOf(scenario);
   }
 
   get live(): GossipNode[] {
-    return this.simulation.nodes.filter(({ id }) => !this.down.has(id));
+    return this.simulation.nodes.filter(({ id }) => !this.down.has(id) && !this.#absent.has(id));
   }
 
   get values(): string[] {
@@ -147,18 +170,26 @@ export class MeasuredRun {
     this.bytesByRound.push(0);
     this.clients?.route(this.simulation.round + 1);
     this.simulation.playRound();
+    if (this.#census !== undefined) this.members.push(this.#census.close());
     this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
   }
 
   #listen(event: TraceEvent): void {
     this.#listener?.(event);
     this.wrongPairs.listen(event);
+    this.#census?.listen(event);
     if (event.type === 'sent') this.#noteSent(event);
     else if (event.type === 'delivered') this.#isRoundStart = false;
     else if (event.type === 'believes') this.#noteBelief(event);
-    else if (event.type === 'crashed') this.down.add(event.node);
-    else if (event.type === 'recovered' || event.type === 'restarted') this.down.delete(event.node);
+    else if (event.type === 'crashed' || event.type === 'left') this.down.add(event.node);
+    else if (event.type === 'recovered' || event.type === 'restarted' || event.type === 'joined')
+      this.#noteUp(event.node);
     else if (event.type === 'learned' && event.update.key === this.key) this.lastChange = event.round;
+  }
+
+  #noteUp(node: NodeId): void {
+    this.down.delete(node);
+    this.#absent.delete(node);
   }
 
   #noteSent({ round, to, message }: Extract<TraceEvent, { type: 'sent' }>): void {

@@ -10,6 +10,8 @@ export interface StepKind {
   readonly isIsolated: boolean;
   /** The code only picks peers. The workshop supplies a node that sends to them in every round. */
   readonly picksPeers: boolean;
+  /** The code has a runtime of its own, with timers, `join` and `leave`. */
+  readonly hasRuntime: boolean;
   /** The nodes send arbitrary JSON, instead of the course's messages. */
   readonly sendsJson: boolean;
   /** The step is judged by levels, each with a scenario and hints of its own. */
@@ -23,6 +25,7 @@ const NODE: StepKind = {
   handler: 'handle',
   isIsolated: false,
   picksPeers: false,
+  hasRuntime: false,
   sendsJson: false,
   hasLevels: false,
   hasApplications: false,
@@ -31,6 +34,7 @@ const NODE: StepKind = {
 export const STEP_KINDS = {
   picker: { ...NODE, exports: ['selectPeers'], handler: 'selectPeers', picksPeers: true },
   node: NODE,
+  member: { ...NODE, exports: ['createNode', 'run'], handler: 'your code', hasRuntime: true },
   replica: { ...NODE, isIsolated: true, sendsJson: true, hasLevels: true },
   applications: { ...NODE, exports: Object.keys(APPLICATION_METHODS), isIsolated: true, hasApplications: true },
 } satisfies Record<string, StepKind>;

@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { CardField } from '../../recording/cards/card.ts';
 import type { Feature, Metric, ViewName } from '../../recording/recording.ts';
 import type { NodeKnobs } from '../../sim/knobs.ts';
-import { DEFAULTS, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
+import { DEFAULTS, changesMembership, type Fault, type Scenario, type Write } from '../../sim/scenario.ts';
 import { STEP_KINDS, type StepKind } from './step-kinds.ts';
 import { STRESS_RUNS, type StressRun } from './stress-runs.ts';
 
@@ -53,8 +53,6 @@ export interface Step {
   readonly improves?: Metric;
   /** Completes "Without …" in that comparison. The default is the title in lowercase. */
   readonly mechanism?: string;
-  /** The simulator replaces this step's code, so a simulation runs only the node of the step with this number. */
-  readonly simulates?: number;
   /** A half-day workshop ends after this step, so a summary of the course follows it. */
   readonly endsCore?: boolean;
   /** What the g key offers in watch mode. */
@@ -75,10 +73,10 @@ const TWO_WRITERS: readonly Write[] = [
 /** For fifteen rounds, nodes 0 to 19 and 20 to 39 cannot reach each other. */
 const TWO_HALVES: Fault = { type: 'link', from: idsBelow(20), to: idsBelow(40).slice(20), loss: 1, at: 5, until: 20 };
 
-/** Node 17 is killed, and started again later. It knows nothing then. */
-const STARTED_AGAIN: readonly Fault[] = [
-  { type: 'crash', node: 17, at: 5 },
-  { type: 'restart', node: 17, at: 15 },
+const COMING_AND_GOING: readonly Fault[] = [
+  { type: 'crash', node: 17, at: 16 },
+  { type: 'join', node: 39, at: 2 },
+  { type: 'leave', node: 5, at: 10 },
 ];
 
 /** Every step, numbered from 1 without gaps. To add one, append it here. */
@@ -206,11 +204,11 @@ export const ALL_STEPS: readonly Step[] = [
     dataView: 'values',
     features: ['merge', 'decay', 'probes', 'suspicion', 'sync'],
     card: ['update', 'member'],
-    scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: STARTED_AGAIN },
-    entry: 'node',
+    scenario: { rounds: 40, fanout: 2, k: 3, writes: [], faults: COMING_AND_GOING },
+    stressRuns: STRESS_RUNS.members,
+    entry: 'member',
     settings: REPAIR,
     membership: true,
-    simulates: 7,
     reward: 'cluster',
   },
   {
@@ -301,7 +299,8 @@ export function prerequisitesOf(step: Step): readonly Step[] {
 
 /** The views that have something to show for a run. The default comes first, and shows the writes if there are any. */
 export function viewsOf(step: Step, scenario: Scenario): ViewName[] {
-  const { topic, dataView, otherViews = [], membership } = step;
+  const { dataView, otherViews = [], membership } = step;
+  const topic = topicOf(step, scenario);
   if (dataView === undefined || scenario.writes.length === 0) return [topic, ...otherViews];
   const reported = reportedViewOf(step, scenario);
   if (membership !== true) return [reported];
@@ -309,10 +308,17 @@ export function viewsOf(step: Step, scenario: Scenario): ViewName[] {
 }
 
 /** The view that decides when a run ends, and words its `end:` line and the rounds of `--plain`. Scripts rely on it. */
-export function reportedViewOf({ topic, dataView = topic }: Step, { writes, faults }: Scenario): ViewName {
+export function reportedViewOf(step: Step, scenario: Scenario): ViewName {
+  const { writes, faults } = scenario;
+  const topic = topicOf(step, scenario);
+  const { dataView = topic } = step;
   const hasSeveralValues = writes.some(({ value }) => value !== writes[0]!.value);
   const hasDelete = faults.some(({ type }) => type === 'forget');
   return hasSeveralValues || hasDelete ? dataView : topic;
+}
+
+export function topicOf({ topic }: Step, scenario: Scenario): ViewName {
+  return changesMembership(scenario) ? 'members' : topic;
 }
 
 export function hasFeature(step: number, feature: Feature): boolean {

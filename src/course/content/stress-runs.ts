@@ -13,6 +13,10 @@ function crash(node: NodeId, at: number): Fault {
   return { type: 'crash', node, at };
 }
 
+function join(node: NodeId, at: number): Fault {
+  return { type: 'join', node, at };
+}
+
 /** The picture follows the key of the first write in the array. */
 const SEVERAL_KEYS: StressRun = {
   condition: 'other keys spread too',
@@ -36,5 +40,20 @@ export const STRESS_RUNS = {
     { condition: 'one link is bad', nodes: 10, faults: [{ type: 'link', from: [0], to: [1], loss: 1, at: 1 }] },
     { condition: 'acks are slow', nodes: 10, latency: 220, faults: [] },
     { condition: 'most nodes crash', nodes: 8, faults: [0, 2, 3, 4, 5].map((node) => crash(node, 3)) },
+  ],
+  members: [
+    { condition: 'the first seed is down', nodes: 8, rounds: 25, faults: [crash(0, 1), join(7, 2)] },
+    {
+      condition: 'the seeds are out of reach at first',
+      nodes: 8,
+      rounds: 30,
+      faults: [join(7, 2), { type: 'link', from: [7], to: 'all', loss: 1, at: 1, until: 8 }],
+    },
+    {
+      condition: 'a member leaves after a refutation',
+      nodes: 8,
+      rounds: 30,
+      faults: [crash(5, 2), { type: 'restart', node: 5, at: 12 }, { type: 'leave', node: 5, at: 22 }],
+    },
   ],
 } satisfies Record<string, readonly StressRun[]>;

@@ -2,6 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { ScenarioError, wholeNumber } from '../../sim/checks.ts';
 import { MOST_MS } from '../../sim/knobs.ts';
 import type { Fault, LinkFault } from '../../sim/scenario.ts';
+import { readSchedule, withRanges } from './node-schedule.ts';
 
 /** A flag that makes something go wrong, both ways: text to fault, and back. */
 export interface FaultFlag {
@@ -12,30 +13,32 @@ export interface FaultFlag {
   readonly value: string;
   readonly help: string;
   /** Throws a ScenarioError when `text` is not of this form, or names a node that a group of `nodes` has not. */
-  read(text: string, nodes: number, typedName?: string): Fault;
+  read(text: string, nodes: number, typedName?: string): Fault[];
   /** Undefined for a fault that this flag cannot say. */
   write(fault: Fault, nodes: number): string | undefined;
 }
 
 /** In the order in which the flags of a command line become faults. */
 export const FAULT_FLAGS: readonly FaultFlag[] = [
-  failureFlag('kill', 'crash', 'crash a node (repeatable)'),
+  failureFlag('kill', 'crash', 'crash a node (repeatable); 20-29@5 crashes a range, and 20-29@5+2 one of them every 2 rounds'),
   failureFlag('revive', 'recover', 'bring a crashed node back with its state intact'),
   failureFlag('restart', 'restart', 'restart a node with empty state, whether or not it has crashed'),
+  failureFlag('join', 'join', 'step 08: start a node, which is absent until then; the next unused IDs enlarge the cluster'),
+  failureFlag('leave', 'leave', 'step 08: a node leaves gracefully'),
   failureFlag('forget', 'forget', 'from step 04: remove the written key from one node, without a tombstone'),
   {
     name: 'cut',
     alias: 'partition',
     value: 'NODE@FROM-TO',
     help: 'partition nodes with IDs below NODE from the rest, healing in round TO; add :out or :in to drop only what they send or receive (20@3-8:out)',
-    read: cutOf,
+    read: (...args) => [cutOf(...args)],
     write: cutText,
   },
   {
     name: 'slow',
     value: 'NODE@ROUND:MS',
     help: 'set the latency to and from a node (or all), starting in ROUND; 17@5-20:600 ends in round 20',
-    read: slowOf,
+    read: (text, nodes) => [slowOf(text, nodes)],
     write: slowText,
   },
 ];
@@ -50,13 +53,33 @@ function failureFlag(name: string, type: Exclude<Fault['type'], 'link'>, help: s
     name,
     value: 'NODE@ROUND',
     help,
-    read(text, nodes) {
-      const match = /^(\d+)@(\d+)$/.exec(text);
-      if (match === null) throw new ScenarioError(`--${name} ${text}: expected NODE@ROUND, for example --${name} 17@5`);
-      return { type, node: existing(Number(match[1]), nodes, `--${name} ${text}`), at: Number(match[2]) };
-    },
+    read: (text, nodes) => readSchedule(name, text).map(({ node, at }) => ({ type, node: existing(node, nodes, `--${name} ${text}`), at })),
     write: (fault) => (fault.type === type ? `${fault.node}@${fault.at}` : undefined),
   };
+}
+
+/** Besides those of `FAULT_FLAGS`. It is short for a `--leave` and a `--join`. */
+export const REPLACE_FLAG = {
+  name: 'replace',
+  value: 'NODE@ROUND',
+  help: 'step 08: a node leaves, and one with the next unused ID joins; 3-30@5+2 is a rolling deploy',
+} as const;
+
+/** Reads every fault flag. Newcomers enlarge the cluster, so this also returns its size. */
+export function readFaults(textsOf: (name: string) => readonly string[], size: number): { faults: Fault[]; nodes: number } {
+  const joining = new Set(textsOf('join').flatMap((text) => readSchedule('join', text).map(({ node }) => node)));
+  let nodes = size;
+  while (joining.has(nodes)) nodes++;
+  const replaced = textsOf(REPLACE_FLAG.name).flatMap((text) => readSchedule(REPLACE_FLAG.name, text).map((each) => ({ ...each, text })));
+  const implied = replaced.flatMap(({ node, at, text }): Fault[] => [
+    { type: 'leave', node: existing(node, nodes, `--${REPLACE_FLAG.name} ${text}`), at },
+    { type: 'join', node: nodes++, at },
+  ]);
+  const faults = FAULT_FLAGS.flatMap((flag) => [
+    ...flagNames(flag).flatMap((name) => textsOf(name).flatMap((text) => flag.read(text, nodes, name))),
+    ...implied.filter(({ type }) => type === flag.name),
+  ]);
+  return { faults, nodes };
 }
 
 /** The node, if there is one of that number. */
@@ -119,14 +142,14 @@ export function faultFlags(faults: readonly Fault[], nodes: number): string[] | 
   if (said.some(({ row }) => row === -1)) return undefined;
   const asRead = [...said].sort((a, b) => a.row - b.row).map(({ fault }) => fault);
   if (!equal(inEffect(asRead), inEffect(faults))) return undefined;
-  return said.map(({ fault, row }) => `--${flagNames(FAULT_FLAGS[row]!)[0]} ${FAULT_FLAGS[row]!.write(fault, nodes)}`);
+  return withRanges(said.map(({ fault, row }) => `--${flagNames(FAULT_FLAGS[row]!)[0]} ${FAULT_FLAGS[row]!.write(fault, nodes)}`));
 }
 
 function says(flag: FaultFlag, fault: Fault, nodes: number): boolean {
   const text = flag.write(fault, nodes);
   if (text === undefined) return false;
   try {
-    return equal(flag.read(text, nodes), fault);
+    return equal(flag.read(text, nodes), [fault]);
   } catch {
     return false;
   }

@@ -1,18 +1,21 @@
 import { ScenarioError } from '../../sim/checks.ts';
 import { UNLIMITED } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
-import { defineScenario, hasSteadyWrites, withDefaultVersions, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
+import { defineScenario, hasSteadyWrites, withDefaultVersions, changesMembership, isJoinOrLeave, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
-import { existing, FAULT_FLAGS, flagNames, type FaultFlag } from './fault-flags.ts';
+import { existing, FAULT_FLAGS, flagNames, readFaults, REPLACE_FLAG, type FaultFlag } from './fault-flags.ts';
 import { checkSize } from './size-limits.ts';
-import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
+import { kindOf, labelOf, standardScenario, CLUSTER_STEP, type Step } from '../content/steps.ts';
 import type { Arguments, Flag, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
+import { readSchedule } from './node-schedule.ts';
+import { MAX_MEMBERS_WITH_RUNTIME } from '../../sim/members/member-host.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
 export const SCENARIO_FLAGS: Flags = {
   ...Object.fromEntries(KNOB_NAMES.map(knobRow).map(({ flag, value, help }) => [flag, { type: 'string', value, help }])),
   ...Object.fromEntries(FAULT_FLAGS.flatMap(flagDefinitions)),
+  [REPLACE_FLAG.name]: { type: 'string', multiple: true, value: REPLACE_FLAG.value, help: REPLACE_FLAG.help },
   write: { type: 'string', multiple: true, value: 'NODE=VALUE@ROUND', help: "add a client write, replacing the step's default writes (repeatable); 0=b@2:v1 also sets its version; with all=a@1, every node writes a key of its own" },
   scenario: { type: 'string', value: 'FILE', help: 'load a scenario from a JSON file; other flags override it' },
 };
@@ -34,15 +37,14 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
   }
   const file = args.text('scenario');
   const base = baseOf(step, file === undefined ? {} : scenarioIn(readScenario(file), file), changes as Partial<Scenario>);
-  const nodes = (changes.nodes ?? base.nodes) as number;
   checkRounds(args, (changes.rounds ?? base.rounds) as number);
+  const { faults, nodes } = readFaults((name) => args.texts(name), (changes.nodes ?? base.nodes) as number);
+  changes.nodes = nodes;
   const writes = args.texts('write').flatMap((text) => writesOf(text, nodes));
   if (writes.length > 0) changes.writes = withDefaultVersions(writes);
-  const faults = FAULT_FLAGS.flatMap((flag) =>
-    flagNames(flag).flatMap((name) => args.texts(name).map((text) => flag.read(text, nodes, name))),
-  );
   if (faults.length > 0) changes.faults = faults;
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
+  checkMembership(step, scenario, args);
   checkSize(step, scenario);
   checkForget(step, scenario);
   if (hasSteadyWrites(scenario) && (!hasDecay(step) || kindOf(step).hasApplications)) {
@@ -56,6 +58,22 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
 
 function hasDecay(step: Step): boolean {
   return step.features?.includes('decay') === true || kindOf(step).hasLevels;
+}
+
+/** Only step 08 can join, leave and forget. */
+function checkMembership(step: Step, scenario: Scenario, args: Arguments): void {
+  const { nodes, seeds } = scenario;
+  const flag =
+    ['join', 'leave', 'replace'].find((name) => args.texts(name).length > 0) ??
+    ['remember-dead', 'seed-nodes', 'rejoin-every'].find((name) => args.text(name) !== undefined);
+  if (flag === undefined && !changesMembership(scenario)) return;
+  const subject = flag === undefined ? 'a change of membership' : `--${flag}`;
+  if (!kindOf(step).hasRuntime) throw new UsageError(`${subject} applies only to step ${labelOf(CLUSTER_STEP.number)}`);
+  if (nodes > MAX_MEMBERS_WITH_RUNTIME) {
+    throw new UsageError(`${subject} allows at most ${MAX_MEMBERS_WITH_RUNTIME} nodes, including newcomers; this run has ${nodes}`);
+  }
+  const typed = args.text('seed-nodes');
+  for (const seed of typed === undefined ? [] : seeds) existing(seed, nodes, `--seed-nodes ${typed}`);
 }
 
 /** A `forget` fault needs a written key, and nodes that can remove it. */
@@ -72,10 +90,11 @@ function checkForget(step: Step, { faults, writes }: Scenario): void {
 
 /** The scenario would refuse these too, but by the name of a field that nobody has typed. */
 function checkRounds(args: Arguments, rounds: number): void {
-  for (const flag of ['write', ...FAULT_FLAGS.flatMap(flagNames)]) {
+  for (const flag of ['write', REPLACE_FLAG.name, ...FAULT_FLAGS.flatMap(flagNames)]) {
     for (const text of args.texts(flag)) {
       const round = Number(/@(\d+)[^@]*$/.exec(text)?.[1] ?? 1);
-      if (round < 1 || round > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);
+      const last = flag !== 'write' && text.includes('+') ? readSchedule(flag, text).at(-1)!.at : round;
+      if (round < 1 || last > rounds) throw new UsageError(`--${flag} ${text}: this run has rounds 1 to ${rounds}`);
     }
   }
 }
@@ -111,9 +130,11 @@ function baseOf(step: Step, told: Partial<Scenario>, flags: Partial<Scenario>): 
   return {
     ...standard,
     writes: standard.writes.map((write) => ({ ...write, node: fitted(write.node) })),
-    faults: standard.faults.map((fault): Fault => {
+    faults: standard.faults.filter((fault) => nodes <= MAX_MEMBERS_WITH_RUNTIME || !isJoinOrLeave(fault)).map((fault): Fault => {
       const at = Math.min(fault.at, lastRound);
-      if (fault.type !== 'link') return { ...fault, node: fitted(fault.node), at };
+      // In a smaller cluster, the newcomer is not the node that leaves or crashes.
+      const isCrowded = fault.type !== 'join' && standard.faults.some(isJoinOrLeave);
+      if (fault.type !== 'link') return { ...fault, node: isCrowded ? Math.floor(fault.node * share) : fitted(fault.node), at };
       const from = scaled(fault.from);
       const to = scaled(fault.to);
       return { ...fault, from, to: to === 'all' || from === 'all' ? to : to.filter((id) => !from.includes(id)), at };

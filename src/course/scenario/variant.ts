@@ -1,7 +1,8 @@
 import type { Decay, CreateNode, Message } from '../../gossip/types.ts';
-import { labelOf, type Step } from '../content/steps.ts';
+import { labelOf, kindOf, type Step } from '../content/steps.ts';
 import { SeededRandom } from '../../host/node/random.ts';
 import { DEFAULTS } from '../../sim/scenario.ts';
+import { MAX_MEMBERS_WITH_RUNTIME } from '../../sim/members/member-host.ts';
 
 /** What code without further tasks plays, whatever is asked for. */
 const REQUIRED: Decay = 'feedback-counter';
@@ -13,7 +14,7 @@ export function asksForVariant(step: Step, decay: Decay): boolean {
 
 /** The title of a run. It names the variant where it is a further task, and what is played in its place where that is not written. */
 export function runTitle(step: Step, decay: Decay, written: boolean): string {
-  const title = step.simulates === undefined ? step.title : `Step ${labelOf(step.simulates)}'s node, simulated`;
+  const { title } = step;
   if (!asksForVariant(step, decay)) return title;
   return written ? `${title}, ${decay}` : `${title}, ${REQUIRED} (no ${decay} yet)`;
 }
@@ -24,9 +25,9 @@ export function unwrittenNote(decay: Decay): string {
 }
 
 /** Undefined if a simulation runs the step's own code. */
-export function simulatedNote({ number, simulates }: Step): string | undefined {
-  if (simulates === undefined) return undefined;
-  return `Simulates step ${labelOf(simulates)}'s node. To run step ${labelOf(number)}'s code: node rumor cluster`;
+export function simulatedNote(step: Step, nodes: number): string | undefined {
+  if (!kindOf(step).hasRuntime || nodes <= MAX_MEMBERS_WITH_RUNTIME) return undefined;
+  return `With more than ${MAX_MEMBERS_WITH_RUNTIME} nodes, this simulates only step ${labelOf(step.number - 1)}'s node.`;
 }
 
 export const NO_BUDGET = 'This code does not limit its deltas yet (a bonus task in step 07), so --budget has no effect.';

@@ -33,7 +33,7 @@ export async function loadCode(folder: string, step: Step, onCompiled?: () => vo
     throw new UsageError(`${fileOf(step)} must export a function named ${name}; got ${brief(exported)}`);
   }
   if (store !== undefined) return store;
-  return nodesOf(step, exported, () => loadIsolated(join(folder, fileOf(step))));
+  return nodesOf(step, module, () => loadIsolated(join(folder, fileOf(step))));
 }
 
 const ON_COMPILED = 'rumor-has-it:compiled';

@@ -12,6 +12,7 @@ import { writtenKeys } from '../../sim/steady-writes.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './workshop-files.ts';
 import { JsonPacker, unpackJson, PackedJson, type PackedValue } from './packed-json.ts';
+import { hasRuntime } from '../../host/node/host-event.ts';
 
 /** What one call returned, and the visible state that it changed. */
 interface Call {
@@ -19,6 +20,8 @@ interface Call {
   readonly stored?: readonly (readonly [key: string, update: Update | null, isHot: boolean])[];
   readonly beliefs?: readonly (readonly [NodeId, Belief])[];
   readonly idle?: boolean;
+  /** Only in a node's initial state. */
+  readonly hasRuntime?: true;
 }
 
 /** The calls of each node, in order of creation. Each list starts with the node's initial state. */
@@ -36,12 +39,12 @@ const NodeRecording = v.union([
 export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
 
 /** Recordings were published before these existed, so their defaults must not change a file's name. */
-const LATER_SETTINGS = ['bandwidth', 'writeRate', 'valueBytes'] as const;
+const LATER_SETTINGS = ['bandwidth', 'writeRate', 'valueBytes', 'seeds', 'rememberDead', 'rejoinEvery'] as const;
 
 /** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */
 export function demoFile(step: Step, scenario: Scenario): string {
   const isUnused = (name: string, value: unknown): boolean =>
-    LATER_SETTINGS.some((each) => each === name && KNOB_DEFAULTS[each] === value);
+    LATER_SETTINGS.some((each) => each === name && String(KNOB_DEFAULTS[each]) === String(value));
   const entries = Object.entries(scenario).filter(([name, value]) => !isUnused(name, value));
   const settings = JSON.stringify(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
   let hash = 0x811c9dc5;
@@ -71,7 +74,7 @@ function recordingNode(
   const keys = new Set(scriptedKeys);
   let lastBeliefs: Call['beliefs'];
 
-  function note(effects: Effect[] = []): void {
+  function note(effects: Effect[] = [], traits?: Pick<Call, 'hasRuntime'>): void {
     for (const { key } of (node as Partial<StoringNode>).readAll?.() ?? []) keys.add(key);
     const stored: [string, Update | null, boolean][] = [];
     for (const key of keys) {
@@ -89,12 +92,15 @@ function recordingNode(
       stored: stored.length === 0 ? undefined : stored,
       beliefs,
       idle: node.idle,
+      ...traits,
     });
     lastBeliefs = beliefs ?? lastBeliefs;
   }
 
-  note();
+  const traits = hasRuntime(node) ? ({ hasRuntime: true } as const) : undefined;
+  note([], traits);
   return {
+    ...traits,
     id: node.id,
     handle(event) {
       const effects = node.handle(event);
@@ -137,6 +143,7 @@ export function replayNodes(recording: unknown): CreateNode {
     let isIdle: boolean | undefined;
     const node = {
       [PLAYBACK]: true,
+      hasRuntime: calls[0]?.hasRuntime,
       id,
       get beliefs() {
         return currentBeliefs;

@@ -34,7 +34,7 @@ import { queryFor, type Query } from '../../course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../course/incidents/queries.ts';
 import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
-import { decisionsOf, experimentsOf } from '../../course/content/experiments.ts';
+import { experimentsOf } from '../../course/content/experiments.ts';
 import type { Handout } from '../handout/handout.ts';
 
 /** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
@@ -71,9 +71,9 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
   }));
   const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
-  const decisions = decisionsOf(ROOT);
-  for (const step of REQUIRED_STEPS.filter(({ number }) => number > released && number in decisions)) {
-    const decision = decisions[step.number]!;
+  const withheld = REQUIRED_STEPS.filter(({ number }) => number > released);
+  for (const decision of withheld.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision)) {
+    const step = ALL_STEPS[Number(decision.run[0]) - 1]!;
     for (const { value } of decision.options) {
       const figures = await recordDemo(step, [decision, value], (createNode) =>
         Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),

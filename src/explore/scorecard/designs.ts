@@ -2,7 +2,7 @@
 import type { CreateReplica } from '../../course/challenge/json-node.ts';
 import { createLevel, LEVEL_COUNT } from '../../course/challenge/levels.ts';
 import { runLevel } from '../../course/challenge/run-level.ts';
-import { CHALLENGE, labelOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
+import { CHALLENGE, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
@@ -28,44 +28,37 @@ type ProgressListener = (share: number, round: number) => void;
 
 export interface ScorecardOptions {
   readonly seed: number;
-  /** Measures the learner's step 07 instead of its solution, and their step 09 only if it is written. */
-  readonly hasOwnStore?: boolean;
 }
 
 export async function measureDesigns(
   runtime: Runtime,
   code: string,
-  { seed, hasOwnStore = false }: ScorecardOptions,
+  { seed }: ScorecardOptions,
   onProgress: ProgressListener,
 ): Promise<Scorecard> {
   const solutions = runtime.files.resolve('solutions');
   const baselines = new Map<string, CreateReplica>([['flooding', createFloodingNode]]);
-  const own = hasOwnStore ? [CHALLENGE, STORE_STEP] : [CHALLENGE];
-  if (!hasOwnStore && hasSolutionsUpTo(runtime.files, STORE_STEP))
-    baselines.set('step 07', loadDesign(runtime, solutions, STORE_STEP));
+  if (hasSolutionsUpTo(runtime.files, STORE_STEP)) baselines.set('step 07', loadDesign(runtime, solutions, STORE_STEP));
   if (hasSolutionsUpTo(runtime.files, CHALLENGE)) baselines.set('reference', loadDesign(runtime, solutions, CHALLENGE));
   let measured = 0;
   const measureNext = (createReplica: CreateReplica): Score[] => {
     const done = measured++;
     return measure(runtime, createReplica, seed, (share, round) =>
-      onProgress((done + share) / (baselines.size + own.length), round),
+      onProgress((done + share) / (baselines.size + 1), round),
     );
   };
   const designs = [...baselines].map(([name, createReplica]) => ({ name, levels: measureNext(createReplica) }));
-  let fault: RunFault | undefined;
-  for (const step of own) {
-    try {
-      // The ordinary loader explains files that do not load.
-      await loadGuarded(runtime, code, step, 1);
-      const name = hasOwnStore ? `your ${labelOf(step.number)}` : 'yours';
-      designs.unshift({ name, levels: measureNext(loadDesign(runtime, code, step)) });
-    } catch (error) {
-      const found =
-        error instanceof NodeFault ? faultOf(runtime, error, undefined, code) : faultOutside(runtime, error, code);
-      if (!hasOwnStore || step !== CHALLENGE || found.failure?.kind !== 'todo') fault = found;
-    }
+  try {
+    // The ordinary loader explains files that do not load.
+    await loadGuarded(runtime, code, CHALLENGE, 1);
+    return { designs: [{ name: 'yours', levels: measureNext(loadDesign(runtime, code, CHALLENGE)) }, ...designs] };
+  } catch (error) {
+    const isNodeFault = error instanceof NodeFault;
+    return {
+      designs,
+      fault: isNodeFault ? faultOf(runtime, error, undefined, code) : faultOutside(runtime, error, code),
+    };
   }
-  return fault === undefined ? { designs } : { designs, fault };
 }
 
 function loadDesign(runtime: Runtime, code: string, step: Step): CreateReplica {

@@ -1,6 +1,7 @@
 import type { GossipEvent, NodeId } from '../../gossip/types.ts';
 import { brief } from '../../platform/text/brief.ts';
 import type { Failure } from '../failure/failure.ts';
+import { describeHostEvent, isHostEvent, type HostEvent } from './host-event.ts';
 
 /** The code of a node threw, or answered with something that nobody can carry out. */
 export class NodeFault extends Error {
@@ -35,7 +36,8 @@ function placeOf(node: NodeId, round: number | undefined): string {
 }
 
 /** `handle({ type: 'message', … })`, short enough for a sentence. */
-export function callOf(event: GossipEvent): string {
+export function callOf(event: GossipEvent | HostEvent): string {
+  if (isHostEvent(event)) return describeHostEvent(event);
   switch (event.type) {
     case 'round':
       return "handle({ type: 'round' })";

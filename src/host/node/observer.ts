@@ -99,8 +99,8 @@ export class Observer {
   }
 
   /** Tells that `node` begins anew: whatever it knew and believed is gone. */
-  restarted(node: GossipNode): void {
-    this.tell({ type: 'restarted', node: node.id });
+  restarted(node: GossipNode, type: 'restarted' | 'joined' = 'restarted'): void {
+    this.tell({ type, node: node.id });
     this.#hot[node.id - this.#first]!.clear();
     this.#compareBeliefs(node, this.#beliefsOf(node) ?? new Map());
   }

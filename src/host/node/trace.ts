@@ -29,6 +29,10 @@ export type TraceEvent = When &
     | { readonly type: 'recovered'; readonly node: NodeId }
     /** The node is up, begins anew, and knows nothing of what it knew. */
     | { readonly type: 'restarted'; readonly node: NodeId }
+    /** Step 08: a node starts and asks to join, or it announces its leave and stops. */
+    | { readonly type: 'joined' | 'left'; readonly node: NodeId }
+    /** Step 08: a node has gained or lost its record of a member. It is reported at the end of the round. */
+    | { readonly type: 'lists'; readonly node: NodeId; readonly peer: NodeId; readonly isListed: boolean }
   );
 
 export type TraceListener = (event: TraceEvent) => void;

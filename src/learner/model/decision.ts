@@ -1,6 +1,8 @@
 /** The state of a decision's page: the chosen value, its runs on the learner's code, and what to say about them. */
+import * as v from 'valibot';
 import { ruleOf, SEEDS, trialArguments, Trials, type Decision, type Option } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
+import { listOf, validEntries, type Shape } from '../../platform/schema.ts';
 
 /** How an edition runs the learner's code. */
 export interface TrialRunner {
@@ -15,21 +17,56 @@ export interface Message {
   readonly tone: 'good' | 'bad' | 'dim';
 }
 
+/** What is stored of a decision. Each value's runs come with an ID of the code that made them. */
+export const DecisionRecord = v.object({
+  value: v.string(),
+  isTouched: v.boolean(),
+  results: validEntries(v.object({ code: v.string(), runs: listOf(listOf(v.union([v.number(), v.string()]))) })),
+});
+export type DecisionRecord = Shape<typeof DecisionRecord>;
+
+const OUTDATED = 'These runs are from your earlier code. They stay until the new ones have finished.';
+
 export class DecisionPage {
   readonly decision: Decision;
-  trials: Trials;
+  readonly trials: Trials;
   index = 0;
   /** The learner has chosen a value. The first one runs by itself, and is not judged until then. */
   isTouched = false;
   readonly #chosen = new Set<string>();
-  #code: string | undefined;
+  #code = '';
+  /** The code behind each value whose runs are complete. */
+  readonly #codes = new Map<string, string>();
   #fault: { readonly seed: number; readonly text: string } | undefined;
   #replays = 0;
 
-  constructor(decision: Decision) {
+  constructor(decision: Decision, record?: DecisionRecord) {
     this.decision = decision;
     this.trials = new Trials(decision);
+    this.index = Math.max(
+      0,
+      decision.options.findIndex(({ value }) => value === record?.value),
+    );
     this.#chosen.add(this.option.value);
+    this.addResults(record);
+  }
+
+  get record(): DecisionRecord {
+    const results = [...this.#codes].map(([value, code]) => [value, { code, runs: this.trials.runsOf(value) }]);
+    return { value: this.option.value, isTouched: this.isTouched, results: Object.fromEntries(results) };
+  }
+
+  /** Takes the stored values that have no runs here. A later version of the lesson may have other values or goals. */
+  addResults(record: DecisionRecord | undefined): void {
+    this.isTouched ||= record?.isTouched === true;
+    for (const { value } of this.decision.options) {
+      const { code = '', runs = [] } = record?.results[value] ?? {};
+      const fits = runs.length === SEEDS.length && runs.every(({ length }) => length === this.decision.goals.length);
+      if (!fits || this.trials.runsOf(value).length > 0) continue;
+      this.trials.replace(value, runs);
+      this.#codes.set(value, code);
+      this.#chosen.add(value);
+    }
   }
 
   get option(): Option {
@@ -37,12 +74,14 @@ export class DecisionPage {
   }
 
   get isWon(): boolean {
-    return this.isTouched && this.trials.verdict(this.option.value)?.isRight === true;
+    const { value } = this.option;
+    return this.isTouched && !this.#isOutdated(value) && this.trials.verdict(value)?.isRight === true;
   }
 
   /** The verdict on the chosen value, or why its runs stopped. Until then, it explains the table. */
   get message(): Message {
     if (this.#fault !== undefined) return { text: this.#fault.text, tone: 'bad' };
+    if (this.#isOutdated(this.option.value)) return { text: OUTDATED, tone: 'dim' };
     const verdict = this.isTouched ? this.trials.verdict(this.option.value) : undefined;
     if (verdict === undefined) return { text: ruleOf(this.decision), tone: 'dim' };
     if (verdict.isRight) return { text: verdict.text, tone: 'good' };
@@ -73,17 +112,25 @@ export class DecisionPage {
     return true;
   }
 
-  /** `code` identifies the learner's files. Any change makes all runs out of date. */
+  /** `code` identifies the learner's files. After a change, finished runs stay until they have been repeated. */
   useCode(code: string): void {
     if (code === this.#code) return;
     this.#code = code;
-    this.trials = new Trials(this.decision);
     this.#fault = undefined;
+    for (const value of this.#chosen) if (!this.#codes.has(value)) this.trials.replace(value, []);
   }
 
-  /** Whether a value that has been chosen still lacks runs. */
+  /** Whether a value that has been chosen still lacks runs of the current code. */
   get isPending(): boolean {
-    return [...this.#chosen].some((value) => this.trials.pendingSeeds(value).length > 0);
+    return [...this.#chosen].some((value) => !this.hasRuns(value));
+  }
+
+  hasRuns(value: string): boolean {
+    return this.#codes.get(value) === this.#code;
+  }
+
+  #isOutdated(value: string): boolean {
+    return this.#codes.has(value) && !this.hasRuns(value);
   }
 
   /**
@@ -93,18 +140,22 @@ export class DecisionPage {
   async run(runner: TrialRunner, signal: AbortSignal, onChange: () => void): Promise<void> {
     this.#fault = undefined;
     for (const value of new Set([this.option.value, ...this.#chosen])) {
-      const seeds = this.trials.pendingSeeds(value);
-      if (seeds.length === 0 || signal.aborted) continue;
+      if (this.hasRuns(value) || signal.aborted) continue;
+      const trials = this.#isOutdated(value) ? new Trials(this.decision) : this.trials;
       try {
-        await runner.measure(value, seeds, (figures) => {
+        await runner.measure(value, trials.pendingSeeds(value), (figures) => {
           if (signal.aborted) return;
-          this.trials.add(value, figures);
+          trials.add(value, figures);
+          if (trials.pendingSeeds(value).length === 0) {
+            this.trials.replace(value, trials.runsOf(value));
+            this.#codes.set(value, this.#code);
+          }
           onChange();
         });
       } catch (error) {
         // Another value's failure is explained when the learner returns to it.
         if (signal.aborted || value !== this.option.value) continue;
-        const seed = this.trials.pendingSeeds(value)[0] ?? SEEDS.at(-1)!;
+        const seed = trials.pendingSeeds(value)[0] ?? SEEDS.at(-1)!;
         const reason = await runner.explain(trialArguments(this.decision, value, seed), error);
         if (signal.aborted) return;
         this.#fault = { seed, text: `Run ${seed} failed: ${reason}` };

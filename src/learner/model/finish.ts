@@ -14,10 +14,7 @@ import { isFinished, type Standing } from './standing.ts';
 /** The exit code with which a cluster that watch mode has started asks it to open step 10. */
 export const OPEN_APPLICATIONS = 110;
 
-export const SCORECARD_TITLE = 'Your protocol beside other designs, on 16 nodes under five conditions';
-
 const FALSE_POSITIVES = 'Still broken: a node that is only slow is declared dead.';
-const MISSED_RUMORS = 'Still broken: nothing repairs a node that a rumor missed, as in a partition.';
 
 export interface Summary {
   readonly title: string;
@@ -43,22 +40,21 @@ export interface Finish {
   readonly offers: readonly Offer[];
 }
 
-/** `standings` and `takeaways` have one entry for each step. A class stays together, and goes on in order. */
+/** `standings` and `takeaways` have one entry for each step. */
 export function summaryAfter(
   step: Step,
   standings: readonly Standing[],
   takeaways: readonly (Takeaway | undefined)[],
-  isInClass = false,
 ): Summary {
   const ideaOf = ({ number, builds, title }: Step): string => takeaways[number - 1]?.headline ?? builds ?? title;
   const offers = openOptionalSteps(standings).map(offerOf);
   const inOrder = offerOf(nextStep(step)!);
-  const wholeNode = isInClass ? undefined : offers.find((offer) => offer.step === CHALLENGE);
+  const wholeNode = offers.filter((offer) => offer.step === CHALLENGE);
   return {
     title: 'The core course is complete. Together, these ideas make a gossip protocol:',
     ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
-    limit: wholeNode === undefined ? FALSE_POSITIVES : MISSED_RUMORS,
-    offers: [...new Set([wholeNode ?? inOrder, inOrder, ...offers])],
+    limit: FALSE_POSITIVES,
+    offers: [...new Set([inOrder, ...wholeNode, ...offers])],
   };
 }
 

@@ -2,7 +2,7 @@
  * What follows a pass: the page that the learner is on, and where each action leads. The main path is the run, the
  * step's decision, the takeaway, and the next step. Both editions draw `FlowPage`, and pass on `Action`.
  */
-import { isDecision } from '../../course/claims/decision.ts';
+import { isDecision, type Decision } from '../../course/claims/decision.ts';
 import { COUNTER } from '../../course/content/applications.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
 import { nextStep, REQUIRED_STEPS, STORE_STEP, type Step } from '../../course/content/steps.ts';
@@ -10,19 +10,21 @@ import { DecisionPage } from './decision.ts';
 import type { MilestoneState, Pass } from './phase.ts';
 import type { Standing } from './standing.ts';
 
-export type FlowPage = 'run' | 'decision' | 'takeaway' | 'prediction' | 'summary' | 'finish';
+export type FlowPage = 'run' | 'decision' | 'takeaway' | 'prediction' | 'summary' | 'finish' | 'findings';
 
 export interface Flow extends MilestoneState {
   readonly page: FlowPage;
   /** The learner has yet to see the run of this step, or of its current milestone. */
   readonly isFirstRun: boolean;
-  /** Decisions come first. */
+  /** The step's own decision comes first. Any other stays behind the prediction that leads to it. */
   readonly experiments: readonly Experiment[];
   /** The titles of those that the learner has ever finished. */
   readonly finished: readonly string[];
   /** The one that is open, or that was open last. */
   readonly experiment?: Experiment | undefined;
-  /** It outlasts its page, so that the takeaway can quote it. */
+  /** One for each decision among the experiments. The takeaway quotes the first. */
+  readonly decisions: readonly DecisionPage[];
+  /** The one that is open, or that was open last. */
   readonly decision?: DecisionPage | undefined;
 }
 
@@ -39,14 +41,22 @@ export interface Actions {
   /** Something more to do in this step. */
   readonly detour: (Action & { readonly to: Flow; readonly isRecommended?: boolean }) | undefined;
   readonly onward: Action | undefined;
+  /** Opens the step's decision again, once it is won. */
+  readonly review?: Action | undefined;
 }
 
 /** How long the first run's ending stays, in milliseconds, before a page replaces it. */
 const REST_MS = { beforeDecision: 4000, beforeTakeaway: 7000 };
 
-export function startFlow(experiments: readonly Experiment[], finished: readonly string[], isFirstRun: boolean): Flow {
-  const ordered = experiments.toSorted((a, b) => Number(isDecision(b)) - Number(isDecision(a)));
-  return { page: 'run', isFirstRun, experiments: ordered, finished };
+export function startFlow(
+  experiments: readonly Experiment[],
+  finished: readonly string[],
+  isFirstRun: boolean,
+  pageOf = (decision: Decision): DecisionPage => new DecisionPage(decision),
+): Flow {
+  const decisions = experiments.filter(isDecision);
+  const ordered = [...new Set([...decisions.slice(0, 1), ...experiments])];
+  return { page: 'run', isFirstRun, experiments: ordered, finished, decisions: decisions.map(pageOf) };
 }
 
 export function leadsToDecision({ isFirstRun, experiments: [first], finished }: Flow): boolean {
@@ -86,7 +96,9 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
   const to = afterRun(flow);
   const skip = flow.isFirstRun ? { label: `Skip to the ${to.page}`, name: 'skip', to } : undefined;
   const open = REQUIRED_STEPS.find((_, index) => standings[index] === 'open');
-  if (pass.kind === 'passed') return { skip, detour: experimentAction(flow), onward: onwardAction(flow, step, open) };
+  if (pass.kind === 'passed') {
+    return { skip, detour: experimentAction(flow), onward: onwardAction(flow, step, open), review: reviewAction(flow) };
+  }
 
   const { nextApplication: introduced, nextLevel } = pass;
   const next: Flow = { ...flow, page: 'run', isFirstRun: true, isPastMilestone: true, introduced };
@@ -103,7 +115,9 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
 
 /** `open` is the first required step that is unfinished. An optional step leads back to it. */
 function onwardAction(flow: Flow, step: Step, open: Step | undefined): Action | undefined {
-  if (flow.page === 'summary' || flow.page === 'finish') return undefined;
+  if (flow.page === 'summary' || flow.page === 'findings') return undefined;
+  if (flow.page === 'finish') return { label: 'See your findings', name: 'findings', to: withPage(flow, 'findings') };
+  if (flow.page === 'decision') return { label: 'See the takeaway', name: 'takeaway', to: withPage(flow, 'takeaway') };
   if (step.endsCore === true)
     return { label: 'Sum up the core course', name: 'summary', to: withPage(flow, 'summary') };
   const next = step.optional === true ? open : nextStep(step);
@@ -121,7 +135,7 @@ function experimentAction(flow: Flow): Actions['detour'] {
   const { page, experiments, finished } = flow;
   const open = page === 'decision' || page === 'prediction' ? flow.experiment : undefined;
   const untried = experiments.filter((each) => each !== open && !finished.includes(each.title));
-  const next = untried.find((each) => page !== 'prediction' || !isDecision(each)) ?? untried[0];
+  const next = untried.find((each) => page !== 'prediction' || each !== flow.decisions[0]?.decision) ?? untried[0];
   if (next === undefined) return undefined;
   const to = withExperiment(flow, next);
   if (isDecision(next))
@@ -129,8 +143,14 @@ function experimentAction(flow: Flow): Actions['detour'] {
   return { label: `Break it: ${next.title}`, name: 'break it', to, isRecommended: true };
 }
 
+function reviewAction(flow: Flow): Action | undefined {
+  const decision = flow.decisions[0]?.decision;
+  if (decision === undefined || flow.page === 'decision' || !flow.finished.includes(decision.title)) return undefined;
+  return { label: 'See your decision', name: 'decision', to: withExperiment(flow, decision) };
+}
+
 function withExperiment(flow: Flow, experiment: Experiment): Flow {
   if (!isDecision(experiment)) return { ...withPage(flow, 'prediction'), experiment };
-  const decision = flow.decision?.decision === experiment ? flow.decision : new DecisionPage(experiment);
+  const decision = flow.decisions.find((each) => each.decision === experiment);
   return { ...withPage(flow, 'decision'), experiment, decision };
 }

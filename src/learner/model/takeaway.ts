@@ -21,7 +21,7 @@ export function takeawayFor({ phase, flow, ofLesson, application, recording }: A
   const ofMilestone = application ? { headline: `Your ${application.name} passes.`, points: [] } : ofLesson?.milestone;
   const takeaway = phase === 'milestone' ? ofMilestone : ofLesson;
   if (takeaway === undefined) return undefined;
-  const price = flow.decision?.trials.describePrice();
+  const price = flow.decisions[0]?.trials.describePrice();
   const points = takeaway.points.map((point) =>
     point.label === 'Price' && price !== undefined ? { ...point, text: `${point.text} ${price}` } : point,
   );

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { ifValid, Integer, listOf, validEntries, type Shape } from '../../platform/schema.ts';
 import { Tested } from '../model/standing.ts';
+import { DecisionRecord } from '../model/decision.ts';
 
 export const STATE_VERSION = 1;
 
@@ -22,6 +23,10 @@ export const Progress = v.object({
   guesses: validEntries(v.string(), StepKey),
   /** The titles of the finished experiments, by step. */
   experiments: validEntries(listOf(v.string()), StepKey),
+  /** The runs of each decision, by its title. */
+  decisions: validEntries(DecisionRecord),
+  /** The paragraphs of the latest estimate for a cluster. */
+  sizing: ifValid(listOf(v.string())),
   /** The step that has passed, but whose takeaway has not been shown yet. */
   dueTakeaway: ifValid(StepNumber),
   /** Open the next file in the editor when the terminal belongs to one. */

@@ -14,6 +14,7 @@ import { messageParts, type StepMessage } from '../../host/node/notation.ts';
 import type { CardField } from '../cards/card.ts';
 import { EventCards } from '../cards/event-cards.ts';
 import type { ReadableNode } from '../cards/read-card.ts';
+import { describeHostEvent, isHostEvent, type HostEvent } from '../../host/node/host-event.ts';
 
 /** The methods that change a node, besides `handle`. */
 const COMMANDS = new Set<unknown>(['write', 'forget', 'bury', 'welcome']);
@@ -174,9 +175,14 @@ export class EventRecorder {
     if (!this.#isRecording()) return call();
     if (event.type === 'message') this.#noteMessage(event.message);
     const received = event.type === 'message' ? this.#readMessage(event.message, event.from) : undefined;
-    const local = event.type === 'timer' ? `timer ${this.describe(event.id)} fires` : 'round starts';
+    const local = this.#describeLocal(event);
     const title = received === undefined ? local : describeMessage(received, 'from');
     return this.record(title, call, (effects) => this.#describeEffects(effects), { cause, received });
+  }
+
+  #describeLocal(event: GossipEvent | HostEvent): string {
+    if (isHostEvent(event)) return describeHostEvent(event);
+    return event.type === 'timer' ? `timer ${this.describe(event.id)} fires` : 'round starts';
   }
 
   /** Runs `call` as one event. A call within another event is part of that one. */

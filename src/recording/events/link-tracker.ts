@@ -61,7 +61,10 @@ export class LinkTracker {
   listen(event: TraceEvent): void {
     if (event.type === 'sent') this.#messageCount++;
     if ('message' in event && (event.from === this.#node || event.to === this.#node)) this.#track(event);
-    if ((event.type === 'crashed' || event.type === 'restarted') && event.node === this.#node) {
+    if (
+      (event.type === 'crashed' || event.type === 'left' || event.type === 'restarted') &&
+      event.node === this.#node
+    ) {
       for (const { detail } of this.#timers.splice(0)) detail.fate = `canceled: the node ${event.type}`;
     }
   }

@@ -109,7 +109,8 @@ function heldBy({ cells }: Frame, node: NodeId): number {
 
 function crashesIn(recording: Recording, last: Frame): Crash[] {
   const first = leastKnownCrash(recording, last);
-  if (first === undefined) return [];
+  // Where members come and go, a newcomer need not know of every earlier death.
+  if (first === undefined || last.members !== undefined) return [];
   const others = recording.followed.filter((node) => node !== first && isDown(last, node));
   return [first, ...others].map((node) => {
     const awareIn = (frame: Frame): number => opinionOf(recording, frame, node).dead;

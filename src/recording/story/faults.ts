@@ -3,9 +3,9 @@ import type { NodeId } from '../../gossip/types.ts';
 import { ROUND } from '../../host/node/round.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { isPartition } from '../../sim/changes.ts';
-import { isNodeFailure, type LinkFault, type NodeFailure } from '../../sim/scenario.ts';
+import { isNodeFailure, isJoinOrLeave, takesDown, type LinkFault, type NodeFailure } from '../../sim/scenario.ts';
 import { splitIn } from '../camps.ts';
-import { isDown, opinionOf, partitionSide } from '../reading.ts';
+import { isDown, opinionOf, partitionSide, isAboutMembers } from '../reading.ts';
 import type { Recording } from '../recording.ts';
 import { capitalized, counted, moment, nameNodes, type Moment } from './moment.ts';
 
@@ -20,9 +20,9 @@ export function faultMoments(recording: Recording): Moment[] {
   const failures = begun.filter(isNodeFailure).filter((fault) => tookEffect(recording, fault));
   return [
     ...links.slice(0, MAX_PER_KIND).flatMap((fault) => linkMoments(recording, fault)),
-    ...(['crash', 'recover', 'restart'] as const).flatMap((type) => {
+    ...(['crash', 'leave', 'recover', 'restart', 'join'] as const).flatMap((type) => {
       const faults = failures.filter((fault) => fault.type === type);
-      const rounds = [...new Set(faults.map(({ at }) => at))].slice(0, MAX_PER_KIND);
+      const rounds = [...new Set(faults.map(({ at }) => at))].slice(0, faults.some(isJoinOrLeave) ? 1 : MAX_PER_KIND);
       return rounds.map((round) => {
         const nodes = [...new Set(faults.filter(({ at }) => at === round).map(({ node }) => node))];
         return moment({ round, at: 0 }, describeFailure(recording, type, round, nodes), nodes);
@@ -31,18 +31,21 @@ export function faultMoments(recording: Recording): Moment[] {
   ];
 }
 
-function tookEffect({ frames }: Recording, { type, node, at }: NodeFailure): boolean {
-  if (isDown(frames[at]!, node) !== (type === 'crash')) return false;
-  return type === 'restart' || isDown(frames[at - 1]!, node) !== (type === 'crash');
+function tookEffect({ frames }: Recording, fault: NodeFailure): boolean {
+  const { type, node, at } = fault;
+  if (isDown(frames[at]!, node) !== takesDown(fault)) return false;
+  return type === 'restart' || isDown(frames[at - 1]!, node) !== takesDown(fault);
 }
 
 function describeFailure(recording: Recording, type: NodeFailure['type'], round: number, nodes: NodeId[]): string {
   const subject = capitalized(nameNodes(nodes));
   const isOne = nodes.length === 1;
+  if (type === 'join') return `${subject} ${isOne ? 'starts' : 'start'}, without knowing any member.`;
+  if (type === 'leave') return `${subject} ${isOne ? 'leaves' : 'leave'} the cluster.`;
   if (type === 'restart') return `${subject} ${isOne ? 'restarts' : 'restart'} with empty state.`;
   if (type === 'recover') return `${subject} ${isOne ? 'comes back with its' : 'come back with their'} old state.`;
   const opinions = nodes.map((node) => opinionOf(recording, recording.frames[round - 1]!, node));
-  const isUnnoticed = recording.view === 'beliefs' && opinions.every(({ suspect, dead }) => suspect + dead === 0);
+  const isUnnoticed = isAboutMembers(recording.view) && opinions.every(({ suspect, dead }) => suspect + dead === 0);
   return `${subject} ${isOne ? 'crashes' : 'crash'}.${isUnnoticed ? ' No other node knows that yet.' : ''}`;
 }
 
@@ -83,7 +86,7 @@ function describeRepair(recording: Recording, fault: LinkFault, round: number): 
   if (!isPartition({ ...fault, oneWay: false }, scenario.nodes)) return `The network fault${pathOf(fault)} ends.`;
   if (partitionSide(recording, round) !== undefined) return 'One partition ends, but the network is still split.';
   const { falselyDead } = frames[round - 1]!;
-  if (view !== 'beliefs' || falselyDead === 0) return 'The partition heals, so messages can cross again.';
+  if (!isAboutMembers(view) || falselyDead === 0) return 'The partition heals, so messages can cross again.';
   const split = splitIn(recording, frames[round - 1]!);
   if (split === undefined) return 'The partition heals, but some nodes still consider live peers dead.';
   return `The partition heals, but each side still considers ${split.isComplete ? '' : 'most of '}the other dead.`;

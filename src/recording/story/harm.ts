@@ -4,6 +4,7 @@ import type { Frame, Metric, Recording } from '../recording.ts';
 import { describeFlood } from './endings.ts';
 import { factsOf } from './facts.ts';
 import { counted } from './moment.ts';
+import { memberHarm } from './members.ts';
 
 /** Replaces an unharmed run's ending, which would read as success. The bug may still have had a small effect. */
 export const NO_HARM = 'A run like this can hide the bug.';
@@ -29,7 +30,7 @@ const HARMS: Readonly<Partial<Record<Metric, readonly FindHarm[]>>> = {
 export function harmIn(recording: Recording, metric: Metric | undefined): string | undefined {
   if (describeFlood(recording) !== undefined) return 'The code floods the network.';
   if (recording.fault !== undefined) return `An error stops the run in round ${recording.fault.round}.`;
-  const checks = (metric && HARMS[metric]) ?? [];
+  const checks = recording.view === 'members' ? [memberHarm] : ((metric && HARMS[metric]) ?? []);
   return checks.map((find) => find(recording, recording.frames.at(-1)!)).find((harm) => harm !== undefined);
 }
 

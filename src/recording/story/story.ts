@@ -20,6 +20,7 @@ import { pickMoments } from './picks.ts';
 import { cartChanges, firstWrite, likes, pageVisits } from './requests.ts';
 import { rumorMoments } from './spread.ts';
 import { majorities, valueMoments } from './values.ts';
+import { memberMoments, membersEnding } from './members.ts';
 
 export interface Story {
   /** In time order. */
@@ -49,6 +50,7 @@ const NARRATORS: Readonly<Record<ViewName, Narrator>> = {
   rumor: { moments: rumorMoments, ending: rumorEnding },
   values: { moments: valueMoments, symptoms: majorities, ending: valuesEnding },
   beliefs: { moments: membershipMoments, symptoms: membershipSymptoms, ending: membershipEnding },
+  members: { moments: memberMoments, ending: membersEnding },
   replicas: { requests: firstWrite, ending: replicasEnding },
   counter: { requests: likes, ending: clientsEnding },
   cart: { requests: cartChanges, ending: clientsEnding },

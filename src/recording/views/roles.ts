@@ -7,7 +7,7 @@
 export type Role = keyof typeof MARKERS | number;
 
 export type Hue = 'orange' | 'blue' | 'navy' | 'cyan' | 'red' | 'pink' | 'green' | 'violet' | 'gray' | 'ink';
-export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross';
+export type Shape = 'ring' | 'disc' | 'square' | 'diamond' | 'triangle' | 'cross' | 'outline' | 'speck';
 
 export interface Marker {
   readonly hue: Hue;
@@ -48,6 +48,14 @@ const MARKERS = {
   convinced: { hue: 'green', shape: 'triangle', ascii: '+' },
   firstCamp: { hue: 'green', shape: 'diamond', ascii: 'A' },
   secondCamp: { hue: 'orange', shape: 'square', ascii: 'B' },
+
+  joining: { hue: 'cyan', shape: 'triangle', ascii: '^' },
+  joined: { hue: 'cyan', shape: 'disc', ascii: '+' },
+  left: { hue: 'blue', shape: 'square', ascii: 'L' },
+  /** The node is gone, but members still have a record of it. */
+  remembered: { hue: 'violet', shape: 'outline', ascii: '~' },
+  /** The node has not started, or every member has forgotten it. */
+  absent: { hue: 'gray', shape: 'speck', ascii: '_' },
 
   right: { hue: 'green', shape: 'square', ascii: '#' },
   wrong: { hue: 'red', shape: 'disc', ascii: '!' },

@@ -6,8 +6,8 @@ import { describeAnyMessage } from './messages.ts';
 import type { Role } from './roles.ts';
 import type { Category, Context, Outcome, SceneMessage } from './view.ts';
 import { VIEWS } from './views.ts';
+import { PRESENCE, presencesIn } from './members.ts';
 
-const CRASHED_NODE: Category = { label: 'crashed', role: 'down', meaning: 'has crashed', isRare: true };
 const PAUSED_NODE: Category = { label: 'paused', role: 'paused', isRare: true };
 
 /** What the viewer has pointed out. */
@@ -37,13 +37,15 @@ export function contextOf(recording: Recording, frame: Frame, { about }: Focus =
 
 export function categoriesOf(context: Context): Category[] {
   const { view, cluster } = context.recording;
-  return [...VIEWS[view].legend(context), CRASHED_NODE, ...(cluster?.paused.length ? [PAUSED_NODE] : [])];
+  const gone = presencesIn(context.recording).filter((state) => ['left', 'remembered', 'absent'].includes(state));
+  const down = [PRESENCE.crashed, ...gone.map((state) => PRESENCE[state])];
+  return [...new Set([...VIEWS[view].legend(context), ...down, ...(cluster?.paused.length ? [PAUSED_NODE] : [])])];
 }
 
 /** Each node's role at the end of `round`, which is the context's own or the one before it. */
 export function rolesAfter(context: Context, round = context.frame.round): Role[] {
   const { recording } = context;
-  const roleOf = classifierOf(context);
+  const roleOf = classifierOf(context, round);
   const beliefs = beliefsAfter(context, round);
   return statesOf(recording, recording.frames[round]!).map((state, node) => roleOf(state, node, beliefs[node]!));
 }
@@ -111,10 +113,15 @@ export function outcomeOf(recording: Recording): Outcome | undefined {
   return OUTCOMES.get(recording)!.outcome;
 }
 
-function classifierOf(context: Context): (state: NodeState, node: NodeId, belief: number) => Role {
-  const roleOf = VIEWS[context.recording.view].classify(context);
+function classifierOf(
+  context: Context,
+  round = context.frame.round,
+): (state: NodeState, node: NodeId, belief: number) => Role {
+  const { view, frames } = context.recording;
+  const frame = frames[round]!;
+  const roleOf = VIEWS[view].classify(view === 'members' ? { ...context, frame } : context);
   return (state, node, belief) => {
-    if ((state.cell & CRASHED) !== 0) return 'down';
+    if ((state.cell & CRASHED) !== 0) return PRESENCE[frame.members?.presence[node] ?? 'crashed'].role;
     return context.recording.cluster?.paused.includes(node) ? 'paused' : roleOf(state, node, belief);
   };
 }

@@ -5,12 +5,14 @@ import { RUMOR_VIEW } from './rumor.ts';
 import { REPLICAS_VIEW, VALUES_VIEW } from './values.ts';
 import type { View } from './view.ts';
 import { CART_VIEW, COUNTER_VIEW, PROFILE_VIEW } from './clients.ts';
+import { MEMBERS_VIEW } from './members.ts';
 
 export const VIEWS: Readonly<Record<ViewName, View>> = {
   calls: CALLS_VIEW,
   rumor: RUMOR_VIEW,
   values: VALUES_VIEW,
   beliefs: BELIEFS_VIEW,
+  members: MEMBERS_VIEW,
   replicas: REPLICAS_VIEW,
   counter: COUNTER_VIEW,
   cart: CART_VIEW,

@@ -4,6 +4,7 @@ import {
   dependenciesOf,
   featuredScenario,
   standardScenario,
+  kindOf,
   type Step,
 } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
@@ -40,8 +41,8 @@ function settingsOf(scenario: Scenario): string {
 
 /** The number of the step whose code runs for comparison. Optional steps are skipped. */
 export function baselineOf(step: Step): number | undefined {
-  const previous = dependenciesOf(step).at(-1);
-  return previous?.simulates ?? previous?.number;
+  const previous = dependenciesOf(step).findLast((each) => !kindOf(each).hasRuntime);
+  return previous?.number;
 }
 
 /** Undefined if the previous step's code fails. */

@@ -20,6 +20,7 @@ import { Recorder } from '../../recording/recorder.ts';
 import { storeCode } from '../../course/source/store-code.ts';
 import type { Runtime } from '../jobs/runtime.ts';
 import { INSTRUMENTS } from '../../recording/instruments.ts';
+import { isAboutMembers } from '../../recording/reading.ts';
 
 export interface RecordOptions extends Partial<Pick<SessionOptions, 'view' | 'motion' | 'listener' | 'isSilent'>> {
   /** The run may be printed as text, so it needs its `report`. */
@@ -60,7 +61,7 @@ export async function recordRun(runtime: Runtime, request: RunRequest, options: 
     card: step.card,
     isSilent: options.isSilent,
     // A run about membership is not over just because its writes have converged.
-    endsEarly: whole !== true && reportedView !== 'beliefs',
+    endsEarly: whole !== true && !isAboutMembers(reportedView),
     listener(event) {
       flood.listen(event);
       options.listener?.(event);
@@ -108,7 +109,7 @@ export async function loadRun(
     const isWritten = !asksForVariant(step, decay) || hasDecay(runtime, createNode, decay);
     // Published nodes only replay their run, so they cannot be asked.
     const note = withBudgetNote(
-      isWritten ? simulatedNote(step) : unwrittenNote(decay),
+      isWritten ? simulatedNote(step, nodes) : unwrittenNote(decay),
       loadDemo ? undefined : createNode,
     );
     return { createNode, title: runTitle(step, decay, isWritten), note };

@@ -1,6 +1,6 @@
 /** The characters for the roles of a scene. */
 import type { NodeId } from '../../gossip/types.ts';
-import { decays, hasCrashes, lastStored, valueIn } from '../../recording/reading.ts';
+import { decays, hasCrashes, lastStored, valueIn, isDown } from '../../recording/reading.ts';
 import { CRASHED, FRESH, STATE_BITS, type Recording } from '../../recording/recording.ts';
 import { DISTINCT_VALUE_SHAPES, markerOf, type Hue, type Role, type Shape } from '../../recording/views/roles.ts';
 import { categoriesOf, rolesAfter } from '../../recording/views/scene.ts';
@@ -8,6 +8,7 @@ import type { Category, Context } from '../../recording/views/view.ts';
 import { inline, type Span, type Style } from '../../platform/text/line.ts';
 import { groupOf } from '../../recording/views/values.ts';
 import { escaped, updateLabels, valueText } from '../../host/node/notation.ts';
+import { presencesIn } from '../../recording/views/members.ts';
 
 /** A symbol, and what it means. */
 export interface Key extends Span {
@@ -52,6 +53,8 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   diamond: '❖',
   triangle: '◭',
   cross: '✘',
+  outline: '▫',
+  speck: '_',
 };
 const PAUSE_SYMBOL = '◫';
 
@@ -140,7 +143,7 @@ export function glyphsOf(context: Context, shapes: boolean): Glyphs {
   const hasNew = !shapes && (recording.view === 'values' || symbols.has('hot') || symbols.has('aware'));
   const before = hasNew && symbols.has('aware') ? rolesAfter(context, Math.max(0, frame.round - 1)) : [];
   const isNew = (node: NodeId): boolean => {
-    if (!hasNew || roles[node] === 'down') return false;
+    if (!hasNew || isDown(frame, node)) return false;
     return symbols.has('aware')
       ? roles[node] === 'aware' && before[node] !== 'aware'
       : (frame.cells[node]! & STATE_BITS) === FRESH;
@@ -179,6 +182,7 @@ export function glyphsOf(context: Context, shapes: boolean): Glyphs {
 /** Whether a legend of fixed length needs a row for the category. */
 function mayOccur({ role, isRare }: Category, recording: Recording): boolean {
   if (isRare !== true) return true;
+  if (role === 'down' && recording.frames[0]?.members !== undefined) return presencesIn(recording).includes('crashed');
   if (role === 'down') return hasCrashes(recording);
   if (role === 'cooled') return decays(recording);
   if (role === 'cleared') return recording.falseDeaths.length > 0;

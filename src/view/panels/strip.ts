@@ -5,6 +5,7 @@ import { contextOf, rolesAfter } from '../../recording/views/scene.ts';
 import type { Context } from '../../recording/views/view.ts';
 import { join, line, widthOf, type Line } from '../../platform/text/line.ts';
 import { symbolOf } from './glyphs.ts';
+import { membersIn } from '../../recording/views/members.ts';
 
 export interface StripOptions {
   readonly columns: number;
@@ -39,6 +40,8 @@ function outcomeSoFar(context: Context): string {
       const { dead } = opinionOf(recording, frame, subject);
       return isDown(frame, subject) ? `crash seen by ${dead}` : `node ${subject} seen dead by ${dead}`;
     }
+    case 'members':
+      return `${live} running, ${Math.round(membersIn(frame).listed)} listed`;
     default:
       return `${rolesAfter(context).filter((role) => role === 'right').length} of ${live} nodes are correct`;
   }

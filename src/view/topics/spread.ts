@@ -7,6 +7,7 @@ import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
 import { describeLost, describeSent } from '../../recording/views/view.ts';
 import { updateText, valueText } from '../../host/node/notation.ts';
+import { describeAbsence } from '../../recording/views/members.ts';
 
 /** What the topics say alike in which something spreads: one rumor, or several values. */
 export const SPREAD_SIGNS: MessageSigns = {
@@ -50,7 +51,7 @@ function stateWords(recording: Recording): Record<number, string> {
 /** `withValue`: also which of several values it holds. `role` replaces the epidemic state. */
 export function knowerWords(film: Recording, frame: Frame, node: NodeId, withValue: boolean, role?: string): [string, string] {
   const cell = frame.cells[node]!;
-  const states = [...(isDown(frame, node) ? ['crashed'] : []), role ?? stateWords(film)[cell & STATE_BITS]].filter((word) => word !== undefined);
+  const states = [...(isDown(frame, node) ? [describeAbsence(frame, node)] : []), role ?? stateWords(film)[cell & STATE_BITS]].filter((word) => word !== undefined);
   if (film.cluster?.paused.includes(node)) states.unshift('paused');
   const way = wayTo(film, node, frame.round);
   const value = valueIn(cell);

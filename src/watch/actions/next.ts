@@ -2,7 +2,7 @@
 import { repeatExperiment, withPage, type Flow } from '../../learner/model/flow.ts';
 import { applicationOpening } from '../pages/replicas.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { actionsIn, isPassing, isRewarded, stepOf } from '../session/state.ts';
+import { actionsIn, isPassing, isRewarded } from '../session/state.ts';
 import { NOT_PASSING } from './step-actions.ts';
 
 export const next: Shortcut = {
@@ -12,16 +12,11 @@ export const next: Shortcut = {
   needsPass: true,
   run(session) {
     const { state, host } = session;
-    const { page, decision } = state.flow;
     const to = actionsIn(state)?.onward?.to;
     if (to === undefined) return session.notify(NOT_PASSING);
     if (skipsRun(session)) return;
-    // A learner who has tried values gets to see their price.
-    if (page === 'decision' && decision!.isTouched && !host.plain) return session.show(undefined);
-    if ('page' in to) return moveTo(session, to);
-    host.goTo(to);
-    // One who skips the decision still gets the name of what they built.
-    if (page === 'decision') session.notify(state.lesson.takeaways?.[stepOf(state).number - 1]?.headline);
+    if ('page' in to) moveTo(session, to);
+    else host.goTo(to);
   },
 };
 

@@ -62,12 +62,11 @@ export function failingRun(replay: string, state: WatchState): RunToView {
   return { ...runForArguments(argumentsOf(replay), state.code), which: 'failing run' };
 }
 
-/** Whether a run belongs below the test result. One of an earlier step would look healthy however wrong this one is. */
+/** Whether a run belongs below the test result. */
 export function showsRun(state: WatchState): boolean {
   const step = stepOf(state);
   // These steps' failures bring their own picture.
-  if (kindOf(step).hasApplications || kindOf(step).hasLevels) return isRewarded(state);
-  return step.simulates === undefined;
+  return kindOf(step).hasApplications || kindOf(step).hasLevels ? isRewarded(state) : true;
 }
 
 /** The run that watch mode plays after each save. */

@@ -1,4 +1,5 @@
 /** Draws a decision: one row for each value, with a mark for each run of the learner's code. */
+import { isDeepStrictEqual } from 'node:util';
 import { conditionsOf, describeRow, SEEDS, trialArguments, type GoalRow } from '../../course/claims/decision.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
@@ -10,7 +11,6 @@ import { detourShortcut, experimentPage } from '../actions/next.ts';
 import { viewRun } from '../actions/view-run.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
-import { takeawayLines } from './takeaway.ts';
 
 const MARKS = { unicode: { met: '◉', failed: '✘' }, ascii: { met: 'o', failed: 'x' } };
 const AVERAGE_COLUMNS = 9;
@@ -25,6 +25,11 @@ export function showDecision(session: Session): void {
   const page = pageOf(model, session);
   const redraw = (): void => {
     session.show(page);
+    const { decisions } = session.state.progress;
+    const { decision, record } = model;
+    if (!isDeepStrictEqual(decisions[decision.title], record)) {
+      session.dispatch({ type: 'progress', changes: { decisions: { ...decisions, [decision.title]: record } } });
+    }
     if (model.isWon) session.dispatch({ type: 'flow', flow: withFinished(session.state.flow, model.decision) });
   };
   redraw();
@@ -78,26 +83,21 @@ function pageOf(model: DecisionPage, session: Session): Page {
     }),
     label: () => (model.isTouched ? `view ${model.replayLabel}` : undefined),
   };
-  const close = pageKey(['return'], plain ? undefined : 'takeaway', () => session.show(undefined));
+  const close = pageKey(['return'], undefined, () => session.show(undefined));
   const bindings = [choose, close, view, { ...detourShortcut, label: plain ? detourShortcut.label : undefined }];
-  return experimentPage(bindings, (state, viewport) =>
-    plain ? [textBlock(plainLines(model))] : blocksOf(model, takeawayLines(state, viewport.columns), viewport),
+  return experimentPage(bindings, (_, viewport) =>
+    plain ? [textBlock(plainLines(model))] : blocksOf(model, viewport),
   );
 }
 
 /** In a low window, the verdict takes the place of the question, and the table stays where it is. */
-function blocksOf(model: DecisionPage, takeaway: readonly Line[], viewport: Viewport): Block[] {
+function blocksOf(model: DecisionPage, viewport: Viewport): Block[] {
   const { text, tone } = model.message;
   const question = line(`  ${model.decision.prompt}`, 'bold');
   const message = line(`  ${text}`, tone);
   const table = textBlock(tableOf(model, viewport));
   if (!viewport.compact) {
-    return [
-      textBlock([question, []]),
-      table,
-      textBlock([[], message, []]),
-      { priority: 'low', isExtra: true, lines: takeaway },
-    ];
+    return [textBlock([question, []]), table, textBlock([[], message, []])];
   }
   const rows = wrapLine(tone === 'dim' ? question : message, viewport.columns);
   return [textBlock(rows.length < QUESTION_ROWS ? [...rows, []] : rows), table];
@@ -135,8 +135,10 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
   ];
 }
 
-function plainLines({ decision, option: { value, label }, trials, isTouched, message }: DecisionPage): Line[] {
-  const hasEnded = message.tone !== 'dim' || trials.pendingSeeds(value).length === 0;
+function plainLines(model: DecisionPage): Line[] {
+  const { decision, option, trials, isTouched, message } = model;
+  const { value, label } = option;
+  const hasEnded = message.tone !== 'dim' || model.hasRuns(value);
   const texts = hasEnded
     ? [
         `With ${label}:`,

@@ -1,25 +1,19 @@
-/** The summary after the core course, and the end of the whole one: the learner's cluster, and its scorecard. */
+/** The summary after the core course, and the end of the whole one: the learner's cluster, and their findings. */
 import { FINALE } from '../../course/content/finale.ts';
 import { APPLICATIONS_STEP, labelOf, nextStep } from '../../course/content/steps.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';
-import {
-  describeOffer,
-  finishOf,
-  SCORECARD_TITLE,
-  summaryAfter,
-  type Offer,
-  type Summary,
-} from '../../learner/model/finish.ts';
+import { describeOffer, finishOf, summaryAfter, type Offer, type Summary } from '../../learner/model/finish.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pictureBlock } from '../screen/picture.ts';
 import { pageKey, type Page, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import { isLastStep, isPassing, standingsIn, stepOf } from '../session/state.ts';
 import { incidentsShortcut } from './incidents.ts';
-import { requestScorecard } from './scorecard.ts';
+import { showFindings } from './findings.ts';
 import { jumpToStep } from './steps.ts';
+import { withPage } from '../../learner/model/flow.ts';
 
 /** A low window keeps this many ideas, and leaves the others for scrolling. */
 const MIN_IDEAS = 3;
@@ -40,11 +34,8 @@ export const applicationsShortcut: Shortcut = {
 export function showSummary(session: Session): void {
   const { host } = session;
   const step = stepOf(session.state);
-  const summaryNow = (): Summary => {
-    const { state } = session;
-    const isInClass = host.nameInClass() !== undefined || state.room !== undefined;
-    return summaryAfter(step, standingsIn(state), state.lesson.takeaways ?? [], isInClass);
-  };
+  const summaryNow = (): Summary =>
+    summaryAfter(step, standingsIn(session.state), session.state.lesson.takeaways ?? []);
   const { title, offers } = summaryNow();
   const onward = [
     { ...pageKey(['return'], 'fix it', () => host.goTo(offers[0]!.step)), isHighlighted: true },
@@ -53,29 +44,41 @@ export function showSummary(session: Session): void {
   session.show(endPage(title, onward, (_, viewport) => summaryBlocks(summaryNow(), viewport)));
 }
 
-export function showFinish(session: Session): void {
-  const { state, host } = session;
-  const { title, limit, offers } = finishOf(standingsIn(state));
+/** What the last two pages say and offer about going on. */
+function endingOf(session: Session): { readonly closing: Line[]; readonly onward: Shortcut[] } {
+  const { limit, offers } = finishOf(standingsIn(session.state));
   const keys = offers.map((offer) => `Press ${keyOf(offer)} for ${describeOffer(offer)}.`);
   const closing = [
     line(` ${limit}`, 'suspect'),
     line(` ${[...keys, 'Press i to diagnose incidents.'].join(' ')}`, 'good'),
+    LIBRARY,
+    READING,
   ];
   const onward = [
-    ...offers.map((offer) => pageKey([keyOf(offer)], offer.topic, () => host.goTo(offer.step))),
+    ...offers.map((offer) => pageKey([keyOf(offer)], offer.topic, () => session.host.goTo(offer.step))),
     pageKey(['i'], 'incidents', (_, key) => incidentsShortcut.run(session, key)),
   ];
-  const scorecard = pageKey(['return'], 'scorecard', () =>
-    requestScorecard(session, true, (lines) =>
-      session.show(endPage(SCORECARD_TITLE, onward, () => [textBlock([...lines, [], ...closing, LIBRARY, READING])])),
-    ),
+  return { closing, onward };
+}
+
+export function showLastPage(session: Session): void {
+  const { closing, onward } = endingOf(session);
+  showFindings(session, { closing, page: (title, own, content) => endPage(title, [...own, ...onward], content) });
+}
+
+export function showFinish(session: Session): void {
+  const { state, host } = session;
+  const { title } = finishOf(standingsIn(state));
+  const { closing, onward } = endingOf(session);
+  const findings = pageKey(['return'], 'your findings', () =>
+    session.dispatch({ type: 'flow', flow: withPage(session.state.flow, 'findings') }),
   );
   const play = (recording: Recording | undefined): void =>
     session.dispatch({ type: 'recorded', run: 'experiment', recording });
   play(undefined);
   session.show(
-    endPage(title, [{ ...scorecard, aliases: ['n'], isHighlighted: true }, ...onward], (now, viewport) => {
-      if (viewport.plain) return [textBlock([line(title, 'bold'), ...closing, LIBRARY, READING])];
+    endPage(title, [{ ...findings, aliases: ['n'], isHighlighted: true }, ...onward], (now, viewport) => {
+      if (viewport.plain) return [textBlock([line(title, 'bold'), ...closing])];
       const setting: Block = { priority: 'normal', isExtra: true, lines: [line(` ${FINALE.setting}`)] };
       return [setting, pictureBlock(now, viewport, 'essential', 'experiment')!];
     }),

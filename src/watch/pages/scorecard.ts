@@ -2,9 +2,8 @@
 import { resolve } from 'node:path';
 import { measureScorecard, scorecardLines } from '../../explore/scorecard/scorecard.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { Line } from '../../platform/text/line.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Session, Shortcut } from '../session/page.ts';
+import type { Shortcut } from '../session/page.ts';
 import { isRewarded, stepOf } from '../session/state.ts';
 
 const SEED = 1;
@@ -16,13 +15,9 @@ export const scorecardShortcut: Shortcut = {
   label: (state) => (isRewarded(state) || state.flow.isPastMilestone === true ? 'scorecard' : undefined),
   isHighlighted: true,
   run: (session) =>
-    requestScorecard(session, false, (lines) => session.show({ key: 'g', content: () => [textBlock(lines)] })),
+    session.request({
+      wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
+      run: (signal) => measureScorecard(resolve(ROOT, session.state.code), { seed: SEED }, signal),
+      onDone: (card) => session.show({ key: 'g', content: () => [textBlock(scorecardLines(card, Infinity))] }),
+    }),
 };
-
-export function requestScorecard(session: Session, hasOwnStore: boolean, onDone: (lines: Line[]) => void): void {
-  session.request({
-    wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
-    run: (signal) => measureScorecard(resolve(ROOT, session.state.code), { seed: SEED, hasOwnStore }, signal),
-    onDone: (scorecard) => onDone(scorecardLines(scorecard, Infinity)),
-  });
-}

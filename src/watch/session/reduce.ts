@@ -22,6 +22,7 @@ import {
 } from './state.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { openPlayer, seek, withRecording, type Player } from '../../view/playing/player.ts';
+import { DecisionPage } from '../../learner/model/decision.ts';
 
 export type WatchEvent =
   | {
@@ -84,6 +85,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
           progress.experiments?.[event.step] ?? [],
           (progress.tested[event.step]?.passed !== true || progress.dueTakeaway === event.step) &&
             event.saved.files[event.step - 1]?.file !== 'reference',
+          (decision) => new DecisionPage(decision, progress.decisions[decision.title]),
         ),
       };
     case 'testing':

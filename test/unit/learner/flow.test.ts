@@ -121,7 +121,7 @@ describe('the way on', () => {
     expect(actionsIn(AT_REST, step, done).onward?.label).toBe(label);
   });
 
-  test.each(['summary', 'finish'] as const)('is not offered again on the %s', (page) => {
+  test.each(['summary', 'findings'] as const)('is not offered again on the %s', (page) => {
     expect(actionsIn(withPage(AT_REST, page), 8).onward).toBeUndefined();
   });
 
@@ -169,7 +169,7 @@ describe('a decision', () => {
 
   function priceAfter(decision: DecisionPage): string | undefined {
     const ofLesson = { headline: '', points: [{ label: 'Price', text: 'Residue.' }] };
-    return takeawayFor({ phase: 'passed', flow: { ...AT_REST, decision }, ofLesson })?.points[0]?.text;
+    return takeawayFor({ phase: 'passed', flow: { ...AT_REST, decisions: [decision] }, ofLesson })?.points[0]?.text;
   }
 
   test('judges no value until the learner has chosen one', async () => {
@@ -204,16 +204,6 @@ describe('a decision', () => {
     };
     await tryValues([], page, { ...runner, measure });
     expect([measured, page.isPending]).toEqual([['3', '1', '2'], false]);
-  });
-
-  test('keeps its runs until the code changes', async () => {
-    const page = new DecisionPage(DECISION);
-    page.useCode('one');
-    await tryValues([1], page);
-    page.useCode('one');
-    expect(page.trials.tried).toHaveLength(2);
-    page.useCode('two');
-    expect(page.trials.tried).toHaveLength(0);
   });
 
   test('replays the runs that lost, from the median on', async () => {

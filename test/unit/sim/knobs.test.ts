@@ -28,6 +28,9 @@ const TURNED: Knobs = {
   repairEvery: 10,
   graceRounds: 12,
   budget: 16,
+  seeds: [0, 2],
+  rememberDead: 30,
+  rejoinEvery: 10,
 };
 
 test.each(KNOB_NAMES)('%s: its default and another value can be written in a flag, and read back', (name) => {

@@ -43,7 +43,7 @@ const REFUSED: [unknown, string][] = [
   [{ writes: [{ ...write, writer: 1 }] }, 'unknown field writes[0].writer; valid fields are round, node, key, value, version'],
   [{ faults: 'crash' }, 'faults is "crash"; expected an array of faults'],
   [{ faults: [5] }, 'faults[0] is 5; expected an object'],
-  [{ faults: [{ type: 'fire', at: 1 }] }, 'faults[0].type is "fire"; expected one of crash, recover, restart, forget, link'],
+  [{ faults: [{ type: 'fire', at: 1 }] }, 'faults[0].type is "fire"; expected one of crash, recover, restart, join, leave, forget, link'],
   [{ faults: [{ type: 'crash', node: -1, at: 1 }] }, 'faults[0].node is -1; expected a node ID from 0 to 39'],
   [{ faults: [{ type: 'crash', node: 1, at: 0 }] }, 'faults[0].at is 0; expected an integer from 1 to 30'],
   [{ faults: [{ type: 'recover', node: 1, at: 1, until: 2 }] }, 'unknown field faults[0].until; valid fields are type, node, at'],

@@ -99,13 +99,15 @@ test('an experiment that was finished before a restart is not offered again', ()
 });
 
 describe('a decision', () => {
-  test('follows the run by itself, and n skips it but keeps the name of the idea', () => {
+  test('follows the run by itself, and only then comes the takeaway', () => {
     const watch = justPassed(2);
     watch.session.play('standard', 5000);
     watch.session.play('standard', 4000);
     expect(watch.screen()).toMatch(/> fanout 1[^]*try a value/);
+    expect(watch.resize(100, 50).words()).not.toContain('Push gossip');
+    expect(watch.words()).toContain('n takeaway');
+    expect(watch.after('n').words()).toContain('Push gossip: a rumor reaches');
     expect(watch.after('n').host.goTo.mock.calls).toEqual([[ALL_STEPS[2]]]);
-    expect(watch.words()).toContain('Push gossip: a rumor reaches');
   });
 
   test('that was tried leads to the takeaway first, and so does a save', () => {
@@ -118,24 +120,17 @@ describe('a decision', () => {
 
 describe('the summary', () => {
   test('after step 05 has the five ideas, what is missing, and one step that fixes it', () => {
-    const watch = justPassed(5).after('n', 'n');
+    const watch = justPassed(5).after('n', 'n', 'n');
     for (const takeaway of takeaways.slice(0, 5)) expect(watch.words()).toContain(takeaway!.headline);
-    expect(watch.words()).toMatch(/rumor missed.*enter to fix that in step 09.*n for step 06.*a for step 10/);
+    expect(watch.words()).toMatch(/only slow.*enter to fix that in step 06.*9 for step 09.*a for step 10/);
     expect(watch.screen()).not.toContain('more line');
-    expect(watch.after('return', 'a', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([9, 10, 6]);
-  });
-
-  test('leads a class to step 06', () => {
-    const watch = justPassed(5);
-    watch.host.nameInClass.mockReturnValue('ann');
-    expect(watch.after('return', 'n').words()).toMatch(/only slow.*enter to fix that in step 06.*9 for step 09/);
-    expect(watch.after('return', 'n').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6, 6]);
+    expect(watch.after('return', '9', 'a').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6, 9, 10]);
   });
 });
 
 test("the course ends on a run of the learner's cluster", () => {
-  const watch = justPassed(8).after('return', 'n');
-  expect(watch.words()).toMatch(/This is your cluster.*enter scorecard a counting likes 9 your own design/);
+  const watch = justPassed(8).after('return', 'n', 'n');
+  expect(watch.words()).toMatch(/This is your cluster.*enter your findings a counting likes 9 your own design/);
   expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 

@@ -135,8 +135,7 @@ function render(): boolean {
   for (const [index, element] of elements.entries()) {
     if (panel.children[index] !== element) panel.insertBefore(element, panel.children.item(index));
   }
-  if (!hadTakeaway && panel.querySelector('.run ~ .takeaway, .experiment + .takeaway:not(.scorecard)') !== null)
-    panel.scrollTop = panel.scrollHeight;
+  if (!hadTakeaway && panel.querySelector('.run ~ .takeaway') !== null) panel.scrollTop = panel.scrollHeight;
   return true;
 }
 

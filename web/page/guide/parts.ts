@@ -41,7 +41,7 @@ import { renderFinale, renderPrediction } from '../lesson/experiment.ts';
 import { addFigure, renderFigure, type Figure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
-import { renderActions, renderOffers, renderScorecard, renderSummary, renderTakeaway } from './ending.ts';
+import { renderActions, renderOffers, renderSummary, renderTakeaway } from './ending.ts';
 import { advanceFlow, currentPhase, currentVisit, moveOn } from './visit.ts';
 import { renderApplicationOpening, renderByHand, renderFrames } from './replicas.ts';
 import { renderTraffic } from './traffic.ts';
@@ -49,7 +49,7 @@ import { catchUp } from '../actions.ts';
 import { lessonOf } from '../store.ts';
 import { hasPassed, shownStanding } from '../testing.ts';
 import { linkToTour } from '../route.ts';
-import { FINALE } from '../../../src/course/content/finale.ts';
+import { renderFindings } from './findings.ts';
 
 export interface Material {
   readonly lesson: Lesson;
@@ -79,6 +79,10 @@ const FLOW_PAGES: Readonly<Record<FlowPage, (phase: Pass, material: Material, fl
   prediction: predictionParts,
   summary: (_, { lesson }) => [{ key: 'summary', render: () => renderSummary(lesson) }],
   finish: finishParts,
+  findings: () => [
+    { key: 'findings', render: renderFindings },
+    { key: 'offers', render: renderOffers },
+  ],
 };
 
 export function partsOf(phase: Phase, material: Material): Part[] {
@@ -164,9 +168,9 @@ function evidenceParts(phase: Phase, material: Material): Part[] {
 
 /** A new failure plays the run from its start. After other edits, the figure shows the new result. */
 function spreadParts({ title, hasThrown }: TestOutcome, { lesson, report }: Material): Part[] {
-  // Such a run would stop at the same error, or at a TODO, or would not run this step's code at all.
+  // Such a run would stop at the same error, or at a TODO. A level's failure has its own picture.
   const hasEmptyGap = report?.outcome.gaps?.open[0]?.isWithheld === true;
-  if (hasThrown === true || hasEmptyGap || lesson.simulates !== undefined || kindOf(lesson).hasLevels) return [];
+  if (hasThrown === true || hasEmptyGap || kindOf(lesson).hasLevels) return [];
   function render(): HTMLElement {
     function describeHarm(recording: PageRecording): string {
       if (currentPhase({ isOpening: false }).kind !== 'failing') return '';
@@ -290,24 +294,15 @@ function eventParts(event: FailingEvent | undefined): Part[] {
   return [{ key: JSON.stringify(event), render }];
 }
 
-/** The page cannot start real processes, so the cluster's step ends on the finale. */
 function runParts(phase: Pass, { lesson, hasSeenRun }: Material, flow: Flow): Part[] {
   const opensAtResult = hasSeenRun === true && !flow.isFirstRun;
   const { hasApplications } = kindOf(lesson);
   const args = rewardRun(phase, lesson);
-  const run =
-    lesson.reward === 'cluster'
-      ? [heading(FINALE.title), finalePart(opensAtResult)]
-      : [
-          hasApplications ? applicationHeading('Your run') : heading('Your code in a cluster'),
-          { key: args, render: () => renderStandardRun(args, opensAtResult && !hasApplications) },
-        ];
+  const run = [
+    hasApplications ? applicationHeading('Your run') : heading('Your code in a cluster'),
+    { key: args, render: () => renderStandardRun(args, opensAtResult && !hasApplications) },
+  ];
   return [...run, ...takeawayParts(phase, lesson), actionsPart()];
-}
-
-function finalePart(opensAtResult: boolean): Part {
-  const onEnd = (): void => advanceFlow((flow) => (flow.isFirstRun ? afterRun(flow) : flow));
-  return { key: 'finale', render: () => renderFinale(opensAtResult, onEnd) };
 }
 
 function rewardRun(phase: Phase, lesson: Lesson): string {
@@ -322,7 +317,7 @@ function rewardFigure(phase: Phase, lesson: Lesson): Figure | undefined {
 /** A laptop shows it with the test result, so that the run keeps its size. A small screen shows it below the run. */
 export function takeawayOf(phase: Pass, lesson: Lesson): Takeaway | undefined {
   const { flow } = currentVisit();
-  if (flow.isFirstRun) return undefined;
+  if (flow.isFirstRun || (flow.page !== 'run' && flow.page !== 'takeaway')) return undefined;
   const application = kindOf(lesson).hasApplications ? currentApplication() : undefined;
   const figure = rewardFigure(phase, lesson);
   const isRepeated = application !== undefined || SMALL_SCREEN.matches;
@@ -342,15 +337,12 @@ function takeawayParts(phase: Pass, lesson: Lesson): Part[] {
   return [{ key: JSON.stringify(takeaway), render }];
 }
 
-function decisionParts(phase: Pass, { lesson }: Material, { decision: model }: Flow): Part[] {
+function decisionParts(_phase: Pass, _material: Material, { decision: model }: Flow): Part[] {
   const onResult = (): void =>
     advanceFlow((flow) => (flow.decision === model && model!.isWon ? withFinished(flow, model!.decision) : flow));
-  const back = (): void => moveOn({ flow: withPage(currentVisit().flow, 'takeaway') });
-  const title = (): HTMLElement => titleRow(el('h2', {}, 'Your decision'), button('Back to the run', back, 'link'));
   return [
-    { key: 'Your decision', render: title },
+    subheading('Your decision'),
     { key: model!.decision.title, render: () => renderDecision(model!, onResult) },
-    ...takeawayParts(phase, lesson),
     actionsPart(),
   ];
 }
@@ -367,9 +359,8 @@ function finishParts(): Part[] {
   const { title } = finishOf(lessons.map(shownStanding));
   return [
     subheading(title),
-    finalePart(false),
-    { key: 'scorecard', render: renderScorecard },
-    { key: 'offers', render: renderOffers },
+    { key: 'finale', render: renderFinale },
+    onwardPart('See your findings', () => moveOn({ flow: withPage(currentVisit().flow, 'findings') })),
   ];
 }
 

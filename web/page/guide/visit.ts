@@ -8,6 +8,7 @@ import type { Lesson } from '../../protocol.ts';
 import { emit } from '../events.ts';
 import { isStarter, load, save, workOn } from '../store.ts';
 import { hasPassed, shownStanding, writtenSteps } from '../testing.ts';
+import { decisionPageOf } from '../lesson/decision-store.ts';
 
 interface PageVisit extends Visit {
   readonly flow: Flow;
@@ -26,7 +27,7 @@ export function beginVisit(lesson: Lesson): void {
   visit = {
     isOpening: isStarter(lesson, workOn(lesson).source),
     awaited: awaitedStep(lesson, writtenSteps()),
-    flow: startFlow(lesson.experiments, finished, !hasPassed(lesson)),
+    flow: startFlow(lesson.experiments, finished, !hasPassed(lesson), decisionPageOf),
   };
 }
 

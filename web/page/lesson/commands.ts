@@ -29,7 +29,6 @@ const KEYS: Readonly<Record<string, readonly [label: string, action: (lesson: Le
   w: ['Why?', () => revealPanel('simulation')],
   e: ['Show events', showEvents],
   k: ['Crash', openCluster],
-  s: ['Crash or Resume', openCluster],
   b: ['Restart', openCluster],
 };
 

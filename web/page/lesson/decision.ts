@@ -9,6 +9,8 @@ import { currentFiles, isStarter, workOn } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { CancelledError } from '../worker-client.ts';
 import { recorder, renderFigure } from './figure.ts';
+import { writtenSteps } from '../testing.ts';
+import { storeDecision } from './decision-store.ts';
 
 const refreshes = new Map<HTMLElement, () => void>();
 
@@ -50,7 +52,7 @@ export function renderDecision(model: DecisionPage, onResult?: () => void): HTML
     const files = currentFiles();
     running.abort();
     running = new AbortController();
-    model.useCode(JSON.stringify(files));
+    model.useCode(writtenSteps()[lesson.number - 1]!.fingerprint);
     draw();
     if (isVisible) void model.run(runnerOf(model, files, running.signal), running.signal, draw);
   }
@@ -72,7 +74,9 @@ export function renderDecision(model: DecisionPage, onResult?: () => void): HTML
     replay.textContent = `Watch ${model.replayLabel}`;
     // A withheld solution has published results, but no code to replay.
     replay.hidden = isReference && lesson.solution === undefined;
-    if (trials.pendingSeeds(option.value).length === 0) queueMicrotask(() => onResult?.());
+    // The reference solution's runs are not the learner's findings.
+    if (!isReference && model.hasRuns(option.value)) storeDecision(model);
+    if (model.hasRuns(option.value)) queueMicrotask(() => onResult?.());
   }
 
   slider.oninput = () => select(slider.valueAsNumber);

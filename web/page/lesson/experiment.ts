@@ -4,17 +4,17 @@ import { isDecision } from '../../../src/course/claims/decision.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import { concludeFinale, FINALE } from '../../../src/course/content/finale.ts';
-import { DecisionPage } from '../../../src/learner/model/decision.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { ConcludedRun } from './concluded-run.ts';
 import { renderDecision } from './decision.ts';
+import { decisionPageOf } from './decision-store.ts';
 
 const LETTERS = 'abc';
 const recorder = createRecorder();
 
 export function renderExperiment(experiment: Experiment): HTMLElement[] {
-  return isDecision(experiment) ? [renderDecision(new DecisionPage(experiment))] : renderPrediction(experiment);
+  return isDecision(experiment) ? [renderDecision(decisionPageOf(experiment))] : renderPrediction(experiment);
 }
 
 /** `onFinished` is called once the learner has seen the result. */
@@ -45,14 +45,12 @@ export function renderPrediction(experiment: Prediction, onFinished?: () => void
   return [prompt, answers, run.figure.element, run.conclusion];
 }
 
-export function renderFinale(opensAtResult: boolean, onEnd: () => void): HTMLElement {
+export function renderFinale(): HTMLElement {
   async function conclude(files: Files, recording: PageRecording): Promise<Node[]> {
     const baseline = await recorder.call('play', files, FINALE.baseline);
-    onEnd();
     return [el('strong', {}, concludeFinale(recording, baseline))];
   }
   const run = new ConcludedRun({ args: FINALE.run }, { conclude });
   run.start();
-  if (opensAtResult) run.figure.skipToEnd();
   return el('div', { class: 'experiment' }, el('p', {}, FINALE.setting), run.figure.element, run.conclusion);
 }

@@ -5,6 +5,7 @@ import { BELIEF_CODES, type Recording } from '../../../src/recording/recording.t
 import { plural } from '../../../src/platform/text/line.ts';
 import { subjectsOf } from '../../../src/view/panels/explain-belief.ts';
 import { valueText } from '../../../src/host/node/notation.ts';
+import { describeAbsence } from '../../../src/recording/views/members.ts';
 
 const MAX_LISTED = 6;
 /** How a recording names the watched key where it would name a peer. */
@@ -15,7 +16,7 @@ export type StateRow = readonly [label: string, value: string, subject?: NodeId]
 
 export function stateRows(recording: Recording, node: NodeId, round: number): StateRow[] {
   const frame = recording.frames[round]!;
-  const rows: StateRow[] = [['Status', isDown(frame, node) ? 'crashed' : 'up']];
+  const rows: StateRow[] = [['Status', isDown(frame, node) ? describeAbsence(frame, node) : 'up']];
   if (recording.view === 'calls') {
     rows.push(['Picked', plural(frame.called[node] ?? 0, 'time')]);
   } else if (frame.clients) {

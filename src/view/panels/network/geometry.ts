@@ -7,7 +7,7 @@ import { traceCurve, type Point } from '../../../terminal/sketch.ts';
 /** No usual window has room for more nodes, so their messages are not recorded. */
 const MAX_NODES = 200;
 /** The applications' views are about data that their messages do not reveal. */
-const NETWORK_VIEWS: readonly ViewName[] = ['calls', 'rumor', 'values', 'beliefs', 'replicas'];
+const NETWORK_VIEWS: readonly ViewName[] = ['calls', 'rumor', 'values', 'beliefs', 'members', 'replicas'];
 
 export const MIN_RING_ROWS = 13;
 /** A lower ring puts no numbers above or below itself. */

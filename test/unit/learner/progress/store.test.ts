@@ -8,7 +8,8 @@ import { loadProgress as loadIncident } from '../../../../src/course/incidents/p
 import { incidentStoreIn } from '../../../../src/learner/incidents/progress-file.ts';
 import { unpackInto } from '../../../stored/archives.ts';
 
-const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, hintGaps: {}, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, openEditor: false };
+const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, hintGaps: {}, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, decisions: {},
+  openEditor: false };
 
 test('what is saved is there again, and nothing else is left behind', () => {
   const folder = temporaryFolder();

@@ -61,3 +61,23 @@ test('a rolling restart with one seed and no pauses loses nothing', async () => 
   const all = await net.group(3, { seeds });
   await restartInTurn(net, all, fill(all[0], 150), { seeds, gap: 0 });
 });
+
+test.each(['leave', 'crash'])('traffic stays level while members %s and are replaced', async (how) => {
+  const members = [...(await net.group(6))];
+  let replaced = 0;
+  async function bytesFor(replacements: number): Promise<number> {
+    const before = net.bytes;
+    for (let count = 0; count < replacements; count++) {
+      const oldest = members.shift()!;
+      if (how === 'crash') net.crash(oldest);
+      else await net.finish(oldest.leave());
+      members.push(await net.join(`new-${replaced++}`, { seeds: members.slice(-3).map(({ address }) => address) }));
+      await net.rounds(5);
+    }
+    return net.bytes - before;
+  }
+  await bytesFor(12);
+  const early = await bytesFor(12);
+  await bytesFor(24);
+  expect(await bytesFor(12)).toBeLessThan(1.15 * early);
+});

@@ -2,12 +2,13 @@ import { dirname, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { buildSync } from 'esbuild';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, kindOf } from '../../../../src/course/content/steps.ts';
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { Session, type SessionOptions } from '../../../../src/recording/session.ts';
 import { INSTRUMENTS } from '../../../../src/recording/instruments.ts';
+import { nodesOf } from '../../../../src/course/source/step-nodes.ts';
 
 /** Compiles `source` in place of a step's solution. Each call of the result evaluates it anew. */
 export function compileStep(number: number, source: string): () => CreateNode {
@@ -18,7 +19,8 @@ export function compileStep(number: number, source: string): () => CreateNode {
   return () => {
     const module = { exports: {} as { createNode: CreateNode } };
     run(module);
-    return module.exports.createNode;
+    const step = ALL_STEPS[number - 1]!;
+    return kindOf(step).hasRuntime ? nodesOf(step, module.exports, () => undefined) : module.exports.createNode;
   };
 }
 

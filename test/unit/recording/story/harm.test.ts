@@ -37,20 +37,35 @@ test.each([
   [5, 'Ignores acks relayed by a proxy', 'one link is bad', '2 live nodes are declared dead.'],
   [5, 'Never records the probe in progress', undefined, '39 nodes miss a crash.'],
   [5, 'Can pick the target as its own proxy', undefined, undefined],
+  [8, 'Retries only the first seed node', 'the first seed is down', 'Node 7 never joins.'],
+  [8, 'Asks each seed once', 'the seeds are out of reach at first', 'Node 7 never joins.'],
+  [8, 'Sends whole updates in its digest', undefined, 'Node 39 never joins.'],
+  [
+    8,
+    'Leaves with the incarnation it joined with',
+    'a member leaves after a refutation',
+    'No peer learns that 5 left.',
+  ],
+  [8, 'Writes its leave update to its own node', undefined, 'No peer learns that 5 left.'],
+  [8, 'Sends what its node holds after storing', undefined, 'No peer learns that 5 left.'],
+  [8, 'Forgets that the type is a field', undefined, 'Node 39 never joins.'],
 ])('step %i: %s', async (number, title, ...expected) => {
   const step = ALL_STEPS[number - 1]!;
   const { source } = mistakesOf(ROOT, step).find((mistake) => mistake.title.startsWith(title))!;
   expect(await judge(step, source!)()).toEqual(expected);
 });
 
-test.each(ALL_STEPS.slice(1, 5))('no run of step $number harms a correct solution', async (step) => {
-  const styled = (['plain', 'unusual'] as const).map((style) => styledSolution(ROOT, step, style)!);
-  for (const run of [solutionOf(ROOT, step), ...styled].map((source) => judge(step, source))) {
-    for (const seed of [featuredScenario(step).seed, 101, 102]) {
-      expect(await run({ seed })).toEqual([undefined, undefined]);
+test.each([...ALL_STEPS.slice(1, 5), ALL_STEPS[7]!])(
+  'no run of step $number harms a correct solution',
+  async (step) => {
+    const styled = (['plain', 'unusual'] as const).map((style) => styledSolution(ROOT, step, style)!);
+    for (const run of [solutionOf(ROOT, step), ...styled].map((source) => judge(step, source))) {
+      for (const seed of [featuredScenario(step).seed, 101, 102]) {
+        expect(await run({ seed })).toEqual([undefined, undefined]);
+      }
     }
-  }
-});
+  },
+);
 
 test.each([
   [6, { suspicionTimeout: 1 }, /live nodes are declared dead/],

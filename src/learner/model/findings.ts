@@ -1,0 +1,67 @@
+/** The page that ends the course: each setting that the learner decided, with their own figures. */
+import { nounOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
+import { labelOf } from '../../course/content/steps.ts';
+import { capitalized } from '../../recording/story/moment.ts';
+import type { DecisionPage } from './decision.ts';
+
+export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
+export const FINDINGS_METHOD = 'Each figure is the average of 20 runs of your code.';
+export const FINDINGS_FILE = 'findings.md';
+
+export interface Finding {
+  readonly step: number;
+  readonly decision: Decision;
+  /** Such as `02 The fanout`. */
+  readonly setting: string;
+  /** The value that met the goals. Undefined if the learner has not found it. */
+  readonly choice: Option | undefined;
+  /** The rest of the heading: the choice, or what is missing. */
+  readonly outcome: string;
+  readonly points: readonly { readonly label: string; readonly text: string }[];
+}
+
+export function findingOf({ decision, trials, isTouched }: DecisionPage): Finding {
+  const step = Number(decision.run[0]);
+  const setting = `${labelOf(step)} ${capitalized(decision.title.replace(/^decide /, ''))}`;
+  const complete = trials.tried.filter(({ value }) => trials.verdict(value) !== undefined);
+  const choice = isTouched ? complete.find(({ value }) => trials.verdict(value)!.isRight) : undefined;
+  if (choice === undefined) {
+    return { step, decision, setting, choice, outcome: `not decided yet; step ${labelOf(step)} offers it`, points: [] };
+  }
+  const others = complete.filter((option) => option !== choice);
+  const bought = differences(trials, choice, others, 1);
+  const cost = differences(trials, choice, others, -1);
+  const points = [
+    ...(bought === '' ? [] : [{ label: 'Bought', text: bought }]),
+    cost === '' ? { label: 'Why', text: decision.lesson } : { label: 'Cost', text: cost },
+  ];
+  return { step, decision, setting, choice, outcome: choice.label, points };
+}
+
+/**
+ * Less is better for every goal. With `sign` 1, this lists the goals on which the choice beats another value, and with
+ * −1 those on which it loses. Each is compared with the value that differs most.
+ */
+function differences(trials: Trials, choice: Option, others: readonly Option[], sign: 1 | -1): string {
+  const phrases = trials.decision.goals.flatMap(({ condition: { measure } }, goal) => {
+    const lead = ({ value }: Option): number => sign * (trials.mean(value, goal) - trials.mean(choice.value, goal));
+    const average = ({ value }: Option): string => trials.rows(value)[goal]!.average;
+    const rivals = others.filter((other) => lead(other) > 0 && average(other) !== average(choice));
+    const [rival] = rivals.sort((a, b) => lead(b) - lead(a));
+    if (rival === undefined) return [];
+    const theirs = trials.mean(rival.value, goal) === Infinity ? 'never' : average(rival);
+    return [`${nounOf(measure)} ${average(choice)}, against ${theirs} (${rival.label})`];
+  });
+  return phrases.length === 0 ? '' : `${capitalized(phrases.join('; '))}.`;
+}
+
+export function findingsMarkdown(findings: readonly Finding[], sizing: readonly string[] = []): string {
+  const sections = findings.map(({ setting, outcome, decision, choice, points }) => {
+    const command = choice && `\`node rumor play ${[...decision.run, decision.flag, choice.value].join(' ')}\``;
+    const items = [...points, ...(command === undefined ? [] : [{ label: 'Run', text: command }])];
+    return [`## ${setting}: ${outcome}`, items.map(({ label, text }) => `- **${label}:** ${text}`).join('\n')];
+  });
+  const blocks = [`# ${FINDINGS_TITLE}`, FINDINGS_METHOD, ...sections.flat()];
+  if (sizing.length > 0) blocks.push('## Your cluster', ...sizing);
+  return `${blocks.filter((block) => block !== '').join('\n\n')}\n`;
+}

@@ -1,0 +1,193 @@
+/** Runs step 08 in the simulator: its `World` turns datagrams and timers into the effects of an ordinary node. */
+import type {
+  Belief,
+  CreateNode,
+  Effect,
+  GossipEvent,
+  Message,
+  NodeId,
+  NodeSetup,
+  Random,
+  StoringNode,
+  Update,
+  World,
+} from '../../gossip/types.ts';
+import { describeHostEvent, isHostEvent, type HostEvent, type HostSettings } from '../../host/node/host-event.ts';
+import { memberKey, memberUpdate, versionOf } from '../../host/node/membership.ts';
+import { FunctionFault } from '../../host/node/node-fault.ts';
+import { SeededRandom } from '../../host/node/random.ts';
+import { ROUND } from '../../host/node/round.ts';
+import { isTermination } from '../../host/node/validate-effects.ts';
+import { WRAPPED } from '../../host/node/wrapped.ts';
+import { brief } from '../../platform/text/brief.ts';
+import { ForgettingNode } from './forgetting-node.ts';
+
+export interface Member {
+  join(seeds: readonly string[]): void;
+  leave(): void;
+}
+
+/** What step 08 exports. */
+export interface MemberCode {
+  readonly createNode: CreateNode;
+  readonly run: (node: StoringNode, world: World) => Member;
+}
+
+/** Each member stores a record of every other, and lists them all in each digest. */
+export const MAX_MEMBERS_WITH_RUNTIME = 200;
+
+/** A blind variant of rumor decay ignores replies, and cools during the first rounds instead. */
+const MAX_COOLING_REPLIES = 20;
+const RANDOM_SEEDS = 2 ** 30;
+const [ENCODER, DECODER] = [new TextEncoder(), new TextDecoder()];
+
+/** A larger cluster runs only the nodes, without their runtime. */
+export function memberNodes(code: MemberCode): CreateNode {
+  return (setup) => {
+    if (setup.members.length > MAX_MEMBERS_WITH_RUNTIME) return code.createNode(setup);
+    const node = code.createNode({ ...setup, members: [setup.id] });
+    return typeof node?.handle === 'function' ? new MemberHost(code, node as StoringNode, setup) : node;
+  };
+}
+
+class MemberHost implements StoringNode {
+  readonly hasRuntime = true;
+  readonly idle = true;
+  readonly id: NodeId;
+  readonly #code: MemberCode;
+  readonly #node: StoringNode;
+  readonly #random: Random;
+  readonly #timers = new Map<string, { readonly after: number; readonly then: () => void }>();
+  #member: Member | undefined;
+  #listener: Parameters<World['listen']>[0] | undefined;
+  #effects: Effect[] = [];
+  #timerCount = 0;
+  /** The share of a new timer's delay that is still to come. */
+  #remaining = 1;
+
+  constructor(code: MemberCode, node: StoringNode, setup: NodeSetup) {
+    this.id = node.id;
+    this.#code = code;
+    this.#node = node;
+    this.#random = new SeededRandom(setup.random.int(RANDOM_SEEDS));
+  }
+
+  get [WRAPPED](): object {
+    return this.#member ?? this.#node;
+  }
+
+  handle(event: GossipEvent | HostEvent): Effect[] {
+    this.#effects = [];
+    try {
+      this.#dispatch(event);
+    } catch (error) {
+      if (isTermination(error)) throw error;
+      throw new FunctionFault(`${describeWork(event)} threw ${brief(error, 300)}`, { cause: error });
+    }
+    return this.#effects;
+  }
+
+  #dispatch(event: GossipEvent | HostEvent): void {
+    switch (event.type) {
+      case 'message':
+        return this.#listener?.(event.from, ENCODER.encode(JSON.stringify(event.message)));
+      case 'timer': {
+        const timer = this.#timers.get(event.id);
+        this.#timers.delete(event.id);
+        return timer?.then();
+      }
+      case 'start':
+        return this.#startAsFounder(event.settings, event.founders);
+      case 'join':
+        return this.#start(event.settings).join(event.settings.seeds.map(String));
+      case 'leave':
+        return this.#member?.leave();
+      case 'resume':
+        for (const [id, { after }] of this.#timers) this.#effects.push({ type: 'timer', id, after });
+    }
+  }
+
+  /** A founder knows the others, that news has cooled, and it is somewhere within its round. */
+  #startAsFounder(settings: HostSettings, founders: readonly NodeId[]): void {
+    const from = founders.find((founder) => founder !== this.id);
+    for (const founder of founders) {
+      const update = memberUpdate(founder, versionOf(0, 'alive'));
+      const { key, version, writer } = update;
+      const message = { type: 'feedback', key, version, writer, news: false };
+      this.#node.write(update);
+      for (let reply = 0; from !== undefined && reply < MAX_COOLING_REPLIES && this.#node.isHot(key); reply++) {
+        this.#node.handle({ type: 'message', from, message });
+      }
+    }
+    this.#remaining = this.#random.next();
+    this.#start(settings);
+    this.#remaining = 1;
+  }
+
+  #start({ seeds, rememberDead, rejoinEvery }: HostSettings): Member {
+    const node = rememberDead === Infinity ? this.#node : new ForgettingNode(this.#node, rememberDead);
+    const world: World = {
+      random: this.#random,
+      send: (to, bytes) => this.#send(to, JSON.parse(DECODER.decode(bytes))),
+      after: (milliseconds, then) => this.#after(milliseconds, then),
+      listen: (listener) => void (this.#listener = listener),
+    };
+    this.#member = this.#code.run(node, world);
+    if (rejoinEvery !== Infinity) this.#rejoin(seeds, rejoinEvery * ROUND, 0);
+    return this.#member;
+  }
+
+  /** Like `cluster`, this keeps syncing with the seeds that are not live members. */
+  #rejoin(seeds: readonly NodeId[], interval: number, turn: number): void {
+    this.#after(interval, () => {
+      this.#rejoin(seeds, interval, turn + 1);
+      const missing = seeds.filter((seed) => (this.read(memberKey(seed))?.value ?? 'dead') === 'dead');
+      const versions = this.readAll().map(({ key, version, writer }) => ({ key, version, writer }));
+      const digest = { type: 'digest', versions };
+      if (missing.length > 0) this.#send(missing[turn % missing.length]!, digest);
+    });
+  }
+
+  /** A node's address is its ID as a string. The simulator rejects any other receiver. */
+  #send(address: NodeId | string, message: Message): void {
+    const to = (/^\d+$/.test(String(address)) ? Number(address) : address) as NodeId;
+    if (to !== this.id) this.#effects.push({ type: 'send', to, message });
+  }
+
+  #after(milliseconds: number, then: () => void): () => void {
+    const id = `#${++this.#timerCount}`;
+    const after = Math.max(1, Math.round(milliseconds * this.#remaining));
+    this.#timers.set(id, { after, then });
+    this.#effects.push({ type: 'timer', id, after });
+    return () => void this.#timers.delete(id);
+  }
+
+  write(update: Update): void {
+    this.#node.write(update);
+  }
+
+  read(key: string): Update | undefined {
+    return this.#node.read(key);
+  }
+
+  readAll(): Update[] {
+    return this.#node.readAll();
+  }
+
+  forget(key: string): void {
+    this.#node.forget(key);
+  }
+
+  isHot(key: string): boolean {
+    return this.#node.isHot(key);
+  }
+
+  get beliefs(): ReadonlyMap<NodeId, Belief> | undefined {
+    return this.#node.beliefs;
+  }
+}
+
+function describeWork(event: GossipEvent | HostEvent): string {
+  if (isHostEvent(event)) return describeHostEvent(event);
+  return event.type === 'message' ? `receiving a ${event.message.type} from node ${event.from}` : "a timer's callback";
+}

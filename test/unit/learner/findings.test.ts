@@ -1,0 +1,88 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { measureRun } from '../../../src/course/claims/claims.ts';
+import type { Figure } from '../../../src/course/claims/measures.ts';
+import { decisionsOf } from '../../../src/course/content/experiments.ts';
+import { CLUSTER_STEP } from '../../../src/course/content/steps.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
+import { loadCode } from '../../../src/course/source/load-code.ts';
+import { describeSize, estimateTraffic, SIZING_READING, sizingRuns } from '../../../src/learner/model/cluster-size.ts';
+import { DecisionPage, type TrialRunner } from '../../../src/learner/model/decision.ts';
+import { findingOf, findingsMarkdown } from '../../../src/learner/model/findings.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+
+const DECISION = decisionsOf(ROOT)[8]!;
+const FIGURES: Record<string, Figure[]> = { unlimited: [480, 86], 120: [450, 75], 30: [350, 68], 10: [310, 'never'] };
+
+function runnerOf(figures = FIGURES): TrialRunner {
+  return {
+    measure: async (value, seeds, onRun) => seeds.forEach(() => onRun(figures[value]!)),
+    explain: async () => '',
+  };
+}
+
+async function afterTrying(...indexes: number[]): Promise<DecisionPage> {
+  const page = new DecisionPage(DECISION);
+  page.useCode('first');
+  for (const index of indexes) page.select(index);
+  await page.run(runnerOf(), new AbortController().signal, () => {});
+  return page;
+}
+
+function reloaded({ record }: DecisionPage): DecisionPage {
+  return new DecisionPage(DECISION, JSON.parse(JSON.stringify(record)));
+}
+
+test('a finding compares the winner with the values on both sides, after a reload', async () => {
+  expect(findingOf(reloaded(await afterTrying(2, 3)))).toMatchObject({
+    setting: '08 How long to remember the dead',
+    outcome: '30 rounds',
+    points: [
+      {
+        label: 'Bought',
+        text: 'Bytes per node and round 350, against 480 (forever); healed by round 68, against never (10 rounds).',
+      },
+      { label: 'Cost', text: 'Bytes per node and round 350, against 310 (10 rounds).' },
+    ],
+  });
+});
+
+test('a decision that was not won says where to find it, and the file has the command of one that was', async () => {
+  const text = findingsMarkdown([findingOf(await afterTrying(1)), findingOf(await afterTrying(2))]);
+  expect(text).toContain('not decided yet; step 08 offers it');
+  expect(text).toMatch(/`node rumor play 8 .* --remember-dead 30`/);
+});
+
+test('after an edit, the runs stay until they have been repeated', async () => {
+  const page = reloaded(await afterTrying(2));
+  page.useCode('first');
+  expect([page.isPending, page.isWon]).toEqual([false, true]);
+
+  page.useCode('second');
+  expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([true, false, '350']);
+  expect(page.message.text).toContain('your earlier code');
+
+  await page.run(runnerOf({ ...FIGURES, 30: [360, 70] }), new AbortController().signal, () => {});
+  expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([false, true, '360']);
+});
+
+test('the estimate for a larger, busier cluster is within a fifth of its simulation', async () => {
+  const createNode = await loadCode(join(ROOT, 'solutions'), CLUSTER_STEP);
+  const bytesOf = (args: readonly string[]): number => {
+    const { scenario } = runForArguments(args, 'solutions').request;
+    return Number(measureRun({ step: CLUSTER_STEP, scenario, conditions: [SIZING_READING] }, createNode)[0]);
+  };
+  const runs = sizingRuns([]);
+  const { idle, perWrite } = estimateTraffic(runs.map(bytesOf), 72);
+  const simulated = bytesOf([...runs[0]!.slice(0, -1), '72', '--write-rate', '2']) / 1000;
+  expect(Math.abs((idle + 2 * perWrite) / simulated - 1)).toBeLessThan(0.2);
+});
+
+test.each([
+  [{ nodes: 24, writes: 1, bandwidth: 100 }, 'about 3.5 of its 100 kB/s. That fits.'],
+  [{ nodes: 24, writes: 2, bandwidth: 10 }, 'That leaves little margin'],
+  [{ nodes: 24, writes: 4, bandwidth: 10 }, 'The links are full at 3.2 writes per second'],
+  [{ nodes: 5000, writes: 0, bandwidth: 10 }, 'The member list alone fills the links'],
+])('%j is judged', (size, words) => {
+  expect(describeSize([], [380, 500, 3500], size).join(' ')).toContain(words);
+});
