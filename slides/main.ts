@@ -46,7 +46,7 @@ const onPaper = query.get('view') === 'print';
 const isCopy = query.has('receiver');
 /** Of the speaker view's two frames, Reveal gives this parameter only to the current slide. */
 const isPreview = isCopy && query.has('postMessageEvents');
-const windows = new Windows(isCopy);
+const windows = new Windows(isCopy, path);
 const countdowns = new Map<Element, Countdown>();
 const tallies = new Map<Element, Tally>();
 const theme = new Theme();
@@ -88,6 +88,8 @@ const deck = new Reveal({
   defaultTiming: 120 as unknown as null,
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
     if (event.keyCode === KEYS.space && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
+    // Reveal removes its field on Enter, and would then take the key for one of the slide's.
+    if ('target' in event && (event.target as Element).matches?.('.jump-to-slide-input')) return false;
     return !intercept(event);
   },
 });
@@ -137,6 +139,8 @@ deck.on('ready', () => {
 });
 deck.on('slidechanged', enter);
 deck.on('overviewhidden', updateCountdowns);
+// Reveal updates the address only after a delay, so a quick reload would lose the latest presses.
+if (!isCopy && !onPaper) for (const event of ['fragmentshown', 'fragmenthidden']) deck.on(event, () => queueMicrotask(notePlace));
 if (!isCopy) deck.on('fragmentshown', finishComparison);
 deck.on('fragmentshown', (event) => {
   const { fragments } = event as Event & { fragments: Element[] };
@@ -288,6 +292,11 @@ function enter(): void {
   for (const sim of currentSims()) {
     if (sim.hasAttribute('autoplay')) void (still ? standStill(sim) : sim.ready.then(() => sim.autoplay()));
   }
+}
+
+function notePlace(): void {
+  const { h, v, f = -1 } = deck.getIndices();
+  if (f >= 0 || /^#\/\d+\//.test(location.hash)) history.replaceState(history.state, '', f < 0 ? `#/${h}` : `#/${h}/${v}/${f}`);
 }
 
 function updateCountdowns(): void {

@@ -73,6 +73,7 @@ export class GossipPlayground extends HTMLElement {
     const presses = this.presses.slice(startsOver ? 0 : before, pressed);
     this.#performed = this.#performed.then(() => {
       this.act(startsOver ? { type: 'reset' } : { type: 'pause', isOn: false });
+      if (startsOver) this.act({ type: 'clear results' });
       return perform(this.#playground, presses);
     });
   }

@@ -8,15 +8,20 @@ const NAMES: readonly (readonly [Path, string])[] = [
   ['day', 'Full day'],
 ];
 
-/** Fills each `data-paths` element with links to the timetables. They keep the address's other parameters. */
+/** Fills each `data-paths` element with links to the timetables. */
 export function offerPaths(current: Path): void {
   for (const place of document.querySelectorAll('[data-paths]')) {
-    const links = NAMES.map(([path, name]) => {
-      const query = new URLSearchParams(location.search);
-      query.set('path', path);
-      return el('a', { href: `?${query}`, 'aria-current': String(path === current) }, name);
-    });
+    const links = NAMES.map(([path, name]) =>
+      el('a', { href: addressOf(path), 'aria-current': String(path === current) }, name),
+    );
     place.setAttribute('aria-label', 'Timetables');
     place.replaceChildren(...links);
   }
+}
+
+/** Keeps the address's other parameters. */
+export function addressOf(path: Path): string {
+  const query = new URLSearchParams(location.search);
+  query.set('path', path);
+  return `?${query}`;
 }

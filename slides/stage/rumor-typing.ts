@@ -25,6 +25,13 @@ export class RumorTyping {
       field.blur();
       return wasTyping && !isClicker;
     }
+    // A digit that follows a word directly is a raised hand. One that begins a word is text, as in "Lunch at 12".
+    if (this.#isTyping && /^\d$/.test(event.key ?? '') && !/(^|\s)\d*$/.test(field.value)) {
+      event.preventDefault?.();
+      this.stop();
+      field.blur();
+      return false;
+    }
     if (target === field) return true;
     // The first letter, and every key from the speaker view, arrives outside the field.
     const words = this.#wordsAfter(event, field.value);

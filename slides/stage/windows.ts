@@ -4,11 +4,15 @@ import type { RunState } from '../../src/canvas/model/run-state.ts';
 import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
 import { playgrounds } from './playgrounds.ts';
 import type { RemoteCommand } from './speaker-remote.ts';
+import type { Path } from '../slides.ts';
+import { addressOf } from './path-links.ts';
 
 /** What the windows of one deck tell each other. */
 type Word =
   /** A preview that was reloaded is still the same window, so it has to say that it is new. */
-  | { readonly rumor: 'hello'; readonly isNew?: true }
+  | { readonly rumor: 'hello'; readonly isNew?: true; readonly path: Path }
+  /** The projector shows another timetable. */
+  | { readonly rumor: 'path'; readonly path: Path }
   /** What has been done where you are? */
   | { readonly rumor: 'ask' }
   /** A new class has begun. A reloaded projector does not know which runs the previous one has played. */
@@ -53,9 +57,11 @@ export class Windows {
   readonly #wall: Window | undefined;
   readonly #listeners = new Set<Window>();
   readonly #clocks: Shared[] = [];
+  readonly #path: Path;
   #hasStartedOver = false;
 
-  constructor(speakers: boolean) {
+  constructor(speakers: boolean, path: Path) {
+    this.#path = path;
     this.#wall = speakers ? ((parent.opener as Window | null) ?? undefined) : undefined;
   }
 
@@ -76,8 +82,8 @@ export class Windows {
     }
     if (this.#wall === undefined) return;
     for (const sim of pictures()) sim.led = true;
-    this.#tell({ rumor: 'hello', isNew: true });
-    setInterval(() => this.#tell({ rumor: 'hello' }), HELLO_AGAIN);
+    this.#tell({ rumor: 'hello', isNew: true, path: this.#path });
+    setInterval(() => this.#tell({ rumor: 'hello', path: this.#path }), HELLO_AGAIN);
   }
 
   /** A clock was started or stopped by hand. */
@@ -98,8 +104,11 @@ export class Windows {
   #hear(word: Word, from: Window): void {
     switch (word.rumor) {
       case 'hello':
+        if (word.path !== this.#path) return post(from, { rumor: 'path', path: this.#path });
         if (word.isNew) this.#listeners.delete(from);
         return this.#welcome(from);
+      case 'path':
+        return location.replace(addressOf(word.path));
       case 'ask':
         return this.#tell({ rumor: 'done', ...this.#done() });
       case 'done':

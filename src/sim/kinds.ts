@@ -124,8 +124,9 @@ export const nodeList: Kind<readonly number[]> = {
     // PowerShell passes 0,8,16 with spaces in place of the commas.
     if (!/^\d+(-\d+)?([, ]\d+(-\d+)?)*$/.test(text)) return NaN;
     return text.split(/[, ]/).flatMap((part) => {
-      const [first, last = first] = part.split('-').map(Number);
-      return Array.from({ length: Math.min(last! - first!, MAX_LISTED_NODES) + 1 }, (_, index) => first! + index);
+      let [first, last = first] = part.split('-').map(Number);
+      [first, last] = [Math.min(first!, last!), Math.max(first!, last!)];
+      return Array.from({ length: Math.min(last - first, MAX_LISTED_NODES) + 1 }, (_, index) => first + index);
     });
   },
   write: (ids) => ids.join(','),

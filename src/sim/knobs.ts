@@ -65,6 +65,14 @@ const KNOBS = {
     value: 'KB',
     help: 'kB per second that each node can send, or unlimited; its queue holds two seconds of traffic; up to 200 nodes',
   },
+  gossipCap: {
+    kind: limit(1, { ...KILOBYTES_PER_SECOND, isWhole: true }),
+    default: Infinity,
+    to: 'world',
+    flag: 'gossip-cap',
+    value: 'KB',
+    help: 'kB per second of --bandwidth that gossip and syncs may use; probes get the rest, and never wait behind them',
+  },
   writeRate: {
     kind: schedule(100),
     default: 0 as Schedule,

@@ -126,6 +126,8 @@ export function defineScenario(wanted: Partial<Scenario> = {}): Scenario {
   noOtherFields('', wanted, Object.keys(DEFAULTS));
   const scenario = { ...DEFAULTS, ...wanted };
   checkKnobs(scenario);
+  const { gossipCap, bandwidth } = scenario;
+  if (gossipCap !== Infinity && (gossipCap >= bandwidth || bandwidth === Infinity)) refuse('gossipCap', gossipCap, 'a part of a limited bandwidth');
   if (!Array.isArray(scenario.writes)) refuse('writes', scenario.writes, 'an array of writes');
   if (!Array.isArray(scenario.faults)) refuse('faults', scenario.faults, 'an array of faults');
   scenario.writes.forEach((write, i) => checkWrite(scenario, write, `writes[${i}]`));

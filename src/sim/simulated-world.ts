@@ -9,7 +9,7 @@ import type { LossReason } from '../host/node/trace.ts';
 import { EventQueue } from './event-queue.ts';
 import { Network } from './network.ts';
 import type { Scenario } from './scenario.ts';
-import { bytesOf, Uplinks } from './uplinks.ts';
+import { bytesOf, isProbe, Uplinks } from './uplinks.ts';
 
 const NETWORK_STREAM = 0;
 
@@ -44,6 +44,8 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
   readonly #random: SeededRandom;
   #network: Network;
   readonly #uplinks: Uplinks | undefined;
+  /** With a cap, gossip has queues of its own, so that probes never wait behind it. */
+  readonly #gossipLinks: Uplinks | undefined;
   readonly #observer: Observer | undefined;
   readonly #lives = new Map<NodeId, number>();
 
@@ -51,7 +53,10 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
     this.#size = scenario.nodes;
     this.#random = new SeededRandom(scenario.seed, NETWORK_STREAM);
     this.#network = new Network(scenario, this.#random);
-    this.#uplinks = scenario.bandwidth === Infinity ? undefined : new Uplinks(scenario.nodes, scenario.bandwidth);
+    const { nodes, bandwidth, gossipCap } = scenario;
+    const linksOf = (rate: number): Uplinks | undefined => (rate === Infinity ? undefined : new Uplinks(nodes, rate));
+    this.#gossipLinks = linksOf(gossipCap);
+    this.#uplinks = linksOf(gossipCap === Infinity ? bandwidth : bandwidth - gossipCap);
     this.#observer = observer;
     this.members = new LentMembers(Array.from({ length: scenario.nodes }, (_, id) => id));
   }
@@ -84,7 +89,8 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
     this.sent++;
     this.#observer?.tellSent(from, to, message);
     this.#observer?.sent(this.nodes[from]!, message);
-    const delay = this.#uplinks === undefined ? 0 : this.#uplinks.enqueue(from, this.#sizeOf(from, message), this.now);
+    const links = this.#gossipLinks === undefined || isProbe(message) ? this.#uplinks : this.#gossipLinks;
+    const delay = links === undefined ? 0 : links.enqueue(from, this.#sizeOf(from, message), this.now);
     if (delay === undefined) return this.lose(from, to, message, 'queue');
     const fate = this.#network.fate(from, to, this.now);
     if (typeof fate !== 'number') return this.lose(from, to, message, fate);

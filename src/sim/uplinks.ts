@@ -12,6 +12,12 @@ export function bytesOf(message: Message): number {
   return (typeof json === 'string' ? json : JSON.stringify(message)).length + HEADER_BYTES;
 }
 
+const PROBE_TYPES = new Set(['ping', 'ping-req', 'ack']);
+
+export function isProbe({ type }: Message): boolean {
+  return PROBE_TYPES.has(type);
+}
+
 /** Each node's outgoing link: a first-in, first-out queue that drains at a fixed rate. */
 export class Uplinks {
   /** In kB per second, which is also bytes per millisecond. */

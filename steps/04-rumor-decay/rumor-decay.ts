@@ -54,8 +54,6 @@ class RumorNode implements StoringNode<Push | Feedback> {
   /**
    * At the start of a round, send each chosen peer one message with the `update` of every rumor in `this.hot`. Use
    * your `push` from step 02, which needs `this.setup`.
-   *
-   * Bonus task: a blind `this.setup.decay` has no feedback, so count each push as redundant as soon as you send it.
    */
   private spread(): Effect<Push>[] {
     // --- your code starts here: push the hot rumors ---
@@ -67,8 +65,6 @@ class RumorNode implements StoringNode<Push | Feedback> {
    * A push has arrived. Pass its updates to `this.learn`, and then reply to each with a `Feedback`:
    * `{ type: 'send', to, message: { type: 'feedback', key, version, writer, news } }`. An update counts as news while
    * `this.rumorAbout` finds a `fresh` rumor for it, so two senders in the same round can both be told "news".
-   *
-   * Bonus task: with a blind `this.setup.decay`, send no feedback.
    */
   private hear(from: NodeId, updates: readonly Update[]): Effect<Feedback>[] {
     // --- your code starts here: learn the updates and send feedback ---
@@ -80,8 +76,6 @@ class RumorNode implements StoringNode<Push | Feedback> {
    * A peer has replied to your push. Find the rumor with `this.rumorAbout`. If it was `news`, reset its counter,
    * `unnecessary`. Otherwise, ask `this.losesInterest` whether to remove it from `this.hot`. Ignore late feedback for
    * rumors that are no longer hot.
-   *
-   * Bonus task: with a blind `this.setup.decay`, ignore all feedback.
    */
   private judge(feedback: Feedback): void {
     // --- your code starts here: handle feedback and drop cooled rumors ---
@@ -91,9 +85,6 @@ class RumorNode implements StoringNode<Push | Feedback> {
 
   /**
    * Count one more redundant push in `rumor.unnecessary`, and return true once there have been `this.setup.k` in a row.
-   *
-   * Bonus task: if `this.setup.decay` is a coin variant, don't count. Use `this.setup.random` to return true with
-   * probability 1/k instead.
    */
   private losesInterest(rumor: Rumor): boolean {
     // --- your code starts here: decide whether the rumor cools ---
@@ -148,6 +139,15 @@ class RumorNode implements StoringNode<Push | Feedback> {
     return this.hot.length === 0;
   }
 }
+
+/*
+ * Bonus task, for after your tests pass: implement the other variants of `this.setup.decay`.
+ *
+ * - `spread`: a blind `this.setup.decay` has no feedback, so count each push as redundant as soon as you send it.
+ * - `hear`: with a blind `this.setup.decay`, send no feedback.
+ * - `judge`: with a blind `this.setup.decay`, ignore all feedback.
+ * - `losesInterest`: with a coin `this.setup.decay`, return true with probability 1/k, using `this.setup.random`.
+ */
 
 export function createNode(setup: NodeSetup): StoringNode<Push | Feedback> {
   return new RumorNode(setup);

@@ -90,7 +90,7 @@ test.runIf(HAS_TERMINAL)(
     }
     await watch.shows('This is your cluster');
     watch.press('\r');
-    await watch.shows(/your 07 +your 09[^]*Export your code as a library/);
+    await watch.shows(/Your findings[^]*02 The fanout/);
     watch.press('\x03');
     expect(await watch.ended).toBe(0);
 

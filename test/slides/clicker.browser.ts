@@ -115,6 +115,41 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     expect(await title(page)).not.toBe(FANOUT);
   });
 
+  test('a reload right after a press keeps the place within the slide', async () => {
+    const page = await open('Gossip is eventually consistent');
+    for (let press = 0; press < 3; press++) await page.keyboard.press('ArrowRight');
+    await page.reload();
+    await page.waitForSelector('.reveal.ready');
+    expect(await page.locator('section.present .fragment.visible').count()).toBe(3);
+  });
+
+  test('Enter confirms a jump that has already happened, and starts nothing', async () => {
+    const page = await open();
+    const number = await slideCalled(page, FANOUT);
+    await page.keyboard.press('g');
+    await page.keyboard.type(String(number));
+    await expect.poll(() => title(page)).toBe(FANOUT);
+    await page.keyboard.press('Enter');
+    expect([await title(page), await run(page)]).toMatchObject([FANOUT, { position: 0, playing: false }]);
+  });
+
+  test('the speaker view follows a change of the timetable', async () => {
+    const page = await open();
+    const preview = await openSpeakerView(page);
+    await preview.waitForSelector('.reveal.ready');
+    await page.goto(`${inject('deck')}?path=half`);
+    const frames = (): string[] =>
+      preview
+        .parentFrame()!
+        .childFrames()
+        .map((frame) => frame.url());
+    await expect.poll(frames).toEqual([expect.stringContaining('path=half'), expect.stringContaining('path=half')]);
+    await preview.waitForSelector('.reveal.ready');
+    await page.waitForSelector('.reveal.ready');
+    await goTo(page, 5);
+    await expect.poll(() => title(preview as unknown as Page)).toBe(await title(page));
+  });
+
   test('the clicker goes on where Enter stopped, and a reload keeps the change', async () => {
     const page = await open(FANOUT);
     await page.keyboard.press('Enter');

@@ -7,11 +7,12 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
 import { choose, launch, replaceCode } from './support.ts';
+import { solutionOf } from '../../src/course/content/material.ts';
 
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
 afterAll(() => browser.close());
-const SOURCE = `${styledSolution(ROOT, CLUSTER_STEP, 'plain') ?? readFileSync(`${ROOT}/solutions/08-cluster/cluster.ts`)}// Mine.\n`;
+const SOURCE = `${styledSolution(ROOT, CLUSTER_STEP, 'plain') ?? solutionOf(ROOT, CLUSTER_STEP)}// Mine.\n`;
 
 function press(label: string): Promise<void> {
   return page.click(`#tests button:text("${label}")`);
@@ -50,9 +51,9 @@ test('the findings size a cluster, outlast a reload, and can be saved', async ()
   }
   await openFindings();
   await expectText(page, '#guide .findings', 'How long to remember the dead: 30 rounds');
-  await page.fill('.sizing input >> nth=0', '500');
-  await page.click('.sizing button');
-  await expectText(page, '.sizing', 'With 500 nodes and 5 writes per second');
+  await page.fill('.cluster-size input >> nth=0', '500');
+  await page.click('.cluster-size button');
+  await expectText(page, '.cluster-size', 'With 500 nodes and 5 writes per second');
   await axeIn(page);
   expect(await faultsIn(page)).toEqual([]);
 

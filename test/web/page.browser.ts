@@ -80,12 +80,15 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     await expectText(page, '#tests', 'You guessed a)');
     await expectText(page, '#compare', 'Yours');
     // The run may already have ended by itself.
-    await page.evaluate(() => document.querySelector<HTMLElement>('#tests .success button.link')?.click());
+    for (const label of ['Skip to the', 'See the takeaway']) {
+      const buttons = page.locator('#tests .success button', { hasText: label });
+      await buttons.evaluateAll((found) => found.forEach((each) => (each as HTMLElement).click()));
+    }
     await page.click(step.endsCore ? '#tests :text("Sum up the core course")' : '#tests :text("Continue to step")');
   }
-  await expectText(page, '#guide .summary', 'nothing repairs a node that a rumor missed');
-  await expectText(page, '#guide .summary .primary', 'step 09');
-  await page.click('text=Or step 06');
+  await expectText(page, '#guide .summary', 'a node that is only slow is declared dead');
+  await expectText(page, '#guide .summary .primary', 'step 06');
+  await page.click('text=Fix that in step 06');
   await page.click('[data-panel=hints]');
   await expectText(page, '#hints', 'statement');
   await replaceCode(page, '// my attempt');
@@ -395,6 +398,16 @@ test('lesson 07 leads to an incident, whose remedies follow the diagnosis', asyn
   await expect.poll(() => page.textContent('#simulation .legend')).toMatch(/fixed"\s*12/);
   await page.reload();
   await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');
+  await expectText(page, '#lesson a[href^="#incidents/2"]', 'Next incident');
+
+  expect(page.url()).toContain('play=');
+  await page.click('#lesson >> text=Start over');
+  await page.click('dialog >> text=Erase and start over');
+  await page.waitForSelector('text=Commit to this diagnosis');
+  expect(page.url()).not.toContain('play=');
+  await page.click('#evidence button:text("Logs")');
+  await page.fill('#evidence [type=search]', 'JUNK');
+  await expectText(page, '#evidence', 'node 7: writes routes = "junk"');
 });
 
 test('no page scrolls sideways, and every figure has its own caption', async () => {

@@ -1,6 +1,6 @@
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
-import { styledSolution } from '../../src/course/content/variants.ts';
+import { mistakesOf, styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import type { Page } from '../slides/driver.ts';
@@ -113,4 +113,44 @@ test("the editor's playground runs the open step's code, whether it fails its te
   await expectText(page, '#playground .narration', 'All 64 nodes');
   await page.click('#playground .cluster canvas');
   await expectText(page, '#playground .narration', 'ignored');
+});
+
+test('on a phone, a sideways swipe turns the page without a cut, and the controls fit a finger', async () => {
+  const page = await open('#7?watch=takeaways-3', {
+    viewport: { width: 390, height: 664 },
+    hasTouch: true,
+    isMobile: true,
+  });
+  await page.tap('#tour >> text=Show all controls');
+  const heights = await page
+    .locator('#tour .playground button:visible')
+    .evaluateAll((buttons) => buttons.map((button) => button.getBoundingClientRect().height));
+  expect(Math.min(...heights)).toBeGreaterThanOrEqual(44);
+  await page.locator('#tour .cluster canvas').scrollIntoViewIfNeeded();
+  const box = (await page.locator('#tour .cluster canvas').boundingBox())!;
+  const input = await page.context().newCDPSession(page);
+  for (const [type, x] of [
+    ['touchStart', 80],
+    ['touchMove', 160],
+    ['touchMove', 300],
+  ] as const) {
+    await input.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y: box.y + box.height / 2 }] });
+  }
+  await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect.poll(() => page.url()).not.toContain('takeaways-3');
+  await page.goBack();
+  expect(await page.textContent('#tour .cut')).toBe('Cut');
+});
+
+test("the editor's playground says that it may not show a failure, and keeps its rows after a reload", async () => {
+  const page = await open('#3', { viewport: { width: 1366, height: 650 } }, answers);
+  await page.click('[data-panel=playground]');
+  await page.click('#playground .cluster canvas');
+  await page.waitForSelector('#playground tbody tr:not(.running)');
+  expect(await page.isVisible('#playground-caveat')).toBe(false);
+  await replaceCode(page, mistakesOf(ROOT, ALL_STEPS[2]!)[0]!.source!);
+  await page.waitForSelector('#playground-caveat');
+  await page.reload();
+  await page.click('[data-panel=playground]');
+  await expectText(page, '#playground tbody', 'earlier code');
 });

@@ -163,10 +163,10 @@ test("a lesson's decision runs the learner's code, and says where that fails", a
   await expect.poll(() => page.innerText('.decision > [role=status]')).toMatch(/Run 1 failed: .*five.*rumor-decay.ts:/);
 });
 
-test('the tour runs on the first 265 kB of the page, and offers a reload if the rest never comes', async () => {
+test('the tour runs on the first 290 kB of the page, and offers a reload if the rest never comes', async () => {
   const page = await openPhone('');
   await page.route('http://localhost/', (route) =>
-    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 265_000) }),
+    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 290_000) }),
   );
   await page.goto('http://localhost/');
   await expectText(page, '#demo .legend', 'pizza');
@@ -239,12 +239,14 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   expect(await page.isVisible('#steps')).toBe(false);
 });
 
-test("step 08 ends on the finale, run on the learner's code, and then the takeaway and the scorecard", async () => {
+test("the course ends on the finale, run on the learner's code, and then the findings", async () => {
   const page = await openPhone('#8', answersUpTo(8));
-  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
-  await expectText(page, '#guide .takeaway', 'never locks or balances');
+  await page.tap('#guide :text("See the takeaway")');
+  await expectText(page, '#guide .takeaway', 'Put a seed in each zone');
   await page.tap('#guide :text("Finish the course")');
-  await expectText(page, '#guide .scorecard', 'your 07');
+  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
+  await page.tap('#guide :text("See your findings")');
+  await expectText(page, '#guide .offers', 'Locks and balances need consensus');
   expect(await page.getByText('Finish the course').count()).toBe(0);
 });
 

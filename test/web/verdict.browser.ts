@@ -92,7 +92,7 @@ async function typeAndDownload(step: Step, source: string, zip: string) {
 /** Grades a zip that must hold `source` byte for byte. */
 async function gradeZip(zip: string, step: Step, source: string) {
   const packed = zipEntries(readFileSync(zip)).find(({ name }) => name === `steps/${fileOf(step)}`);
-  expect(packed?.bytes(1e6).toString(), zip).toBe(source);
+  expect(new TextDecoder().decode(packed?.bytes(1e6)), zip).toBe(source);
   const [submission] = takeIn(zip);
   const { release, steps } = await judge({ ...bench, steps: [step] }, submission!);
   expect([release, steps[0]!.state]).toEqual([releaseOf(ROOT), 'graded']);

@@ -4,8 +4,9 @@ import * as v from 'valibot';
 import type { Tested } from '../../src/learner/model/standing.ts';
 import type { Lesson } from '../protocol.ts';
 import { backups, currentFiles, hasUnsavedWork, lessonAt, load, OTHER_FILES, otherFiles } from './store.ts';
-import { remove, replaceWork, save, workOn } from './store.ts';
+import { lessonOf, remove, replaceWork, save, workOn } from './store.ts';
 import { Work, type Snapshot } from './stored-items.ts';
+import { dependenciesOf } from '../../src/course/content/steps.ts';
 
 export function migrateStorage(): void {
   adoptStepsInBackups();
@@ -46,10 +47,19 @@ function separateSteps(files: Snapshot): { steps: Snapshot; others: Snapshot } {
 function migrateResults(lesson: Lesson): void {
   const { number } = lesson;
   // Only the source that passed was stored. Without a fingerprint, the pass is shown until the step is tested again.
-  const hadPassed = has(`passed:${number}`) && load(`passed:${number}`, '') === workOn(lesson).source;
-  if (hadPassed && !has(`tested:${number}`)) save(`tested:${number}`, { of: '', passed: true } satisfies Tested);
+  const isSound =
+    isLastPass(lesson) &&
+    dependenciesOf(lesson)
+      .map(lessonOf)
+      .every((each) => isLastPass(each) || each.references.includes(workOn(each).source));
+  if (isSound && !has(`tested:${number}`)) save(`tested:${number}`, { of: '', passed: true } satisfies Tested);
   // The reference solution was stored as the learner's last pass, too.
   if (load(`last-pass:${number}`, undefined, Work)?.caughtUp === true) remove(`last-pass:${number}`);
+}
+
+function isLastPass(lesson: Lesson): boolean {
+  const key = `passed:${lesson.number}`;
+  return has(key) && load(key, '') === workOn(lesson).source;
 }
 
 function rename(former: string, key: string): void {

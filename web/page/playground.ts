@@ -12,13 +12,15 @@ import { asSentence, byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
 import { describeFault } from './simulation/author.ts';
-import { currentFiles, lessonOf, workOn } from './store.ts';
+import { currentFiles, lessonOf, load, save, workOn } from './store.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 import { writtenSteps } from './testing.ts';
 import { WorkerClient, WorkerError } from './worker-client.ts';
+import { firstFailure } from '../../src/runner/tests/outcome.ts';
 
 /** The reference's busiest round takes less than a tenth of a second. */
 const ROUND_TIMEOUT_MS = 3000;
+const STORAGE_KEY = 'playground:editor';
 
 interface Running {
   readonly open: Step;
@@ -39,6 +41,9 @@ export function setUpPlayground(openLesson: () => Lesson | undefined): void {
   };
   on('testsStarted', refresh);
   on('panelShown', refresh);
+  on('codeSettled', (outcome) => {
+    byId('playground-caveat').hidden = outcome.trouble !== undefined || firstFailure(outcome) === undefined;
+  });
 }
 
 function start(open: Step): void {
@@ -51,10 +56,12 @@ function start(open: Step): void {
   const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
   running = { open, key, caughtUp, files: currentFiles() };
   setText(byId('playground-code'), playground?.state.isPaused === true ? 'Resume to load this code.' : 'Loading…');
-  playground?.reload(codeOf(step));
+  const code = { ...codeOf(step), id: key };
+  playground?.reload(code);
   playground ??= mountPlayground(byId('playground-cluster'), {
     playRound,
-    code: codeOf(step),
+    code,
+    storage: { load: () => load<object>(STORAGE_KEY, {}), save: (progress) => save(STORAGE_KEY, progress) },
     controls: CONTROLS,
     // Without it, step 07's own code would not run.
     settings: { hasRepair: true },
@@ -63,7 +70,7 @@ function start(open: Step): void {
 
 async function playRound(input: RoundInput): Promise<Round> {
   try {
-    if (input.number === 1) await load(running!);
+    if (input.number === 1) await loadCode(running!);
     const result = await worker.call('playRound', input);
     if ('fault' in result) throw new Error(describeFault(result.fault));
     return result;
@@ -72,7 +79,7 @@ async function playRound(input: RoundInput): Promise<Round> {
   }
 }
 
-async function load(wanted: Running): Promise<void> {
+async function loadCode(wanted: Running): Promise<void> {
   const { open, files, caughtUp } = wanted;
   // Code that does not load is the learner's.
   let author: CodeAuthor = 'learner';
@@ -80,7 +87,7 @@ async function load(wanted: Running): Promise<void> {
   worker.cancel();
   try {
     author = await worker.call('loadPlayground', files, stepToRun(open).number);
-    playground!.describeCode({ ...codeOf(stepToRun(open)), isStandIn: author === 'stand-in' });
+    playground!.describeCode({ ...codeOf(stepToRun(open)), id: wanted.key, isStandIn: author === 'stand-in' });
   } finally {
     if (wanted === running) setText(byId('playground-code'), describeCode(open, author, caughtUp));
   }

@@ -10,6 +10,7 @@ import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';
 import { TourFigure } from './figure.ts';
 import { playgroundFor } from './playgrounds.ts';
 import { runFor, trialsOf } from './runs.ts';
+import { onSwipe } from './swipe.ts';
 
 const SCREENS = parseTour(markdown, decisions);
 /** A clicker sends Page Up and Page Down, or arrows. */
@@ -46,6 +47,7 @@ export function setUpTour(): void {
   byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : goOn());
   byId('tour-replay').onclick = replay;
   slider.oninput = choose;
+  onSwipe(byId('tour'), (direction) => (direction > 0 ? goOn() : move(-1)));
   addEventListener('click', ({ target }) => {
     if (!(target as Element).closest('summary')) menu.open = false;
   });

@@ -33,6 +33,8 @@ export interface ClientWrite {
   readonly value: string;
   /** The page made it, and not the visitor. */
   readonly isScripted?: boolean;
+  /** It started by itself, before the visitor's first action. */
+  readonly isOpening?: boolean;
 }
 
 export interface RoundInput extends Conditions {

@@ -14,11 +14,12 @@ import {
   type PlaygroundState,
   type Progress,
 } from './state.ts';
+import { progressOf } from './progress.ts';
+import { verdictOf } from './sentence.ts';
 
 /** In each round, the messages fly, and the picture then rests. */
 export const FLIGHT_MS = 600;
 export const ROUND_MS = 800;
-const MAX_ROWS = 20;
 const MAX_SKIPPED_ROUNDS = 40;
 /** A spread that has missed no more than this many nodes is all but over. */
 const NEARLY_ALL = 6;
@@ -75,18 +76,23 @@ export class Playground {
   act(wanted: Action): void {
     const action = resolveTap(this.state, wanted);
     if (action.type === 'reset') {
-      const { code, dares, met, showsAll } = this.state;
-      this.#restart();
-      this.#update({ ...INITIAL_STATE, ...this.#settingsFor(code), code, dares, met, showsAll, isTouched: true });
+      const { code, dares, failure } = this.state;
+      this.#restart({ keepsResult: failure === undefined });
+      const kept = { ...progressOf(this.state), code, dares };
+      this.#update({ ...INITIAL_STATE, ...this.#settingsFor(code), ...kept, isTouched: true });
     } else {
       // The visitor's first rumor should not have to race one that started by itself.
       const isFirstRumor = action.type === 'tell' && this.#isAutoplaying;
-      if (action.type === 'fanout' || isFirstRumor) this.#restart({ keepsResult: true });
+      // One opening rumor is enough to compare with.
+      const isSpare = this.#isAutoplaying && this.#baseline !== undefined;
+      if (action.type === 'fanout' || isFirstRumor) this.#restart({ keepsResult: !isSpare });
+      if (action.type === 'clear results') this.#retiring = undefined;
       if (isFirstRumor) this.state = { ...this.state, ...NEW_NODES };
       const isTouched = this.state.isTouched || action.type !== 'pause';
       const hasBaseline = isTouched && !this.state.isTouched && this.state.rows.length === 0;
       const rows = hasBaseline ? [this.#baseline ?? []].flat() : this.state.rows;
-      this.#update({ ...changesFor(this.state, action), isTouched, rows });
+      const hasNewTool = action.type === 'pause' ? this.state.hasNewTool : action.type === 'tool';
+      this.#update({ rows, ...changesFor(this.state, action), isTouched, hasNewTool });
     }
     this.#resume();
   }
@@ -109,7 +115,7 @@ export class Playground {
     const keepsRepair = [code, this.state.code].every(({ features }) => features.includes('sync'));
     const { hasRepair } = keepsRepair ? this.state : this.#settingsFor(code);
     const tool = this.state.tool === 'look' ? 'tell' : this.state.tool;
-    this.#update({ ...NEW_NODES, ...restarted, ...this.#offerFor(code), hasRepair, tool, viewer: undefined, rows: [] });
+    this.#update({ ...NEW_NODES, ...restarted, ...this.#offerFor(code), hasRepair, tool, viewer: undefined });
     this.#resume();
   }
 
@@ -219,7 +225,7 @@ export class Playground {
     });
     Object.assign(generation, { nodes: round.nodes, spread });
     const hasResult = spread !== previous && spread!.isOver && spread!.rounds > 0;
-    return hasResult ? { round, row: rowOf(spread!) } : { round };
+    return hasResult ? { round, row: rowOf(spread!, this.state.code.id) } : { round };
   }
 
   /**
@@ -229,7 +235,9 @@ export class Playground {
   async #finishSpread(generation: Generation, isCurrent: () => boolean): Promise<void> {
     for (let count = 0; count < MAX_SKIPPED_ROUNDS && isCurrent(); count++) {
       const { spread } = generation;
-      if (spread === undefined || spread.isOver || spread.missed > NEARLY_ALL) return;
+      // A second write may be meant to race the first. Nodes that are being replaced get no other.
+      const isOpenToRace = generation === this.#generation && (spread?.missed ?? 0) > NEARLY_ALL;
+      if (spread === undefined || spread.isOver || isOpenToRace) return;
       const { row } = await this.#advance(generation, { writes: [] });
       const shown = generation === this.#generation && { nodes: generation.nodes, spread: generation.spread };
       if (row !== undefined) this.#update({ ...shown }, row);
@@ -241,7 +249,11 @@ export class Playground {
     const isIdle = writes.length === 0 && spread?.isOver !== false;
     if (isTouched || !isIdle || this.#rumors >= (this.#options.rumors ?? 0)) return;
     const node = (23 * this.#rumors++) % NODE_IDS.length;
-    this.state = { ...this.state, ...changesFor(this.state, { type: 'tell', node, isScripted: true }), topic: 'tool' };
+    this.state = {
+      ...this.state,
+      ...changesFor(this.state, { type: 'tell', node, isScripted: true, isOpening: true }),
+      topic: 'tool',
+    };
   }
 
   #showResult({ nodes, spread }: Generation, row: Row | undefined): void {
@@ -255,8 +267,8 @@ export class Playground {
   #update(changes: Partial<PlaygroundState>, result?: Row): void {
     const next = withSides({ ...this.state, ...changes });
     if (!next.isTouched) this.#baseline ??= result;
-    const rows = result !== undefined && next.isTouched ? [...next.rows, result].slice(-MAX_ROWS) : next.rows;
-    this.state = withDareMet({ ...next, rows }, result);
+    const rows = result !== undefined && next.isTouched ? [...next.rows, result] : next.rows;
+    this.state = withDareMet({ ...next, rows, verdict: verdictOf(next) ?? next.verdict }, result);
     this.#options.onChange(this.state);
   }
 }

@@ -20,3 +20,14 @@ export function progressOf({ rows, met, skipped, showsAll }: Progress): Progress
 export function parseProgress(stored: unknown): Progress {
   return v.parse(StoredProgress, Object(stored));
 }
+
+/** Applies this tab's change from `before` to `now` to what is stored, which another tab may have added to. */
+export function mergeProgress(stored: Progress, before: Progress, now: Progress): Progress {
+  const isCleared = now.rows.length < before.rows.length;
+  return {
+    rows: isCleared ? now.rows : [...stored.rows, ...now.rows.slice(before.rows.length)],
+    met: [...new Set([...stored.met, ...now.met])],
+    skipped: now.skipped,
+    showsAll: stored.showsAll || now.showsAll,
+  };
+}

@@ -1,4 +1,4 @@
-/** The playground's sentence. It is worked out from the state alone, so it cannot outlive what it describes. */
+/** The playground's sentence. It is worked out from the state alone. */
 import type { NodeId } from '../../gossip/types.ts';
 import { percent } from '../../platform/text/brief.ts';
 import { counted } from '../../recording/story/moment.ts';
@@ -25,10 +25,23 @@ const TOPICS: Readonly<Record<Topic, (state: PlaygroundState) => string | undefi
   repair: aboutRepair,
 };
 
+/** A new fault is another story. */
+const AFTER_CONFLICT: readonly Topic[] = ['tool', 'spread', 'heal', 'repair'];
+
 export function sentenceOf(state: PlaygroundState): string {
   if (state.failure !== undefined) return state.failure;
-  if (state.viewer !== undefined) return aboutViewer(state, state.viewer);
-  return TOPICS[state.topic](state) ?? INVITATIONS[state.tool];
+  const { viewer, topic, tool, hasNewTool, verdict = '' } = state;
+  const isLooking = viewer !== undefined && topic !== 'heal' && topic !== 'repair';
+  const news = (isLooking ? aboutViewer(state, viewer) : TOPICS[topic](state)) ?? '';
+  const result = AFTER_CONFLICT.includes(topic) && !news.includes(verdict) ? verdict : '';
+  const invitation = hasNewTool || news === '' ? INVITATIONS[tool] : '';
+  return [news, result, invitation].filter(Boolean).join(' ');
+}
+
+/** Undefined until a conflict has a winner. */
+export function verdictOf(state: PlaygroundState): string | undefined {
+  const defeat = state.writes.length === 0 ? defeatIn(state) : undefined;
+  return defeat && aboutDefeat(state, defeat);
 }
 
 function aboutSpread(state: PlaygroundState): string | undefined {

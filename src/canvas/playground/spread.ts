@@ -23,6 +23,9 @@ export const Row = v.object({
   missed: Finite,
   /** The nodes that got the news from repair, and not from a rumor. */
   repaired: Finite,
+  isOpening: v.optional(v.boolean()),
+  /** Identifies the code that ran, where a learner can change it. */
+  code: v.optional(v.string()),
 });
 export type Row = Shape<typeof Row>;
 
@@ -93,6 +96,7 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
     missed: missedBy(news, round.nodes, input.down).length,
     repaired: repairedNodes.length,
     isScripted: spread.isScripted || input.writes.some(({ isScripted }) => isScripted === true),
+    isOpening: spread.isOpening === true || input.writes.some(({ isOpening }) => isOpening === true),
     ignored: lastWrite === undefined ? spread.ignored : lastWrite.isStored ? undefined : lastWrite.update.value,
     age,
     contenders,
@@ -103,9 +107,10 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
   return { ...next, isOver: isOver(next, observed) };
 }
 
-export function rowOf(spread: Spread): Row {
+export function rowOf(spread: Spread, code?: string): Row {
   const { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired } = spread;
-  return { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired };
+  const origin = { ...(spread.isOpening === true && { isOpening: true }), ...(code !== undefined && { code }) };
+  return { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired, ...origin };
 }
 
 /** The working nodes that hold a write. */

@@ -23,18 +23,20 @@ export type Tool = 'tell' | 'crash' | 'look';
 export type Topic = 'tool' | 'spread' | 'crash' | 'revive' | 'cut' | 'heal' | 'loss' | 'repair';
 
 export type Action =
-  | { readonly type: 'tell'; readonly node: NodeId; readonly isScripted?: boolean }
+  | { readonly type: 'tell'; readonly node: NodeId; readonly isScripted?: boolean; readonly isOpening?: boolean }
   | { readonly type: 'tap' | 'crash' | 'revive' | 'look'; readonly node: NodeId }
   | { readonly type: 'tool'; readonly tool: Tool }
   | { readonly type: 'cut'; readonly line: Across }
   | { readonly type: 'fanout' | 'loss'; readonly value: number }
   | { readonly type: 'repair' | 'pause'; readonly isOn: boolean }
-  | { readonly type: 'heal' | 'reset' | 'skip dare' | 'show all' };
+  | { readonly type: 'heal' | 'reset' | 'clear results' | 'skip dare' | 'retry dares' | 'show all' };
 
 /** What is known about the code that the nodes run. */
 export interface Code {
   readonly features: readonly Feature[];
   readonly isStandIn?: boolean;
+  /** Changes with the learner's files. */
+  readonly id?: string;
   /** The nodes of step 09 may not read the setting. */
   readonly ignoresFanout?: boolean;
 }
@@ -70,6 +72,10 @@ export interface PlaygroundState extends Conditions, Progress {
   readonly wasEstranged: boolean;
   readonly tool: Tool;
   readonly topic: Topic;
+  /** The last action chose a tool, so the sentence adds what a tap does. */
+  readonly hasNewTool: boolean;
+  /** Which write won the latest conflict, and why. It stays until the next write. */
+  readonly verdict: string | undefined;
   /** The node through whose eyes the cluster is shown. */
   readonly viewer: NodeId | undefined;
   readonly isPaused: boolean;
@@ -84,6 +90,7 @@ export const NEW_NODES = {
   flight: undefined,
   spread: undefined,
   wasEstranged: false,
+  verdict: undefined,
   failure: undefined,
 } as const;
 
@@ -104,6 +111,7 @@ export const INITIAL_STATE: PlaygroundState = {
   showsAll: false,
   tool: 'tell',
   topic: 'tool',
+  hasNewTool: false,
   viewer: undefined,
   isPaused: false,
   isTouched: false,
@@ -139,9 +147,9 @@ export function changesFor(state: PlaygroundState, action: Action): Partial<Play
     case 'revive':
       return { down: state.down.filter((node) => node !== action.node), topic: 'revive' };
     case 'look':
-      return { viewer: action.node === state.viewer ? undefined : action.node };
+      return { viewer: action.node === state.viewer ? undefined : action.node, topic: 'tool' };
     case 'tool':
-      return { tool: action.tool, topic: 'tool', viewer: undefined };
+      return { tool: action.tool, viewer: undefined };
     case 'cut':
       return sides(PLACES, ...action.line)
         ? { cut: action.line, lastCut: action.line, wasEstranged: false, topic: 'cut' }
@@ -158,6 +166,10 @@ export function changesFor(state: PlaygroundState, action: Action): Partial<Play
       return { isPaused: action.isOn };
     case 'skip dare':
       return { skipped: [...state.skipped, ...[currentDare(state) ?? []].flat()] };
+    case 'retry dares':
+      return { skipped: [] };
+    case 'clear results':
+      return { rows: [] };
     case 'show all':
       return { showsAll: true };
     default:
@@ -168,16 +180,16 @@ export function changesFor(state: PlaygroundState, action: Action): Partial<Play
 /** Picks the value that the fewest nodes show, so that its spread can be seen. */
 function tell(
   state: PlaygroundState,
-  { node, isScripted = false }: Action & { type: 'tell' },
+  { node, isScripted = false, isOpening }: Action & { type: 'tell' },
 ): Partial<PlaygroundState> {
   const shown = shownValues(state);
   const last = VALUES.findIndex((value) => value === state.lastWrite?.value);
   const inTurn = [...VALUES.slice(last + 1), ...VALUES.slice(0, Math.max(0, last))];
   const holders = (value: string): number => shown.filter((each) => each === value).length;
   const [value] = inTurn.filter((each) => each !== shown[node]).sort((a, b) => holders(a) - holders(b));
-  const write = { node, value: value!, isScripted };
+  const write = { node, value: value!, isScripted, isOpening };
   const writes = [...state.writes.filter((other) => other.node !== node), write];
-  return { writes, lastWrite: write, topic: 'spread', viewer: undefined };
+  return { writes, lastWrite: write, topic: 'spread', viewer: undefined, verdict: undefined };
 }
 
 /** Nodes read the fanout when they start. The last write is repeated, so that the two spreads can be compared. */

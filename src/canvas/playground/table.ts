@@ -2,34 +2,73 @@
 import { percent } from '../../platform/text/brief.ts';
 import type { Row } from './spread.ts';
 import type { PlaygroundState } from './state.ts';
+import { listText } from '../../platform/text/list.ts';
 
 export interface Table {
   readonly headings: readonly string[];
   /** The latest comes first. */
-  readonly rows: readonly { readonly cells: readonly string[]; readonly isRunning: boolean }[];
+  readonly rows: readonly {
+    readonly cells: readonly string[];
+    readonly isRunning: boolean;
+    readonly isCompared: boolean;
+  }[];
+  /** Says whether the latest result can be compared with an earlier one. */
+  readonly comparison: string | undefined;
 }
 
 /** A rumor that starts by itself gets no row while it runs. */
 export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Table {
   const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
   const all = [...(running ? [running] : []), ...rows.toReversed()];
+  const [latest, ...earlier] = rows.toReversed();
+  const partner = earlier.find((row) => differencesOf(latest!, row).length === 1);
+  const withOf = (row: Row): string => circumstancesOf(row, row !== running && row.code !== code.id);
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
     ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
     ['Rounds', true, (row) => String(row.rounds)],
     ['Messages', true, (row) => row.messages.toLocaleString('en')],
     ['Missed', true, (row) => (row === running ? '…' : String(row.missed))],
     ['By repair', all.some((row) => row.hasRepair), (row) => (row.hasRepair ? String(row.repaired) : 'off')],
-    ['With', all.some((row) => circumstancesOf(row) !== ''), circumstancesOf],
+    ['With', all.some((row) => withOf(row) !== ''), withOf],
   ];
   const shown = all.length === 0 ? [] : columns.filter(([, isShown]) => isShown);
   return {
     headings: shown.map(([heading]) => heading),
-    rows: all.map((row) => ({ cells: shown.map(([, , cell]) => cell(row)), isRunning: row === running })),
+    rows: all.map((row) => ({
+      cells: shown.map(([, , cell]) => cell(row)),
+      isRunning: row === running,
+      isCompared: partner !== undefined && (row === partner || row === latest),
+    })),
+    comparison: earlier.length === 0 ? undefined : describePair(latest!, partner ?? earlier[0]!),
   };
 }
 
-function circumstancesOf({ writes, loss, wasCut, crashed }: Row): string {
+const FACTORS = {
+  fanout: 'the fanout',
+  writes: 'the number of rumors',
+  loss: 'the loss',
+  wasCut: 'the cut',
+  crashed: 'the crashes',
+  hasRepair: 'repair',
+  code: 'the code',
+} as const;
+
+function differencesOf(one: Row, other: Row): string[] {
+  const factors = Object.keys(FACTORS) as (keyof typeof FACTORS)[];
+  return factors.filter((name) => one[name] !== other[name]).map((name) => FACTORS[name]);
+}
+
+function describePair(latest: Row, other: Row): string {
+  const differences = differencesOf(latest, other);
+  if (differences.length === 0) return 'The last two results differ only by chance.';
+  if (differences.length === 1) return `The bold rows differ only in ${differences[0]}.`;
+  return `The last two results differ in ${listText(differences)}, so they are not a fair pair.`;
+}
+
+function circumstancesOf({ writes, loss, wasCut, crashed, isOpening }: Row, isEarlierCode: boolean): string {
   const circumstances = [
+    isEarlierCode && 'earlier code',
+    isOpening === true && 'the opening rumor',
     writes === 0 && 'an earlier rumor',
     writes > 1 && `${writes} rumors`,
     loss > 0 && `${percent(loss)} loss`,

@@ -46,16 +46,19 @@ export function findFunction(source: string, name: string): { line: number; text
   return { line: lineAt(code, body.header), text: source.slice(body.header, closingBrace + 1) };
 }
 
-/** Whether a gap's comment has a bonus task. The reference solves those, but not the ones that only a lesson has. */
+/** Whether the file describes a bonus task. The reference solves those, but not the ones that only a lesson has. */
 export function hasBonusTasks(code: string): boolean {
   return code.includes(BONUS);
 }
 
-/** The functions whose gap uses a setting or a helper that its comment names only for the bonus task. */
+/** The functions whose gap uses a setting or a helper that only the bonus task names. */
 export function gapsWithBonusCode(code: string): string[] {
   const namesIn = (text: string): string[] => text.match(/\w+(?=`)/g) ?? [];
   return namedGaps(code).flatMap(({ name, about, lines }) => {
-    const [required = [], bonus = []] = about.split(BONUS).map(namesIn);
+    const [task = '', inComment = ''] = about.split(BONUS);
+    // A bonus task that spans several gaps has a comment of its own, with a list item for each.
+    const inList = new RegExp(`^ \\* - \`${name}\`: (.*)`, 'm').exec(code)?.[1] ?? '';
+    const [required, bonus] = [namesIn(task), namesIn(inComment + inList)];
     const used = new Set(withoutComments(lines.join('\n')).match(/\w+/g));
     return bonus.some((each) => used.has(each) && !required.includes(each)) ? [name] : [];
   });

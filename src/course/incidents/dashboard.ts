@@ -103,6 +103,7 @@ function allCharts({ nodes: all, dead, bandwidth }: Metrics, node: NodeId | unde
           chart('data', 'kB/s about writes', kilobytes('data'), traffic.top),
           chart('membership', 'kB/s about membership', kilobytes('membership'), traffic.top),
           chart('hot', `writes still hot${perNode}`, rate('hot', nodes.length)),
+          chart('stale', `stale values${perNode}`, rate('stale', nodes.length)),
           chart('dropped', `messages/s dropped${perNode}`, rate('dropped', nodes.length)),
         ];
   const stopped = total((each) => each.stopped);

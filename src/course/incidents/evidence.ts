@@ -39,6 +39,8 @@ export class EvidenceCollector {
   #holdings: Holding[] = [];
   readonly #log: LogEntry[] = [];
   readonly #keys = new Set<string>();
+  /** The highest version that a client has written, by key. */
+  readonly #written = new Map<string, number>();
   /** Whether the event that a node is handling is a message. Otherwise, a new belief is its own conclusion. */
   #isHearing = false;
   #now = 0;
@@ -72,6 +74,7 @@ export class EvidenceCollector {
       case 'wrote':
         this.#agents[event.node]!.counters.writes++;
         this.#metrics.add(event.node, event.round, 'writes');
+        this.#written.set(event.update.key, Math.max(event.update.version, this.#written.get(event.update.key) ?? 0));
         return this.#add(event.node, `writes ${describeUpdate(event.update)}`);
       case 'learned':
         return this.#onLearned(event);
@@ -92,8 +95,11 @@ export class EvidenceCollector {
       const recentlyDead = [...deathRounds].flatMap(([peer, at]) => (at > round - DEATH_ROUNDS ? [peer] : []));
       if (isDown) return { isDown, recentlyDead, holds: [] };
       const store = nodes[node]!;
-      if (hasSteadyWrites(this.#scenario))
+      if (hasSteadyWrites(this.#scenario)) {
+        const stale = [...this.#written].filter(([key, version]) => (store.read(key)?.version ?? 0) < version);
         this.#metrics.add(node, round, 'hot', STEADY_KEYS.filter((key) => store.isHot(key)).length);
+        this.#metrics.add(node, round, 'stale', stale.length);
+      }
       for (const key of tombstones) {
         const text = `discards the tombstone for ${key}`;
         if (store.read(key) === undefined) this.#log.push({ at: round * ROUND, node, text, isDebug: false });

@@ -116,6 +116,7 @@ export class Investigation {
   /** The compared figures of each remedy that was tried, by its letter. */
   #tried: IncidentProgress['tried'] = {};
   #hints = 0;
+  #estimated: readonly string[] = [];
   #storage: IncidentStorage | undefined;
 
   constructor(attempt: Attempt, observe: Observe) {
@@ -129,16 +130,18 @@ export class Investigation {
   resume(storage: IncidentStorage, startsOver = false): this {
     this.#storage = storage;
     if (startsOver) saveProgress(storage, this.attempt.incident.number, this.#progress);
-    const { stage, hints, tried } = this.#noteProgress();
+    const { stage, hints, tried, estimated } = this.#noteProgress();
     this.stage = stage === 'follow-up' && this.attempt.incident.followUp === undefined ? 'remedies' : stage;
     this.#hints = hints;
     this.#tried = tried;
+    this.#estimated = estimated;
     return this;
   }
 
   get #progress(): IncidentProgress {
     const { variant, symptom } = this.attempt;
-    return { variant, stage: this.stage, hints: this.#hints, baseline: symptom.figures.join(), tried: this.#tried };
+    const answers = { tried: this.#tried, estimated: this.#estimated };
+    return { variant, stage: this.stage, hints: this.#hints, baseline: symptom.figures.join(), ...answers };
   }
 
   #noteProgress(): IncidentProgress {
@@ -147,6 +150,23 @@ export class Investigation {
     const progress = mergeProgress(this.#progress, loadProgress(this.#storage, incident.number, variant));
     saveProgress(this.#storage, incident.number, progress);
     return progress;
+  }
+
+  noteEstimate(question: { readonly name: string }): void {
+    this.#estimated = [...this.#estimated, question.name];
+    this.#noteProgress();
+  }
+
+  get hasEstimates(): boolean {
+    return this.#estimated.length > 0;
+  }
+
+  /** The index of the first sizing question without an answer. After the last, they come around again. */
+  firstOpen(questions: readonly { readonly name: string }[]): number {
+    return Math.max(
+      0,
+      questions.findIndex(({ name }) => !this.#estimated.includes(name)),
+    );
   }
 
   /** Each call reveals one more. */

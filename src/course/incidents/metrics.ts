@@ -5,13 +5,17 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { bytesOf } from '../../sim/uplinks.ts';
 import { onsetOf } from './timing.ts';
 
-/** `hot` counts the writes that a node is still spreading. `acks` and `ackTime` give the mean time of an ack. */
+/**
+ * `hot` counts the writes that a node is still spreading, and `stale` the keys whose latest write it lacks.
+ * `acks` and `ackTime` give the mean time of an ack.
+ */
 const METRICS = [
   'writes',
   'traffic',
   'data',
   'membership',
   'hot',
+  'stale',
   'received',
   'acks',
   'ackTime',

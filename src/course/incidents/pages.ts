@@ -25,6 +25,7 @@ export const HEADINGS = {
   remedies: 'Which remedy would you ship?',
   explanation: 'What really happened',
   sizing: 'Size a cluster',
+  startOver: 'Start over, and erase your diagnosis and results for this incident?',
 } as const;
 
 /** The evidence opens on the first. */
@@ -79,6 +80,10 @@ export function evidencePage(evidence: Evidence, view: View, selection: Selectio
       return { title, lines: lines.length === 0 ? ['No keys are stored.'] : lines };
     }
   }
+}
+
+export function filterLines(lines: readonly string[], text: string): string[] {
+  return lines.filter((line) => line.toLowerCase().includes(text.toLowerCase()));
 }
 
 /** The first `count` hints. */

@@ -1,7 +1,7 @@
 /** How far a learner has come in an incident. Each edition stores it, and anything may have changed it there. */
 import * as v from 'valibot';
 import { MAX_VARIANT } from './variants.ts';
-import { Count, Integer, listOf, readValue, validEntries, type Shape } from '../../platform/schema.ts';
+import { Count, Integer, listOf, readValue, validEntries, validItems, type Shape } from '../../platform/schema.ts';
 
 const STAGES = ['diagnosis', 'follow-up', 'remedies'] as const;
 export type Stage = (typeof STAGES)[number];
@@ -14,6 +14,8 @@ export const IncidentProgress = v.object({
   baseline: v.fallback(v.string(), ''),
   /** The figures of each remedy that was tried, by its letter. */
   tried: validEntries(listOf(v.string())),
+  /** The names of the sizing questions that have been answered. */
+  estimated: validItems(v.string()),
 });
 export type IncidentProgress = Shape<typeof IncidentProgress>;
 
@@ -39,6 +41,7 @@ export function mergeProgress(now: IncidentProgress, stored = now): IncidentProg
     ...now,
     stage: STAGES.findLast((stage) => [now.stage, stored.stage].includes(stage))!,
     hints: Math.max(now.hints, stored.hints),
+    estimated: [...new Set([...stored.estimated, ...now.estimated])],
     tried: stored.baseline === now.baseline ? { ...stored.tried, ...now.tried } : now.tried,
   };
 }

@@ -62,7 +62,7 @@ function failureFlag(name: string, type: Exclude<Fault['type'], 'link'>, help: s
 export const REPLACE_FLAG = {
   name: 'replace',
   value: 'NODE@ROUND',
-  help: 'step 08: a node leaves, and one with the next unused ID joins; 3-30@5+2 is a rolling deploy',
+  help: 'step 08: a node leaves, and one with the next unused ID joins; 3-15@5+2 is a rolling deploy',
 } as const;
 
 /** Reads every fault flag. Newcomers enlarge the cluster, so this also returns its size. */

@@ -43,6 +43,8 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
   const writes = args.texts('write').flatMap((text) => writesOf(text, nodes));
   if (writes.length > 0) changes.writes = withDefaultVersions(writes);
   if (faults.length > 0) changes.faults = faults;
+  // A write must not be lost on a node that only the step's own run has kept out.
+  else if (writes.length > 0 && file === undefined) changes.faults = base.faults.filter((fault) => !isJoinOrLeave(fault));
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
   checkMembership(step, scenario, args);
   checkSize(step, scenario);

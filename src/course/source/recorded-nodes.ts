@@ -39,12 +39,20 @@ const NodeRecording = v.union([
 export const DEMO_FOLDER = `${EDITION_FOLDER}/demos`;
 
 /** Recordings were published before these existed, so their defaults must not change a file's name. */
-const LATER_SETTINGS = ['bandwidth', 'writeRate', 'valueBytes', 'seeds', 'rememberDead', 'rejoinEvery'] as const;
+const LATER_SETTINGS = [
+  'bandwidth',
+  'writeRate',
+  'valueBytes',
+  'gossipCap',
+  'seeds',
+  'rememberDead',
+  'rejoinEvery',
+] as const;
 
 /** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */
 export function demoFile(step: Step, scenario: Scenario): string {
   const isUnused = (name: string, value: unknown): boolean =>
-    LATER_SETTINGS.some((each) => each === name && String(KNOB_DEFAULTS[each]) === String(value));
+    LATER_SETTINGS.some((each) => each === name && JSON.stringify(KNOB_DEFAULTS[each]) === JSON.stringify(value));
   const entries = Object.entries(scenario).filter(([name, value]) => !isUnused(name, value));
   const settings = JSON.stringify(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
   let hash = 0x811c9dc5;

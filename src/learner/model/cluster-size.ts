@@ -33,11 +33,13 @@ const [SMALL, LARGE] = [12, 24];
 const SETTINGS = ['--fanout', '--k', '--repair-every'];
 /** In incident 6, a cluster overloads at about half of the rate that fills its links. */
 const SAFE_SHARE = 0.5;
+/** A link that one digest occupies for this long fails probes. In simulations, 0.66 s was healthy, and 0.92 s was not. */
+const MAX_DIGEST_SECONDS = 0.8;
 
 /** The arguments of `play` for two idle clusters, and for the larger one with a write per second. */
 export function sizingRuns(findings: readonly Finding[]): string[][] {
   // The link fault sets the usual latency. It only replaces the step's own faults.
-  const healthy = [String(CLUSTER_STEP.number), '--rounds', '40', '--slow', `all@1:${KNOB_DEFAULTS.latency}`];
+  const healthy = [String(CLUSTER_STEP.number), '--rounds', '40', '--slow', `all@1:${String(KNOB_DEFAULTS.latency)}`];
   const run = (nodes: number): string[] => [...healthy, ...decidedFlags(findings), '--nodes', String(nodes)];
   return [run(SMALL), run(LARGE), [...run(LARGE), '--write-rate', '1']];
 }
@@ -53,28 +55,37 @@ export function refuseSize({ min, max }: SizeField, value: number): string | und
   return value >= min && value <= max ? undefined : `Enter a number from ${min} to ${max.toLocaleString('en')}.`;
 }
 
-/** `bytes` has the reading of each of `sizingRuns`. The results are in kB/s per node. */
+/** `bytes` has the reading of each of `sizingRuns`. The results are in kB/s per node; `list` is a part of `idle`. */
 export function estimateTraffic(
   [small = 0, large = 0, busy = 0]: readonly number[],
   nodes: number,
-): { readonly idle: number; readonly perWrite: number } {
+): { readonly idle: number; readonly perWrite: number; readonly list: number } {
   const perMember = (large - small) / (LARGE - SMALL);
-  return { idle: (large + perMember * (nodes - LARGE)) / 1000, perWrite: (busy - large) / 1000 };
+  return {
+    idle: (large + perMember * (nodes - LARGE)) / 1000,
+    perWrite: (busy - large) / 1000,
+    list: (perMember * nodes) / 1000,
+  };
 }
 
 /** The paragraphs of the answer. */
 export function describeSize(findings: readonly Finding[], bytes: readonly number[], size: ClusterSize): string[] {
   const { nodes, writes, bandwidth } = size;
-  const { idle, perWrite } = estimateTraffic(bytes, nodes);
+  const { idle, perWrite, list } = estimateTraffic(bytes, nodes);
   const total = idle + writes * perWrite;
   const ceiling = (bandwidth - idle) / perWrite;
+  const interval = findings.find(({ decision }) => decision.flag === '--repair-every')?.choice?.value;
+  const digestSeconds = (list * Number(interval ?? KNOB_DEFAULTS.repairEvery)) / bandwidth;
+  const burst = `each digest blocks the link for ${amount(digestSeconds)} s, and acks wait behind it.`;
   let verdict = 'That fits.';
+  if (1000 * digestSeconds > KNOB_DEFAULTS.pingTimeout) verdict = `That leaves little margin: ${burst}`;
   if (total > SAFE_SHARE * bandwidth) verdict = 'That leaves little margin: one full queue can start an overload.';
+  if (digestSeconds > MAX_DIGEST_SECONDS) verdict = `That does not fit, because ${burst}`;
   if (total > bandwidth) verdict = 'That does not fit.';
   const limit =
-    ceiling > 0
+    ceiling > 0 && digestSeconds <= MAX_DIGEST_SECONDS
       ? `The links are full at ${amount(ceiling)} writes per second; plan for half of that.`
-      : 'The member list alone fills the links: sync less often, or compare hashes instead of whole digests.';
+      : 'The member list alone is too much for these links: sync a part of it at a time, or compare hashes.';
   const settings = decidedFlags(findings).join(' ') || 'the default settings';
   return [
     `With ${counted(nodes, 'node')} and ${counted(writes, 'write')} per second, each node sends about ` +
@@ -82,7 +93,8 @@ export function describeSize(findings: readonly Finding[], bytes: readonly numbe
     `Probes and the member list take ${amount(idle)} kB/s, which grows with the cluster. Every node passes on every ` +
       `write, at ${amount(perWrite)} kB each. ${limit}`,
     `This is extrapolated from your code on ${SMALL} and ${LARGE} nodes, with ${settings}, ` +
-      `${KNOB_DEFAULTS.valueBytes}-byte values and no failures.`,
+      `${KNOB_DEFAULTS.valueBytes}-byte values, 20 keys and no failures. More keys enlarge each digest, and a write ` +
+      'that is quickly overwritten costs less.',
   ];
 }
 

@@ -139,7 +139,8 @@ export class DecisionPage {
    */
   async run(runner: TrialRunner, signal: AbortSignal, onChange: () => void): Promise<void> {
     this.#fault = undefined;
-    for (const value of new Set([this.option.value, ...this.#chosen])) {
+    const values = new Set([this.option.value, ...this.#chosen]);
+    for (const value of values) {
       if (this.hasRuns(value) || signal.aborted) continue;
       const trials = this.#isOutdated(value) ? new Trials(this.decision) : this.trials;
       try {
@@ -161,6 +162,9 @@ export class DecisionPage {
         this.#fault = { seed, text: `Run ${seed} failed: ${reason}` };
         return onChange();
       }
+      // A trade-off has two sides, and the way to the winner has shown only one.
+      const beyond = this.isWon ? this.decision.options[this.index + 1]?.value : undefined;
+      if (beyond !== undefined) for (const set of [values, this.#chosen]) set.add(beyond);
     }
   }
 

@@ -39,7 +39,9 @@ export interface Actions {
   /** Present during the first run, when nothing else is offered. */
   readonly skip: (Action & { readonly to: Flow }) | undefined;
   /** Something more to do in this step. */
-  readonly detour: (Action & { readonly to: Flow; readonly isRecommended?: boolean }) | undefined;
+  readonly detour:
+    | (Action & { readonly to: Flow; readonly isRecommended?: boolean; readonly level?: number })
+    | undefined;
   readonly onward: Action | undefined;
   /** Opens the step's decision again, once it is won. */
   readonly review?: Action | undefined;
@@ -109,7 +111,11 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
   const level = { label: `Go on to level ${nextLevel}`, name: `level ${nextLevel}`, to: next };
   // The later levels need the ideas of the step that completes the protocol.
   if (open === undefined || open.number > STORE_STEP.number) return { skip, detour: undefined, onward: level };
-  const detour = { ...level, label: `Try level ${nextLevel}, which is easier after step ${STORE_STEP.number}` };
+  const detour = {
+    ...level,
+    level: nextLevel,
+    label: `Try level ${nextLevel}, which is easier after step ${STORE_STEP.number}`,
+  };
   return { skip, detour, onward: stepAction(open) };
 }
 

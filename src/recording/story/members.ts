@@ -33,6 +33,7 @@ export function memberMoments(recording: Recording): (Moment | undefined)[] {
 
 export function membersEnding(recording: Recording, last: Frame): string {
   if (last.total.sent === 0) return 'The run stalls: no node sends a message.';
+  if (membersIn(last).running === 0) return 'No node is running.';
   const failures = [describeStranded(recording, last), describeSplit(recording, last), describeSilentLeave(recording)];
   const found = failures.filter((sentence) => sentence !== undefined);
   if (found.length > 0) return found.join(' ');
@@ -58,7 +59,9 @@ function changesIn({ scenario, frames }: Recording): Change[] {
     if (at >= frames.length || isDown(frames[at]!, node) === isDown(frames[at - 1]!, node)) return [];
     const settled = frames.slice(at).find((frame) => !isPending(frame, node));
     // A newcomer may crash before it is known, and a crashed node may come back before it is missed.
-    const isKnown = settled !== undefined && isDown(settled, node) === isDown(frames[at]!, node);
+    const isSameFault = settled !== undefined && isDown(settled, node) === isDown(frames[at]!, node);
+    const isWitness = (peer: NodeId): boolean => !isDown(frames[at - 1]!, peer) && !isDown(settled!, peer);
+    const isKnown = isSameFault && [...settled.cells.keys()].some(isWitness);
     return [{ kind, node, at, knownIn: isKnown ? settled.round : undefined }];
   });
 }
@@ -132,20 +135,21 @@ function strandedIn({ frames }: Recording, last: Frame): NodeId[] {
 }
 
 function describeStranded(recording: Recording, last: Frame): string | undefined {
-  const stranded = strandedIn(recording, last);
+  const stranded = nodesThatAre(last, 'joining');
   // Across a partition, a newcomer is unknown for the same reason as every other node.
   if (stranded.length === 0 || nodesThatAre(last, 'shunned').length > 0) return undefined;
   const { seeds, nodes } = recording.scenario;
   const hasSeed = seeds.some((seed) => seed < nodes && !isDown(last, seed));
   const subject = `${capitalized(nameNodes(stranded))} ${stranded.length === 1 ? 'has' : 'have'}`;
-  return `${subject} not joined the cluster.${hasSeed ? '' : ' Every seed node is down.'}`;
+  const yet = hasSeed && strandedIn(recording, last).length === 0 ? ' yet' : '';
+  return `${subject} not joined the cluster${yet}.${hasSeed ? '' : ' Every seed node is down.'}`;
 }
 
 function describeSplit(recording: Recording, last: Frame): string | undefined {
   const shunned = nodesThatAre(last, 'shunned');
   if (shunned.length === 0) return undefined;
   if (partitionSide(recording, last.round) !== undefined) return 'The network is still partitioned.';
-  const doubt = `${counted(shunned.length, 'running node is', 'running nodes are')} still considered dead by a peer.`;
+  const doubt = `${counted(shunned.length, 'running node is', 'running nodes are')} still considered dead, or forgotten, by a peer.`;
   if (latestPartitionSide(recording, last.round) === undefined) return doubt;
   if (factsOf(recording).split === undefined) return `The partition is over, but ${doubt}`;
   const { listed, listedGone, running } = membersIn(last);
@@ -160,7 +164,8 @@ function silentLeave(recording: Recording): Change | undefined {
   return changesIn(recording).find(({ kind, node, at }) => {
     const next = frames[at + 1];
     if (kind !== 'leave' || next === undefined || !isReliable) return false;
-    return membersIn(next).unnoticed.includes(node) && opinionOf(recording, next, node).dead === 0;
+    // If others have just gone too, the announcement may have been sent to them.
+    return String(membersIn(next).unnoticed) === String(node) && opinionOf(recording, next, node).dead === 0;
   });
 }
 

@@ -2,7 +2,7 @@
 import { findFunction } from '../../course/content/gap-functions.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import { parsePartialStep } from '../../course/source/partial-step.ts';
-import { holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
+import { firstFailure, holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
 
 /** Runs a step's tests, up to the first failure, with `source` as its file. */
 export type TryCode = (source: string) => Promise<StepOutcome | undefined>;
@@ -59,8 +59,11 @@ export async function locateFault(
   return guess;
 }
 
-/** The failure that hints are about: the first required one, or else the first of a bonus task. */
-export function failureToHint({ tests, gaps }: StepOutcome): TestOutcome | undefined {
+/** The failure that hints are about: the one on the screen, or else the first of a bonus task. */
+export function failureToHint(outcome: StepOutcome): TestOutcome | undefined {
+  const { tests, gaps } = outcome;
+  const shown = firstFailure(outcome);
+  if (shown !== undefined && !shown.skipped) return shown;
   const failures = tests.filter((test) => !test.passed && !test.skipped && !isWaiting(gaps, test));
   return failures.find((test) => !test.further) ?? failures[0];
 }

@@ -194,7 +194,15 @@ export function describeWritten({ gaps }: StepOutcome): string | undefined {
 export function firstFailure(outcome: StepOutcome): TestOutcome | undefined {
   const open = required(outcome).filter((test) => !test.passed && !isWaiting(outcome.gaps, test));
   const first = open.find((test) => !test.skipped) ?? open[0];
-  return first !== undefined && isCrash(first) ? simplestCrash(first, open) : first;
+  if (first === undefined) return undefined;
+  const crash = isCrash(first) ? first : open.find((test) => isUnrelatedCrash(test, first));
+  return crash === undefined ? first : simplestCrash(crash, open);
+}
+
+/** A language mistake is quick to fix, and may hide behind a failure of another gap. */
+function isUnrelatedCrash(test: TestOutcome, { exercises = [] }: TestOutcome): boolean {
+  const isLanguageError = isCrash(test) && /^(Type|Reference)Error\b/.test(test.message ?? '');
+  return isLanguageError && test.exercises?.some((gap) => exercises.includes(gap)) === false;
 }
 
 /** The code threw, and the test has no reason of its own for that. */

@@ -148,9 +148,10 @@ class MemberHost implements StoringNode {
     });
   }
 
-  /** A node's address is its ID as a string. The simulator rejects any other receiver. */
+  /** A node's address is its ID as a string. */
   #send(address: NodeId | string, message: Message): void {
-    const to = (/^\d+$/.test(String(address)) ? Number(address) : address) as NodeId;
+    if (!/^\d+$/.test(String(address))) throw new TypeError(`world.send needs an ID or address, not ${brief(address)}`);
+    const to = Number(address);
     if (to !== this.id) this.#effects.push({ type: 'send', to, message });
   }
 

@@ -2,7 +2,7 @@
 import { repeatExperiment, withPage, type Flow } from '../../learner/model/flow.ts';
 import { applicationOpening } from '../pages/replicas.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { actionsIn, isPassing, isRewarded } from '../session/state.ts';
+import { actionsIn, isPassing, isRewarded, type WatchState } from '../session/state.ts';
 import { NOT_PASSING } from './step-actions.ts';
 
 export const next: Shortcut = {
@@ -23,7 +23,7 @@ export const next: Shortcut = {
 export const detourShortcut: Shortcut = {
   keys: ['b'],
   help: 'break it, or decide a setting',
-  isAvailable: (state) => actionsIn(state)?.detour !== undefined,
+  isAvailable: (state) => detourKey(state) === 'b',
   label: (state) => actionsIn(state)!.detour!.name,
   isHighlighted: true,
   needsPass: true,
@@ -31,6 +31,19 @@ export const detourShortcut: Shortcut = {
     if (!skipsRun(session)) moveTo(session, actionsIn(session.state)!.detour!.to);
   },
 };
+
+/** A harder level of step 09 has its number as its key, so that `b` always opens an experiment. */
+export const levelShortcuts: readonly Shortcut[] = [4, 5].map(String).map((key) => ({
+  ...detourShortcut,
+  keys: [key],
+  help: `try level ${key} of step 09`,
+  isAvailable: (state) => detourKey(state) === key,
+}));
+
+export function detourKey(state: WatchState): string | undefined {
+  const detour = actionsIn(state)?.detour;
+  return detour && String(detour.level ?? 'b');
+}
 
 export const repeatShortcut: Shortcut = {
   ...detourShortcut,

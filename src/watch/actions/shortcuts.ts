@@ -16,7 +16,7 @@ import { scorecardShortcut } from '../pages/scorecard.ts';
 import { stepsShortcut } from '../pages/steps.ts';
 import { testsShortcut } from '../pages/tests.ts';
 import { playbackShortcuts, timelineShortcut } from '../screen/picture.ts';
-import { detourShortcut, next, repeatShortcut } from './next.ts';
+import { detourShortcut, next, repeatShortcut, levelShortcuts } from './next.ts';
 import { eventsShortcut } from './show-events.ts';
 import type { WatchState } from '../session/state.ts';
 import * as actions from './step-actions.ts';
@@ -51,6 +51,7 @@ const REST: readonly Shortcut[] = [
   ownTestsShortcut,
   counterexampleShortcut,
   repeatShortcut,
+  ...levelShortcuts,
   compareShortcut,
   stepsShortcut,
   actions.reset,

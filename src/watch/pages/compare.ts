@@ -40,7 +40,7 @@ function open(session: Session, gap: string | undefined): void {
 
 function comparePage(solutions: Omit<Comparison, 'mine'>, staysOpen: Page['staysOpen']): Page {
   const other = hasBonusTasks(solutions.solution) ? 'bonus answers' : 'reference solution';
-  const toggle = pageKey(['b'], solutions.showsReference === true ? 'plain solution' : other, (session) =>
+  const toggle = pageKey(['tab'], solutions.showsReference === true ? 'plain solution' : other, (session) =>
     session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen)),
   );
   return {
@@ -67,8 +67,8 @@ export function compareLines(comparison: Comparison, columns: number): Line[] {
   const { reference, showsReference = false } = comparison;
   if (reference === undefined) return gapLines(comparison, columns);
   const offer = showsReference
-    ? 'This is the reference solution. Press b for the plain one.'
-    : 'Press b for the reference solution' +
+    ? 'This is the reference solution. Press tab for the plain one.'
+    : 'Press tab for the reference solution' +
       `${hasBonusTasks(reference) ? ', which also solves the tested bonus tasks' : ''}.`;
   const shown = showsReference ? { ...comparison, solution: reference } : comparison;
   return [...wrap(`  ${offer}`, columns).map((text) => line(text, 'dim')), ...gapLines(shown, columns)];

@@ -7,10 +7,16 @@ import { viewRun } from '../actions/view-run.ts';
 import { pageKey, type Session, type Shortcut } from '../session/page.ts';
 import { backTo, showIncidentPage, simulate } from './incident-page.ts';
 
-export function showDebrief(session: Session, investigation: Investigation, close: () => void): void {
+/** `openNext` is undefined for the last incident. */
+export function showDebrief(
+  session: Session,
+  investigation: Investigation,
+  close: () => void,
+  openNext?: () => void,
+): void {
   const { incident, isReference } = investigation.attempt;
   const usesFallback = isReference && session.state.code !== 'solutions';
-  const back = backTo(() => showDebrief(session, investigation, close));
+  const back = backTo(() => showDebrief(session, investigation, close, openNext));
   const viewKey = (tried?: RemedyResult): Shortcut =>
     pageKey(['v'], 'watch it', () => {
       const picture = pictureOf(investigation, session.state.code, tried);
@@ -42,7 +48,7 @@ export function showDebrief(session: Session, investigation: Investigation, clos
     simulate(
       session,
       () => sizingQuestions(investigation),
-      (questions) => showQuestion(session, questions, 0, back),
+      (questions) => showQuestion(session, { investigation, questions, back }, investigation.firstOpen(questions)),
     );
   };
   showIncidentPage(session, investigation.remedies, [
@@ -50,20 +56,31 @@ export function showDebrief(session: Session, investigation: Investigation, clos
     viewKey(),
     pageKey(['w'], 'what really happened', explain),
     ...(incident.hasSizing ? [{ ...pageKey(['s'], 'size a cluster', size), isHighlighted: true }] : []),
+    ...(openNext === undefined ? [] : [pageKey(['n'], 'next incident', openNext)]),
     backTo(close),
   ]);
 }
 
-function showQuestion(session: Session, questions: readonly SizingQuestion[], index: number, back: Shortcut): void {
+interface Exercise {
+  readonly investigation: Investigation;
+  readonly questions: readonly SizingQuestion[];
+  readonly back: Shortcut;
+}
+
+function showQuestion(session: Session, exercise: Exercise, index: number): void {
+  const { investigation, questions, back } = exercise;
   const question = questions[index]!;
   const page = sizingPage(questions, index);
-  const next = pageKey(['return'], 'next question', () => showQuestion(session, questions, index + 1, back));
+  const next = pageKey(['return'], 'next question', () => showQuestion(session, exercise, index + 1));
   const onward = index + 1 < questions.length ? [next, back] : [back];
   const onNumber = (answer: number): void => {
     simulate(
       session,
       () => checkSizing(question, answer),
-      (result) => showIncidentPage(session, { title: page.title, ...result }, onward),
+      (result) => {
+        investigation.noteEstimate(question);
+        showIncidentPage(session, { title: page.title, ...result }, onward);
+      },
     );
   };
   const { quantity } = question;

@@ -78,7 +78,8 @@ export class IncidentList {
         variant,
         isAfresh,
       );
-    new Desk(this.#session, investigation, () => this.show(), again).showBriefing();
+    const next = this.#all.find((each) => each.number === number + 1);
+    new Desk(this.#session, investigation, () => this.show(), again, next && (() => this.#open(next))).showBriefing();
     const isResumed = incident.diagnosis !== undefined && investigation.stage !== 'diagnosis';
     this.#session.notify([...notes, ...(isResumed ? [RESUMED] : [])].join(' ') || undefined);
   }
@@ -90,9 +91,17 @@ class Desk {
   readonly #investigation: Investigation;
   readonly #close: () => void;
   readonly #openVariant: OpenVariant;
+  readonly #openNext: (() => void) | undefined;
   #order: Order = BY_NODE;
 
-  constructor(session: Session, investigation: Investigation, close: () => void, open: OpenVariant) {
+  constructor(
+    session: Session,
+    investigation: Investigation,
+    close: () => void,
+    open: OpenVariant,
+    openNext?: () => void,
+  ) {
+    this.#openNext = openNext;
     this.#session = session;
     this.#investigation = investigation;
     this.#close = close;
@@ -104,10 +113,15 @@ class Desk {
     const hasVariants = attempt.incident.diagnosis?.culprit !== undefined;
     const variant = hasVariants ? [pageKey(['n'], undefined, () => this.#askVariant())] : [];
     const dashboard = {
-      ...pageKey(['return', 'b'], 'dashboard', () => this.#showEvidence('dashboard')),
+      ...pageKey(['return', 'o'], 'dashboard', () => this.#showEvidence('dashboard')),
       isHighlighted: true,
     };
-    const startOver = pageKey(['x'], undefined, () => this.#openVariant(attempt.variant, true));
+    const onKey = (key: string): boolean => {
+      if (key === 'y') this.#openVariant(attempt.variant, true);
+      return true;
+    };
+    const question = { name: undefined, text: `${HEADINGS.startOver} (y/n)`, onKey };
+    const startOver = pageKey(['x'], undefined, (session) => session.ask(question));
     this.#show(
       briefing,
       [dashboard, ...variant, startOver, backTo(this.#close)],
@@ -122,10 +136,10 @@ class Desk {
       'follow-up': pageKey(['d'], 'next question', () => this.#askFollowUp()),
       remedies: pageKey(['r'], 'remedies', () => this.#showDebrief()),
     }[stage];
-    const hasDashboardKey = own.some(({ keys }) => keys.includes('b'));
+    const hasDashboardKey = own.some(({ keys }) => keys.includes('o'));
     const bindings = [
       ...own,
-      ...(hasDashboardKey ? [] : [pageKey(['b'], 'dashboard', () => this.#showEvidence('dashboard'))]),
+      ...(hasDashboardKey ? [] : [pageKey(['o'], 'dashboard', () => this.#showEvidence('dashboard'))]),
       pageKey(['c'], 'counters', () => this.#showCounters()),
       pageKey(['l'], 'logs', () => this.#showEvidence('logs')),
       pageKey(['k'], 'keys', () => this.#showEvidence('keys')),
@@ -211,7 +225,7 @@ class Desk {
     const answer = (_: Session, key: string): void => this.#show(investigation.answerFollowUp(keys.indexOf(key)));
     showIncidentPage(this.#session, investigation.followUpQuestion, [
       pageKey(keys, 'answer', answer),
-      pageKey(['b'], 'dashboard', () => this.#showEvidence('dashboard')),
+      pageKey(['o'], 'dashboard', () => this.#showEvidence('dashboard')),
       backTo(() => this.showBriefing()),
     ]);
   }
@@ -227,7 +241,7 @@ class Desk {
   }
 
   #showDebrief(): void {
-    showDebrief(this.#session, this.#investigation, () => this.showBriefing());
+    showDebrief(this.#session, this.#investigation, () => this.showBriefing(), this.#openNext);
   }
 }
 

@@ -7,6 +7,7 @@ import { takeawayFor } from '../../learner/model/takeaway.ts';
 import { drawTakeaway } from '../screen/takeaway.ts';
 import { pageKey, type Shortcut } from '../session/page.ts';
 import { actionsIn, currentApplication, isPassing, phaseIn, stepOf, type WatchState } from '../session/state.ts';
+import { detourKey } from '../actions/next.ts';
 
 /** A low window shows no picture beside the takeaway, so the usual playback key is missing there. */
 export const replayFromTakeaway: Shortcut = {
@@ -43,6 +44,7 @@ export function actionLines(state: WatchState): Line[] {
     kindOf(step).hasApplications && !isPassing(state) ? press('y', 'try it by hand') : undefined,
   ];
   const texts = [sentences.filter(Boolean).join(' ')];
-  if (detour !== undefined) texts.splice(detour.isRecommended === true ? 0 : 1, 0, press('b', detour.label));
+  if (detour !== undefined)
+    texts.splice(detour.isRecommended === true ? 0 : 1, 0, press(detourKey(state)!, detour.label));
   return texts.map((text) => line(`  ${text}`, 'good'));
 }

@@ -128,6 +128,7 @@ export class WatchSession implements Session {
         throw error;
       } finally {
         context.removeEventListener('abort', abort);
+        scheduled.removeEventListener('abort', abort);
         this.#endWait(work);
       }
       if (!work.signal.aborted) onDone?.(result);

@@ -53,6 +53,10 @@ test('a decision that was not won says where to find it, and the file has the co
   expect(text).toMatch(/`node rumor play 8 .* --remember-dead 30`/);
 });
 
+test('a win also runs the value beyond it, so that the cost on that side shows', async () => {
+  expect(findingOf(await afterTrying(2)).points.map(({ label }) => label)).toEqual(['Bought', 'Cost']);
+});
+
 test('after an edit, the runs stay until they have been repeated', async () => {
   const page = reloaded(await afterTrying(2));
   page.useCode('first');
@@ -82,7 +86,9 @@ test.each([
   [{ nodes: 24, writes: 1, bandwidth: 100 }, 'about 3.5 of its 100 kB/s. That fits.'],
   [{ nodes: 24, writes: 2, bandwidth: 10 }, 'That leaves little margin'],
   [{ nodes: 24, writes: 4, bandwidth: 10 }, 'The links are full at 3.2 writes per second'],
-  [{ nodes: 5000, writes: 0, bandwidth: 10 }, 'The member list alone fills the links'],
+  [{ nodes: 5000, writes: 0, bandwidth: 10 }, 'The member list alone is too much'],
+  [{ nodes: 100, writes: 0, bandwidth: 5 }, 'That does not fit, because each digest blocks the link for 1 s'],
+  [{ nodes: 100, writes: 0, bandwidth: 10 }, 'That leaves little margin: each digest'],
 ])('%j is judged', (size, words) => {
   expect(describeSize([], [380, 500, 3500], size).join(' ')).toContain(words);
 });

@@ -16,6 +16,7 @@ const TURNED: Knobs = {
   duplicate: 0.5,
   latency: [20, 200],
   bandwidth: 10,
+  gossipCap: 8,
   writeRate: [
     { at: 1, value: 0.5 },
     { at: 2, value: 3 },

@@ -58,6 +58,10 @@ describe('flags', () => {
     expect(() => scenarioOf(args)).toThrow(message);
   });
 
+  test('a write reaches the last node, which would otherwise be the newcomer', () => {
+    expect(measure('8 --nodes 8 --write 0=a@1 --write 7=b@1', 'values')).toEqual(['b']);
+  });
+
   test("a cluster past the limit runs step 07's node, without the default join and leave", () => {
     expect(measure('8 --nodes 201 --rounds 28', 'unaware')).toEqual([0]);
   });
@@ -120,6 +124,8 @@ test.each([
     'Node 12 has not joined the cluster. Every seed node is down.',
   ],
   ['8 --nodes 8 --partition 4@5-25 --remember-dead 10', 'The cluster stays split: each side has forgotten the other.'],
+  ['8 --nodes 4 --kill 0-3@3 --join 4@5', expect.stringMatching(/^Each sends/)],
+  ['8 --nodes 8 --join 8@40', 'Node 8 has not joined the cluster yet.'],
 ])('the ending of %s', (args, ending) => {
-  expect(storyOf(record(args)).ending).toBe(ending);
+  expect(storyOf(record(args)).ending).toEqual(ending);
 });

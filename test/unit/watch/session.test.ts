@@ -229,14 +229,14 @@ describe('confirmations', () => {
     ).toEqual(steps);
   });
 
-  test('the solution needs a yes unless the step passes, and the bonus solution needs b', () => {
+  test('the solution needs a yes unless the step passes, and the bonus solution needs tab', () => {
     expect(openSession().after(tested(RED), 'd').words()).toContain('Show the solution anyway? [y/N]');
     expect(openSession().after(tested(RED), 'd', 'q').screen()).toContain('The solution stays hidden.');
     expect(openSession().after(tested(RED), 'd', 'y').screen()).toContain('solution:');
     const watch = openSession().after(tested(GREEN), 'd');
-    expect(watch.screen()).toContain('Press b for the reference solution');
-    expect(watch.after('b').screen()).toContain('This is the reference solution');
-    expect(watch.after('b').screen()).toContain('Press b for the reference solution');
+    expect(watch.screen()).toContain('Press tab for the reference solution');
+    expect(watch.after('tab').screen()).toContain('This is the reference solution');
+    expect(watch.after('tab').screen()).toContain('Press tab for the reference solution');
   });
 
   test('Ctrl-C quits even during a question', () => {

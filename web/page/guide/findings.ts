@@ -20,12 +20,13 @@ import {
   type Finding,
 } from '../../../src/learner/model/findings.ts';
 import { saveFile } from '../dom.ts';
-import { decisionPageOf } from '../lesson/decision-store.ts';
+import { storedRecord } from '../lesson/decision-store.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { currentFiles, load, save } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { currentVisit, moveOn } from './visit.ts';
 import { withPage } from '../../../src/learner/model/flow.ts';
+import { DecisionPage } from '../../../src/learner/model/decision.ts';
 
 const Sizing = v.object({
   size: v.object({ nodes: v.number(), writes: v.number(), bandwidth: v.number() }),
@@ -37,7 +38,7 @@ const recorder = createRecorder();
 
 export function renderFindings(): HTMLElement {
   const decisions = lessons.flatMap(({ experiments }) => experiments.filter(isDecision));
-  const findings = decisions.map(decisionPageOf).map(findingOf);
+  const findings = decisions.map((decision) => findingOf(new DecisionPage(decision, storedRecord(decision))));
   const download = (): void => {
     const text = findingsMarkdown(findings, load('sizing', EXAMPLE, Sizing).answer);
     saveFile(FINDINGS_FILE, new Blob([text], { type: 'text/markdown' }));
@@ -89,7 +90,7 @@ function renderSizing(findings: readonly Finding[]): HTMLElement {
   }
 
   const labels = SIZE_FIELDS.map(({ label }, index) => el('label', {}, label, inputs[index]!));
-  const form = el('form', { class: 'sizing' }, ...labels, el('button', {}, 'Estimate'), answer);
+  const form = el('form', { class: 'cluster-size' }, ...labels, el('button', {}, 'Estimate'), answer);
   form.onsubmit = (event): void => {
     event.preventDefault();
     void estimate()

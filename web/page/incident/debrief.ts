@@ -1,4 +1,5 @@
 /** What follows a right diagnosis: the remedies, the picture of the run, the real story, and the sizing exercise. */
+import { articles } from 'generated:page';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { withFlag, withScenario } from '../../../src/canvas/model/play-command.ts';
 import type { Remedy } from '../../../src/course/content/incidents.ts';
@@ -77,21 +78,35 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
 
   const sizing = el('div', { class: 'sizing', role: 'status' });
   const size = (): void =>
-    void whileSimulating(sizing, signal, async () => [renderQuestion(await sizingQuestions(investigation), 0, signal)]);
-  if (incident.hasSizing) sizing.append(button(HEADINGS.sizing, size, 'primary'));
+    void whileSimulating(sizing, signal, async () => {
+      const questions = await sizingQuestions(investigation);
+      return [renderQuestion({ investigation, questions, signal }, investigation.firstOpen(questions))];
+    });
+  if (incident.hasSizing)
+    sizing.append(button(`${HEADINGS.sizing}${investigation.hasEstimates ? ': continue' : ''}`, size, 'primary'));
   showComparison();
   const story = el('details', {}, el('summary', {}, HEADINGS.explanation), renderProse(incident.explanation));
-  return el('div', {}, el('h3', {}, `${HEADINGS.remedies} Try one.`), comparison, outcome, story, sizing);
+  const next = articles.find((article) => article.incident?.number === incident.number + 1);
+  const onward =
+    next === undefined ? '' : el('p', {}, el('a', { href: `#${next.id}` }, `Next incident: ${next.incident!.title}`));
+  return el('div', {}, el('h3', {}, `${HEADINGS.remedies} Try one.`), comparison, outcome, story, sizing, onward);
 }
 
-function renderQuestion(questions: readonly SizingQuestion[], index: number, signal: AbortSignal): HTMLElement {
+interface Exercise {
+  readonly investigation: Investigation;
+  readonly questions: readonly SizingQuestion[];
+  readonly signal: AbortSignal;
+}
+
+function renderQuestion(exercise: Exercise, index: number): HTMLElement {
+  const { investigation, questions, signal } = exercise;
   const question = questions[index]!;
   const input = el('input', { inputmode: 'decimal', autocomplete: 'off', 'aria-label': 'Your estimate' });
   const form = el('form', { class: 'row' }, input, el('button', { class: 'primary' }, 'Check'));
   const result = el('div', { role: 'status' });
   const root = el('div', {}, ...renderPage(sizingPage(questions, index)), form, result);
   const showNext = (): void => {
-    const next = renderQuestion(questions, index + 1, signal);
+    const next = renderQuestion(exercise, index + 1);
     root.replaceWith(next);
     next.querySelector('input')!.focus();
   };
@@ -106,6 +121,7 @@ function renderQuestion(questions: readonly SizingQuestion[], index: number, sig
     form.remove();
     void whileSimulating(result, signal, async () => {
       const { paragraphs = [], table } = await checkSizing(question, answer);
+      investigation.noteEstimate(question);
       const next = index + 1 < questions.length ? [button('Next question', showNext, 'primary')] : [];
       return [renderProse(paragraphs), ...(table ? [renderTable(table)] : []), ...next];
     });

@@ -1,6 +1,6 @@
 /** An incident's dashboard, counters, logs and keys. They come from learner code, so they are inserted as text. */
 import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { evidencePage, VIEWS, type IncidentPage, type View } from '../../../src/course/incidents/pages.ts';
+import { evidencePage, VIEWS, filterLines, type IncidentPage, type View } from '../../../src/course/incidents/pages.ts';
 import { BY_NODE, COUNTERS, type Evidence, type Order, type Table } from '../../../src/course/incidents/tables.ts';
 import { renderCharts } from './dashboard.ts';
 
@@ -71,7 +71,7 @@ export function renderEvidence(evidence: Evidence): HTMLElement[] {
       figures.append(...notes.map(note));
       return content.replaceChildren(note(order.by === 'node' ? SORT_HELP : page.title), figures);
     }
-    const text = lines!.filter((each) => each.includes(filter.value)).join('\n') || 'Nothing matches.';
+    const text = filterLines(lines!, filter.value).join('\n') || 'Nothing matches.';
     content.replaceChildren(...notes.map(note), el('pre', { tabindex: '0' }, text));
   }
 

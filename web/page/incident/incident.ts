@@ -13,7 +13,7 @@ import { HEADINGS, type IncidentPage } from '../../../src/course/incidents/pages
 import { loadProgress, type IncidentStorage } from '../../../src/course/incidents/progress.ts';
 import { MAX_VARIANT } from '../../../src/course/incidents/variants.ts';
 import type { Lesson } from '../../protocol.ts';
-import { byId } from '../dom.ts';
+import { byId, closeDialog, showDialog } from '../dom.ts';
 import { revealPanel } from '../layout.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { currentFiles, load, save } from '../store.ts';
@@ -21,6 +21,7 @@ import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
 import { nodeList, renderEvidence } from './evidence.ts';
 import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
+import { currentRoute, updateHistory } from '../route.ts';
 
 const recorder = createRecorder();
 const observe: Observe = (query, isReference) => recorder.call('observe', currentFiles(), query, isReference);
@@ -64,8 +65,20 @@ function renderCase(
   const number = numberField(el('input', { min: '1', max: String(MAX_VARIANT), value: String(variant) }));
   number.onchange = () => {
     const chosen = readField(number);
-    if (number.reportValidity()) open(chosen);
+    if (number.reportValidity()) reopen(chosen);
   };
+  // The address may name a run, which belongs to the previous attempt and gives its answer away.
+  const reopen = (wanted: number, startsOver = false): void => {
+    closeDialog();
+    updateHistory({}, new URL(`#${currentRoute().page}`, location.href).href);
+    open(wanted, startsOver);
+  };
+  const askToStartOver = (): void =>
+    showDialog(
+      'Start over',
+      HEADINGS.startOver,
+      button('Erase and start over', () => reopen(variant, true), 'primary'),
+    );
   const author = notes.join(' ') || `This runs on ${isReference ? 'the reference solution' : 'your code'}.`;
   const hasVariants = incident.diagnosis!.culprit !== undefined;
   return [
@@ -79,7 +92,7 @@ function renderCase(
       { class: 'row wrap dim' },
       author,
       hasVariants ? el('label', { class: 'row' }, 'Variant', number) : '',
-      button('Start over', () => open(variant, true), 'link'),
+      button('Start over', askToStartOver, 'link'),
     ),
   ];
 }

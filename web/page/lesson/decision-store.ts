@@ -1,4 +1,4 @@
-/** Each decision has one model, which the guide, the lesson and the findings share, and which is stored. */
+/** Each decision has one model, which the guide and the lesson share, and which is stored. */
 import type { Decision } from '../../../src/course/claims/decision.ts';
 import { DecisionPage, DecisionRecord } from '../../../src/learner/model/decision.ts';
 import { load, save } from '../store.ts';
@@ -18,7 +18,7 @@ export function storeDecision(page: DecisionPage): void {
   save(keyOf(page.decision), page.record);
 }
 
-function storedRecord(decision: Decision): DecisionRecord | undefined {
+export function storedRecord(decision: Decision): DecisionRecord | undefined {
   return load<DecisionRecord | undefined>(keyOf(decision), undefined, DecisionRecord);
 }
 

@@ -1,7 +1,7 @@
 /** Puts a running playground on a page. */
 import type { Control } from '../../playground/dares.ts';
 import { Playground, type PlaygroundOptions } from '../../playground/playground.ts';
-import { parseProgress, progressOf } from '../../playground/progress.ts';
+import { mergeProgress, parseProgress, progressOf } from '../../playground/progress.ts';
 import type { Progress } from '../../playground/state.ts';
 import { PlaygroundView } from './view.ts';
 
@@ -17,24 +17,22 @@ export function mountPlayground(parent: HTMLElement, options: MountOptions): Pla
   const { controls, storage, rumors = 0 } = options;
   const view = new PlaygroundView((action) => playground.act(action), controls);
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  let saved = '';
+  let saved = parseProgress(storage?.load());
   const playground: Playground = new Playground({
     ...options,
     rumors: isStill ? Math.min(1, rumors) : rumors,
     onChange(state) {
       view.show(state);
-      const progress = JSON.stringify(progressOf(state));
-      if (state.isTouched && progress !== saved && storage !== undefined) {
-        // Another tab may have earned stars since.
-        const met = [...new Set([...parseProgress(storage.load()).met, ...state.met])];
-        storage.save({ ...progressOf(state), met });
-      }
-      saved = progress;
+      const progress = progressOf(state);
+      if (!state.isTouched || storage === undefined || JSON.stringify(progress) === JSON.stringify(saved)) return;
+      saved = mergeProgress(parseProgress(storage.load()), saved, progress);
+      storage.save(saved);
+      playground.restore(saved);
     },
   });
   let isOnScreen = false;
   const update = (): void => playground.setVisible(isOnScreen && !document.hidden);
-  playground.restore(parseProgress(storage?.load()));
+  playground.restore(saved);
   parent.replaceChildren(view.element);
   document.addEventListener('visibilitychange', update);
   new IntersectionObserver((entries) => {

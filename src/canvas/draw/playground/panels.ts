@@ -11,6 +11,7 @@ export class DarePanel {
   readonly #text = el('span', { role: 'status' });
   readonly #hint: HTMLElement;
   readonly #skip: HTMLElement;
+  readonly #retry: HTMLElement;
   /** The dare whose hint the visitor has asked for. */
   #hinted: string | undefined;
   #state: PlaygroundState | undefined;
@@ -24,7 +25,9 @@ export class DarePanel {
     };
     this.#hint = button('Hint', showHint, 'quiet');
     this.#skip = button('Skip', () => act({ type: 'skip dare' }), 'quiet');
-    this.element = el('div', { class: 'dares' }, el('p', {}, this.#stars, ' ', this.#text), this.#hint, this.#skip);
+    this.#retry = button('Try the rest', () => act({ type: 'retry dares' }), 'quiet');
+    const buttons = [this.#hint, this.#skip, this.#retry];
+    this.element = el('div', { class: 'dares' }, el('p', {}, this.#stars, ' ', this.#text), ...buttons);
   }
 
   show(state: PlaygroundState): void {
@@ -41,6 +44,7 @@ export class DarePanel {
     setText(this.#text, dare === undefined ? ending : `Dare: ${DARES[dare].text} ${isHinted ? DARES[dare].hint : ''}`);
     this.#hint.hidden = dare === undefined || isHinted;
     this.#skip.hidden = !isHinted || dares.length === 1;
+    this.#retry.hidden = dare !== undefined || count === dares.length;
   }
 }
 
@@ -61,14 +65,18 @@ export function showSides(list: HTMLElement, state: PlaygroundState): void {
 }
 
 export function showResults(table: HTMLElement, state: PlaygroundState): void {
-  replaceIfChanged(table, tableOf(state), ({ headings, rows }) => {
+  replaceIfChanged(table, tableOf(state), ({ headings, rows, comparison = '' }) => {
     if (rows.length === 0) return [];
     const column = (index: number): Record<string, string> => (headings[index] === 'With' ? { class: 'with' } : {});
     const head = el('tr', {}, ...headings.map((heading, i) => el('th', { ...column(i), scope: 'col' }, heading)));
-    const body = rows.map(({ cells, isRunning }) =>
-      el('tr', isRunning ? { class: 'running' } : {}, ...cells.map((cell, i) => el('td', column(i), cell))),
+    const body = rows.map(({ cells, isRunning, isCompared }) =>
+      el(
+        'tr',
+        { class: isRunning ? 'running' : isCompared ? 'compared' : '' },
+        ...cells.map((cell, i) => el('td', column(i), cell)),
+      ),
     );
-    const caption = el('caption', {}, 'Messages include replies, until the gossip stops.');
+    const caption = el('caption', {}, `${comparison} Messages include replies, until the gossip stops.`.trim());
     return [caption, el('thead', {}, head), el('tbody', {}, ...body)];
   });
 }

@@ -1,5 +1,5 @@
 /** The playground on a page. It shows a state and reports actions. playground.css has the styles. */
-import { el, setText } from '../controls.ts';
+import { button, el, setText } from '../controls.ts';
 import { Legend } from '../legend.ts';
 import { listenToPointer } from '../pointer.ts';
 import { Surface } from '../surface.ts';
@@ -34,6 +34,7 @@ export class PlaygroundView {
   readonly #sentence = el('p', { class: 'narration', role: 'status' });
   readonly #sides = el('ul', { class: 'sides' });
   readonly #results = el('table');
+  readonly #clear = button('Erase these results', () => this.#act({ type: 'clear results' }), 'quiet');
   readonly #pointedAt = el('span', { class: 'unseen', role: 'status' });
   readonly #ticker = new Ticker((seconds) => this.#fly(seconds));
   #state = INITIAL_STATE;
@@ -53,6 +54,7 @@ export class PlaygroundView {
       'div',
       { class: 'spreads', role: 'group', 'aria-label': 'Results', tabindex: '0' },
       this.#results,
+      this.#clear,
     );
     const key = el('div', { class: 'key' }, this.#sides, this.#legend.list);
     const parts = [this.#sentence, network, key, this.#dare.element, this.#controls.element, results];
@@ -77,6 +79,7 @@ export class PlaygroundView {
     this.#dare.show(state);
     showSides(this.#sides, state);
     showResults(this.#results, state);
+    this.#clear.hidden = state.rows.length === 0;
     setText(this.#sentence, sentenceOf(state));
     this.element.classList.toggle('failed', state.failure !== undefined);
     const counted = legendOf(state);
@@ -95,6 +98,7 @@ export class PlaygroundView {
       places: () => PLACES,
       flights: () => [],
       cuts: true,
+      yieldsToSwipes: true,
       picksNearest: true,
       node: (node) => this.#act({ type: 'tap', node }),
       message: () => {},

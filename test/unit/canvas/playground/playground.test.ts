@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { mistakenNodes } from '../../../../src/canvas/playground/beliefs.ts';
-import { LiveCluster, type Round, type RoundInput } from '../../../../src/canvas/playground/cluster.ts';
+import { LiveCluster, PLACES, type Round, type RoundInput } from '../../../../src/canvas/playground/cluster.ts';
 import { ALL_DARES } from '../../../../src/canvas/playground/dares.ts';
 import { Playground, ROUND_MS, type PlaygroundOptions } from '../../../../src/canvas/playground/playground.ts';
 import { parseScript, perform } from '../../../../src/canvas/playground/script.ts';
@@ -14,6 +14,8 @@ import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { compileStep, solutionWith } from '../../recording/events/load-source.ts';
 import { FEATURES } from './states.ts';
+import { tableOf } from '../../../../src/canvas/playground/table.ts';
+import { sides } from '../../../../src/canvas/model/place.ts';
 
 const reference = solutionWith(7);
 
@@ -151,11 +153,51 @@ test('a hidden playground rests', async () => {
   expect(rounds).toEqual([1]);
 });
 
-test('a reset keeps the stars, and nothing else', async () => {
+test('a reset keeps the stars and the rows, which only their own button erases', async () => {
   const { playground, play } = open(reference, { dares: ALL_DARES });
   await play([tap(40), tap(44)], 16);
   await play([{ type: 'loss', value: 0.5 }, { type: 'reset' }], 0);
-  expect(playground.state).toMatchObject({ met: ['lost'], rows: [], loss: 0, lastWrite: undefined });
+  expect(playground.state).toMatchObject({ met: ['lost'], rows: [{ writes: 2 }], loss: 0, lastWrite: undefined });
+  await play([{ type: 'clear results' }], 2);
+  expect(playground.state).toMatchObject({ met: ['lost'], rows: [] });
+});
+
+test('a skipped dare can be tried again', async () => {
+  const { playground, play } = open(reference, { dares: ['lost'] });
+  await play([{ type: 'skip dare' }, { type: 'retry dares' }, tap(40), tap(44)], 16);
+  expect(playground.state.met).toEqual(['lost']);
+});
+
+test('moving the fanout early in a spread keeps that spread, as a fair partner for the next', async () => {
+  const { playground, play } = open();
+  await play([tap(1)], 1.5);
+  await play([{ type: 'fanout', value: 5 }], 16);
+  expect(playground.state.rows).toMatchObject([{ fanout: 2 }, { fanout: 5 }]);
+  expect(tableOf(playground.state).comparison).toBe('The bold rows differ only in the fanout.');
+});
+
+test('after the first two dares, the opening rumor is the row to compare with, and not the race', async () => {
+  const { playground, play } = open(reference, { rumors: Infinity, dares: ALL_DARES });
+  await play('', 2);
+  await play([tap(40), tap(44)], 16);
+  await play([{ type: 'fanout', value: 5 }], 16);
+  expect(tableOf(playground.state).rows.map(({ cells, isCompared }) => [cells[0], cells.at(-1), isCompared])).toEqual([
+    ['5', '', true],
+    ['2', '2 rumors', false],
+    ['2', 'the opening rumor', true],
+  ]);
+});
+
+test('the winner of a conflict across a cut is named under Look, and stays until the next write', async () => {
+  const { playground, play } = open(reference, { settings: { hasRepair: true } });
+  const [left, right] = sides(PLACES, ...DOWN_THE_MIDDLE)!;
+  await play([{ type: 'cut', line: DOWN_THE_MIDDLE }, tap(left[0]!), tap(right[0]!)], 8);
+  await play([{ type: 'tool', tool: 'look' }, tap(3), { type: 'heal' }], 40);
+  expect(sentenceOf(playground.state)).toMatch(/is lost\. Both were version 1/);
+  await play([{ type: 'tool', tool: 'tell' }], 10);
+  expect(sentenceOf(playground.state)).toMatch(/is lost\. Both were version 1.*Tap a node to tell/);
+  await play([tap(5)], 1);
+  expect(sentenceOf(playground.state)).not.toContain('is lost');
 });
 
 test.each([0, 5, 20])("the deck's script tells its story with a press every %i rounds", async (rounds) => {

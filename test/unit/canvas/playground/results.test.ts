@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Round, RoundInput } from '../../../../src/canvas/playground/cluster.ts';
 import { ALL_DARES, revealedControls, withDareMet } from '../../../../src/canvas/playground/dares.ts';
-import { parseProgress } from '../../../../src/canvas/playground/progress.ts';
+import { mergeProgress, parseProgress } from '../../../../src/canvas/playground/progress.ts';
 import { followSpread, rowOf, type Spread } from '../../../../src/canvas/playground/spread.ts';
 import { DOWN_THE_MIDDLE } from '../../../../src/canvas/playground/state.ts';
 import { tableOf } from '../../../../src/canvas/playground/table.ts';
@@ -83,7 +83,7 @@ test('the table has the latest spread first, and only the columns that say somet
     ['2', '6', '700', '2'],
   ]);
   const spread = spreadWith({ isOver: false, hasRepair: true, repaired: 5, loss: 0.3, wasCut: true });
-  expect(tableOf(stateWith({ rows: rows.slice(0, 1), spread }))).toEqual({
+  expect(tableOf(stateWith({ rows: rows.slice(0, 1), spread }))).toMatchObject({
     headings: ['Fanout', 'Rounds', 'Messages', 'Missed', 'By repair', 'With'],
     rows: [
       { cells: ['2', '6', '700', '…', '5', '30% loss, a cut'], isRunning: true },
@@ -134,4 +134,18 @@ test('stored progress keeps what is valid', () => {
   const stored = { rows: [rowWith({}), null, { fanout: 2 }], met: ['fast', 'missed'], skipped: 7, showsAll: true };
   expect(parseProgress(stored)).toEqual({ rows: [rowWith({})], met: ['fast'], skipped: [], showsAll: true });
   expect(parseProgress(undefined)).toEqual({ rows: [], met: [], skipped: [], showsAll: false });
+});
+
+test('two tabs add to the same rows, and only erasing removes any', () => {
+  const [old, mine, theirs] = [2, 3, 4].map((fanout) => rowOf(spreadWith({ fanout })));
+  const withRows = (...rows: unknown[]) => parseProgress({ rows });
+  expect(mergeProgress(withRows(old, theirs), withRows(old), withRows(old, mine)).rows).toEqual([old, theirs, mine]);
+  expect(mergeProgress(withRows(old, theirs), withRows(old), withRows()).rows).toEqual([]);
+});
+
+test('two rows that differ in two things are called no fair pair', () => {
+  const rows = [rowOf(spreadWith({ fanout: 2, writes: 2 })), rowOf(spreadWith({ fanout: 5, writes: 1 }))];
+  expect(tableOf(stateWith({ rows })).comparison).toBe(
+    'The last two results differ in the fanout and the number of rumors, so they are not a fair pair.',
+  );
 });

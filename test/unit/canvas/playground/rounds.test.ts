@@ -3,6 +3,7 @@ import type { Round, RoundInput } from '../../../../src/canvas/playground/cluste
 import { Playground, ROUND_MS } from '../../../../src/canvas/playground/playground.ts';
 import { DOWN_THE_MIDDLE, type Action } from '../../../../src/canvas/playground/state.ts';
 import { FEATURES, nodesWith, write } from './states.ts';
+import { tableOf } from '../../../../src/canvas/playground/table.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -78,25 +79,22 @@ test('a second write races a spread that is far from over', async () => {
   expect(playground.state).toMatchObject({ rows: [], spread: { writes: 2, age: 2 } });
 });
 
-test('a reset drops the spread, and new nodes get the next seed', async () => {
+test('a reset completes the spread for its row, and new nodes get the next seed', async () => {
   const { playground, inputs, play } = open();
   await play(2, tell(0));
   await play(1, { type: 'reset' });
-  expect(playground.state.rows).toEqual([]);
-  expect(inputs.map(({ number, seed }) => `round ${number} of ${seed}`)).toEqual([
-    'round 1 of 1',
-    'round 2 of 1',
-    'round 1 of 2',
-  ]);
+  expect(playground.state.rows).toHaveLength(1);
+  expect(inputs.at(-1)).toMatchObject({ number: 1, seed: 2 });
 });
 
 test('new code repeats the last write under the same conditions', async () => {
   const { playground, inputs, play } = open();
   await play(6, { type: 'loss', value: 0.2 }, tell(7), { type: 'tool', tool: 'look' });
-  playground.reload({ features: FEATURES });
+  playground.reload({ features: FEATURES, id: 'new' });
   await play(1);
   expect(inputs.at(-1)).toMatchObject({ number: 1, loss: 0.2, writes: [{ node: 7, value: 'pizza' }] });
-  expect(playground.state).toMatchObject({ tool: 'tell', rows: [] });
+  expect(playground.state).toMatchObject({ tool: 'tell' });
+  expect(tableOf(playground.state).rows.at(-1)!.cells.at(-1)).toBe('earlier code, 20% loss');
 });
 
 test('skipping ends when the rumor has cooled, or when repair has reached the rest', async () => {

@@ -157,7 +157,14 @@ test.each<[Partial<Scenario>, number]>([
 
 test('stored progress is read, unless it makes no sense', () => {
   const parseProgress = (stored: unknown) => loadProgress({ load: () => stored, save() {} }, 1);
-  const progress = { variant: 999, stage: 'remedies', hints: 2, baseline: '1,2', tried: { a: ['3'] } };
+  const progress = {
+    variant: 999,
+    stage: 'remedies',
+    hints: 2,
+    estimated: ['write ceiling'],
+    baseline: '1,2',
+    tried: { a: ['3'] },
+  };
   expect(parseProgress({ ...progress, tried: { ...progress.tried, b: 7 } })).toEqual(progress);
   expect(parseProgress({ variant: 1, stage: 'diagnosis', hints: -1 })).toMatchObject({ hints: 0, tried: {} });
   for (const broken of [

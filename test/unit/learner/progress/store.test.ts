@@ -92,5 +92,5 @@ test('an editor that the learner has chosen is remembered, until it is auto agai
 test('incident progress that an earlier release stored is read', () => {
   const root = temporaryFolder();
   unpackInto(root, 'folder', '3458ddc4');
-  expect(loadIncident(incidentStoreIn(root), 1)).toEqual({ variant: 1, stage: 'diagnosis', hints: 1, baseline: 'junk,junk,0', tried: {} });
+  expect(loadIncident(incidentStoreIn(root), 1)).toEqual({ estimated: [], variant: 1, stage: 'diagnosis', hints: 1, baseline: 'junk,junk,0', tried: {} });
 });

@@ -1,0 +1,60 @@
+import { getEventListeners } from 'node:events';
+import { expect, test, vi } from 'vitest';
+import { readIncidents } from '../../../src/course/content/incidents.ts';
+import { investigate, type Observe } from '../../../src/course/incidents/investigation.ts';
+import { observerOf } from '../../../src/learner/incidents/observe.ts';
+import { ROOT } from '../../../src/platform/fs/root.ts';
+import { IncidentList } from '../../../src/watch/pages/incidents.ts';
+import { openSession } from './fake-session.ts';
+
+const INCIDENTS = readIncidents(ROOT);
+const observation = await investigate(INCIDENTS[0]!, 1, false, observerOf('solutions'));
+const observe: Observe = async () => observation.attempt.symptom;
+
+/** Opens an incident whose diagnosis is stored. Every run has the evidence of incident 1, which is quick. */
+async function openDiagnosed(number: number, stored = new Map<string, unknown>()) {
+  const watch = openSession({ step: 7, code: 'solutions' });
+  if (stored.size === 0) stored.set(`${number}/1`, { variant: 1, stage: 'remedies' });
+  watch.host.incidents.load.mockImplementation((key) => stored.get(key));
+  watch.host.incidents.save.mockImplementation((key, progress) => stored.set(key, progress));
+  watch.host.observe.mockImplementation(observe);
+  new IncidentList(watch.session, INCIDENTS, () => {}).resume(
+    await investigate(INCIDENTS[number - 1]!, 1, false, observe),
+  );
+  return { watch, stored };
+}
+
+test('starting over needs a yes', async () => {
+  const { watch, stored } = await openDiagnosed(1);
+  expect(watch.after('x').words()).toContain('erase your diagnosis');
+  watch.after('n');
+  expect(stored.get('1/1')).toMatchObject({ stage: 'remedies' });
+  watch.after('x', 'y');
+  await vi.waitFor(() => expect(stored.get('1/1')).toMatchObject({ stage: 'diagnosis' }));
+});
+
+test('one incident leads to the next', async () => {
+  const { watch } = await openDiagnosed(1);
+  expect(watch.after('r').words()).toContain('n next incident');
+  watch.after('n');
+  await vi.waitFor(() => expect(watch.words()).toContain('Incident 2'));
+});
+
+test('the sizing questions continue after a restart', async () => {
+  const { watch, stored } = await openDiagnosed(6);
+  watch.after('r', 's');
+  await vi.waitFor(() => expect(watch.words()).toContain('question 1 of 6'));
+  watch.after('3', 'return');
+  await vi.waitFor(() => expect(watch.words()).toContain('next question'));
+  const restarted = (await openDiagnosed(6, stored)).watch.after('r', 's');
+  await vi.waitFor(() => expect(restarted.words()).toContain('question 2 of 6'));
+});
+
+test('a finished request leaves no listener on a signal that outlives it', async () => {
+  const { watch } = await openDiagnosed(1);
+  const { signal } = new AbortController();
+  watch.host.request.mockImplementation((task) => void task(signal));
+  watch.after('r', 'a');
+  await vi.waitFor(() => expect(watch.words()).toContain('Remedy a'));
+  expect(getEventListeners(signal, 'abort')).toEqual([]);
+});
