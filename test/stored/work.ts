@@ -15,7 +15,7 @@ export const LEARNER = 'Zoë';
 export const ROOM_SECRET = 'k7f3-9qmx-2wtb';
 /** Replaces the path of the learner's folder, which differs on every machine. */
 export const ROOT_PLACEHOLDER = '<root>';
-export const RUN_FLAGS = '--nodes 17 --seed 4';
+export const RUN_FLAGS = '1 --nodes 17 --seed 4';
 
 export function withFirstGap(starter: string, code: string): string {
   return starter.replace(/throw new Error\('TODO step.*/, code);
