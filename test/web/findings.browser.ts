@@ -39,8 +39,8 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
   await press('See the takeaway');
   await expectText(page, '#tests .takeaway', 'From forever to 30 rounds, your bytes went from');
   await page.click('[data-panel=lesson]');
-  await expectText(page, '#lesson', 'Each deploy adds dead members');
-  expect(await page.locator('#lesson .decision').first().innerText()).toContain('This meets the goals');
+  const table = page.locator('#lesson .decision').first();
+  expect(await table.locator('tr[aria-current]').innerText()).toMatch(/^30 rounds\s+20\s+348/);
 });
 
 test('the findings size a cluster, outlast a reload, and can be saved', async () => {
