@@ -9,9 +9,13 @@ const [HEADER_BYTES, SECTION_TABLE_AT] = [64, 40];
 
 /** These are optional dependencies, so npm reports success even if their download fails. @param {string} root */
 export function missingBinaries(root) {
+  return forThisLibc(binaryFolders(root)).filter((folder) => !existsSync(join(root, folder)));
+}
+
+/** Drops the packages that are built for the other C library of Linux. @param {string[]} folders */
+export function forThisLibc(folders) {
   const isMusl = process.platform === 'linux' && !hasGlibc();
-  const needed = binaryFolders(root).filter((folder) => !folder.includes(isMusl ? '-gnu' : '-musl'));
-  return needed.filter((folder) => !existsSync(join(root, folder)));
+  return folders.filter((folder) => !folder.includes(isMusl ? '-gnu' : '-musl'));
 }
 
 function hasGlibc() {

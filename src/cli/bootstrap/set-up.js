@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
-import { isInstallIncomplete, missingBinaries } from './native-binaries.js';
+import { forThisLibc, isInstallIncomplete, missingBinaries } from './native-binaries.js';
 import { missingPackages, outdatedPackages, packageFolders } from './packages.js';
 
 /** The offline kit's packages. The path is relative, so that it needs no quoting in a Windows shell. */
@@ -22,7 +22,7 @@ const FLAGS = ['--include=optional', '--no-workspaces', '--ignore-scripts', '--n
 /** Settings of npm may name another system or layout, and then we would not find the programs for this one. */
 const SYSTEM = ['--install-strategy=hoisted', `--os=${process.platform}`, `--cpu=${process.arch}`];
 /** They may also change what npm prints, which we read, or keep it from installing here. */
-const AS_USUAL = ['--no-color', '--no-json', '--no-global', '--location=project', '--no-dry-run', '--no-package-lock-only'];
+const AS_USUAL = ['--save', '--no-color', '--no-json', '--no-global', '--location=project', '--no-dry-run', '--no-package-lock-only'];
 /** npm waits ten seconds and a minute before it tries again; somebody is looking at the screen. */
 const PATIENCE = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=4000'];
 /** With working packages, a stalled network may cost one short timeout, so all requests start at once. */
@@ -310,7 +310,7 @@ function reasonIn(printed) {
 }
 
 function showProgress(root) {
-  const folders = packageFolders(root);
+  const folders = forThisLibc(packageFolders(root));
   const timer = setInterval(() => {
     const there = folders.filter((path) => existsSync(join(root, path, 'package.json'))).length;
     cursorTo(process.stderr, 0);

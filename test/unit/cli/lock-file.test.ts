@@ -11,12 +11,19 @@ interface LockFile {
 const read = <T>(name: string): T => JSON.parse(readFileSync(join(ROOT, name), 'utf8')) as T;
 const lock = read<LockFile>('package-lock.json');
 
-test('the lock file has the form that every npm from 9 on leaves alone', () => {
-  // npm 9 and 10 take "libc" out, and then the next git pull may refuse; an address would be one registry's.
-  // The offline kit needs addresses, and tells npm to replace them.
-  const isKit = readFileSync(join(ROOT, '.npmrc'), 'utf8').includes(ANY_REGISTRY);
-  const fields = isKit ? ['libc'] : ['libc', 'resolved'];
-  expect(Object.entries(lock.packages).filter(([, each]) => fields.some((field) => field in each)).map(([path]) => path)).toEqual([]);
+const settings = readFileSync(join(ROOT, '.npmrc'), 'utf8');
+
+// The offline kit needs addresses, and tells npm to replace them.
+test('the lock file names no registry', () => {
+  const addresses = Object.values(lock.packages).flatMap(({ resolved }) => resolved ?? []);
+  expect(settings.includes(ANY_REGISTRY) ? [] : addresses).toEqual([]);
+});
+
+test('each Linux binary names its C library, and no install rewrites that', () => {
+  const binaries = Object.entries(lock.packages).filter(([path]) => /-(gnu|musl)$/.test(path));
+  expect(binaries.map(([path]) => path)).toContain('node_modules/@rolldown/binding-linux-x64-musl');
+  for (const [path, { libc }] of binaries) expect(libc, path).toEqual([path.endsWith('-gnu') ? 'glibc' : 'musl']);
+  expect(settings).toMatch(/^save=false$/m);
 });
 
 test('the lock file knows what package.json declares', () => {
