@@ -1,7 +1,10 @@
 import { MAX_RUMOR_LENGTH } from '../../src/room/notice.ts';
 import { isShortcut, KEYS, type KeyPress } from './keys.ts';
 
-/** Any letter starts typing a demonstration's rumor. Digits still count hands, and a clicker's keys still work. */
+/**
+ * Any letter starts typing a demonstration's rumor. A clicker's keys still work, and digits still count hands unless
+ * the field has been clicked.
+ */
 export class RumorTyping {
   readonly #onWords: (words: string) => void;
   #isTyping = false;
@@ -25,11 +28,8 @@ export class RumorTyping {
       field.blur();
       return wasTyping && !isClicker;
     }
-    // A digit that follows a word directly is a raised hand. One that begins a word is text, as in "Lunch at 12".
-    if (this.#isTyping && /^\d$/.test(event.key ?? '') && !/(^|\s)\d*$/.test(field.value)) {
+    if (this.#isTyping && /^\d$/.test(event.key ?? '')) {
       event.preventDefault?.();
-      this.stop();
-      field.blur();
       return false;
     }
     if (target === field) return true;
@@ -38,6 +38,7 @@ export class RumorTyping {
     if (words === undefined) return false;
     event.preventDefault?.();
     this.#isTyping = true;
+    field.onpointerdown = () => this.stop();
     this.#onWords(words.slice(0, MAX_RUMOR_LENGTH));
     if (event.isTrusted === true) field.focus();
     return true;

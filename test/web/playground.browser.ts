@@ -154,3 +154,14 @@ test("the editor's playground says that it may not show a failure, and keeps its
   await page.click('[data-panel=playground]');
   await expectText(page, '#playground tbody', 'earlier code');
 });
+
+test('with storage blocked, a new row does not erase the one before', async () => {
+  const page = await open('#home', { viewport: { width: 1366, height: 650 } });
+  await page.addInitScript('Storage.prototype.setItem = () => { throw new Error("blocked"); }');
+  await page.reload();
+  const rows = page.locator('#demo tbody tr:not(.running):not(:has-text("opening"))');
+  for (const count of [1, 2]) {
+    await page.click(CANVAS);
+    await expect.poll(() => rows.count()).toBe(count);
+  }
+});

@@ -25,7 +25,7 @@ const STORAGE_KEY = 'playground:editor';
 interface Running {
   readonly open: Step;
   readonly files: Files;
-  readonly key: string;
+  readonly fingerprint: string;
   /** The steps that run, and that a catch-up has replaced. */
   readonly caughtUp: readonly number[];
 }
@@ -49,14 +49,14 @@ export function setUpPlayground(openLesson: () => Lesson | undefined): void {
 function start(open: Step): void {
   const step = stepToRun(open);
   const written = writtenSteps();
-  const key = `${open.number} ${written[step.number - 1]!.fingerprint}`;
-  if (running?.key === key) return;
+  const { fingerprint } = written[step.number - 1]!;
+  if (running?.open.number === open.number && running.fingerprint === fingerprint) return;
   const isCaughtUp = (each: Step): boolean =>
     written[each.number - 1]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
   const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
-  running = { open, key, caughtUp, files: currentFiles() };
+  running = { open, fingerprint, caughtUp, files: currentFiles() };
   setText(byId('playground-code'), playground?.state.isPaused === true ? 'Resume to load this code.' : 'Loading…');
-  const code = { ...codeOf(step), id: key };
+  const code = { ...codeOf(step), id: fingerprint };
   playground?.reload(code);
   playground ??= mountPlayground(byId('playground-cluster'), {
     playRound,
@@ -87,7 +87,7 @@ async function loadCode(wanted: Running): Promise<void> {
   worker.cancel();
   try {
     author = await worker.call('loadPlayground', files, stepToRun(open).number);
-    playground!.describeCode({ ...codeOf(stepToRun(open)), id: wanted.key, isStandIn: author === 'stand-in' });
+    playground!.describeCode({ ...codeOf(stepToRun(open)), id: wanted.fingerprint, isStandIn: author === 'stand-in' });
   } finally {
     if (wanted === running) setText(byId('playground-code'), describeCode(open, author, caughtUp));
   }

@@ -2,7 +2,11 @@
 import * as v from 'valibot';
 import { decodeItem, encodeItem, STORAGE_PREFIX } from '../../src/platform/storage-item.ts';
 
+/** What storage has refused. It lasts until the page is closed. */
+const unsaved = new Map<string, unknown>();
+
 export function recall(key: string): unknown {
+  if (unsaved.has(key)) return unsaved.get(key);
   try {
     return decodeItem(v.unknown(), localStorage.getItem(STORAGE_PREFIX + key));
   } catch {
@@ -13,7 +17,8 @@ export function recall(key: string): unknown {
 export function remember(key: string, value: unknown): void {
   try {
     localStorage.setItem(STORAGE_PREFIX + key, encodeItem(value));
+    unsaved.delete(key);
   } catch {
-    // Everything works without storage, and the address still has the tour's place.
+    unsaved.set(key, value);
   }
 }

@@ -225,7 +225,7 @@ export class Playground {
     });
     Object.assign(generation, { nodes: round.nodes, spread });
     const hasResult = spread !== previous && spread!.isOver && spread!.rounds > 0;
-    return hasResult ? { round, row: rowOf(spread!, this.state.code.id) } : { round };
+    return hasResult ? { round, row: rowOf(spread!, this.state.code) } : { round };
   }
 
   /**

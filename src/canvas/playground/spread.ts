@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import type { NodeId, Update } from '../../gossip/types.ts';
 import { isSameWrite, type NodeState, type Round, type RoundInput } from './cluster.ts';
+import type { Code } from './state.ts';
 import { Finite, type Shape } from '../../platform/schema.ts';
 
 /** Without a change for this many rounds, repair is not going to find anything, and endless gossip is stuck. */
@@ -26,6 +27,8 @@ export const Row = v.object({
   isOpening: v.optional(v.boolean()),
   /** Identifies the code that ran, where a learner can change it. */
   code: v.optional(v.string()),
+  /** The step of that code. */
+  step: v.optional(Finite),
 });
 export type Row = Shape<typeof Row>;
 
@@ -107,9 +110,9 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
   return { ...next, isOver: isOver(next, observed) };
 }
 
-export function rowOf(spread: Spread, code?: string): Row {
+export function rowOf(spread: Spread, { id: code, step }: Pick<Code, 'id' | 'step'> = {}): Row {
   const { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired } = spread;
-  const origin = { ...(spread.isOpening === true && { isOpening: true }), ...(code !== undefined && { code }) };
+  const origin = { ...(spread.isOpening === true && { isOpening: true }), ...(code !== undefined && { code, step }) };
   return { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired, ...origin };
 }
 

@@ -37,6 +37,7 @@ export interface Code {
   readonly isStandIn?: boolean;
   /** Changes with the learner's files. */
   readonly id?: string;
+  readonly step?: number;
   /** The nodes of step 09 may not read the setting. */
   readonly ignoresFanout?: boolean;
 }

@@ -12,7 +12,8 @@ export function stepToRun(open: Step): Step {
 }
 
 export function codeOf(step: Step): Code {
-  return kindOf(step).hasLevels ? { features: ['merge'], ignoresFanout: true } : { features: step.features ?? [] };
+  if (kindOf(step).hasLevels) return { step: step.number, features: ['merge'], ignoresFanout: true };
+  return { step: step.number, features: step.features ?? [] };
 }
 
 /** `caughtUp` lists those of the running step and its dependencies that a catch-up has replaced. */

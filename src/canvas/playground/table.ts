@@ -1,7 +1,7 @@
 /** The playground's results as a table. A column appears only once it has something to say. */
 import { percent } from '../../platform/text/brief.ts';
 import type { Row } from './spread.ts';
-import type { PlaygroundState } from './state.ts';
+import type { Code, PlaygroundState } from './state.ts';
 import { listText } from '../../platform/text/list.ts';
 
 export interface Table {
@@ -14,6 +14,8 @@ export interface Table {
   }[];
   /** Says whether the latest result can be compared with an earlier one. */
   readonly comparison: string | undefined;
+  /** Says when the count of messages ends. */
+  readonly counting: string;
 }
 
 /** A rumor that starts by itself gets no row while it runs. */
@@ -21,8 +23,8 @@ export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Tab
   const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
   const all = [...(running ? [running] : []), ...rows.toReversed()];
   const [latest, ...earlier] = rows.toReversed();
-  const partner = earlier.find((row) => differencesOf(latest!, row).length === 1);
-  const withOf = (row: Row): string => circumstancesOf(row, row !== running && row.code !== code.id);
+  const partner = earlier.find((row) => row.step === latest!.step && differencesOf(latest!, row).length === 1);
+  const withOf = (row: Row): string => circumstancesOf(row, row !== running && otherCodeOf(row, code));
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
     ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
     ['Rounds', true, (row) => String(row.rounds)],
@@ -40,6 +42,9 @@ export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Tab
       isCompared: partner !== undefined && (row === partner || row === latest),
     })),
     comparison: earlier.length === 0 ? undefined : describePair(latest!, partner ?? earlier[0]!),
+    counting: code.features.includes('decay')
+      ? 'Messages include replies, until the gossip stops.'
+      : 'Messages are counted until the last node is reached.',
   };
 }
 
@@ -59,15 +64,32 @@ function differencesOf(one: Row, other: Row): string[] {
 }
 
 function describePair(latest: Row, other: Row): string {
+  if (latest.step !== other.step) return 'The last two results are from different steps, so they are not a fair pair.';
   const differences = differencesOf(latest, other);
   if (differences.length === 0) return 'The last two results differ only by chance.';
+  if (differences.join() === FACTORS.fanout && !showsCostOfFanout(latest, other)) {
+    return 'The bold rows differ only in the fanout, but too little to show its cost. Try a higher one.';
+  }
   if (differences.length === 1) return `The bold rows differ only in ${differences[0]}.`;
   return `The last two results differ in ${listText(differences)}, so they are not a fair pair.`;
 }
 
-function circumstancesOf({ writes, loss, wasCut, crashed, isOpening }: Row, isEarlierCode: boolean): string {
+/** Two runs with the same settings can differ by this factor. */
+const CHANCE = 1.1;
+
+function showsCostOfFanout(one: Row, other: Row): boolean {
+  const [low, high] = one.fanout < other.fanout ? [one, other] : [other, one];
+  return high.messages > low.messages * CHANCE;
+}
+
+function otherCodeOf(row: Row, { id, step }: Code): string | false {
+  if (row.step !== undefined && row.step !== step) return `step ${String(row.step).padStart(2, '0')}`;
+  return row.code !== id && 'earlier code';
+}
+
+function circumstancesOf({ writes, loss, wasCut, crashed, isOpening }: Row, otherCode: string | false): string {
   const circumstances = [
-    isEarlierCode && 'earlier code',
+    otherCode,
     isOpening === true && 'the opening rumor',
     writes === 0 && 'an earlier rumor',
     writes > 1 && `${writes} rumors`,

@@ -65,7 +65,7 @@ export function showSides(list: HTMLElement, state: PlaygroundState): void {
 }
 
 export function showResults(table: HTMLElement, state: PlaygroundState): void {
-  replaceIfChanged(table, tableOf(state), ({ headings, rows, comparison = '' }) => {
+  replaceIfChanged(table, tableOf(state), ({ headings, rows, comparison = '', counting }) => {
     if (rows.length === 0) return [];
     const column = (index: number): Record<string, string> => (headings[index] === 'With' ? { class: 'with' } : {});
     const head = el('tr', {}, ...headings.map((heading, i) => el('th', { ...column(i), scope: 'col' }, heading)));
@@ -76,7 +76,7 @@ export function showResults(table: HTMLElement, state: PlaygroundState): void {
         ...cells.map((cell, i) => el('td', column(i), cell)),
       ),
     );
-    const caption = el('caption', {}, `${comparison} Messages include replies, until the gossip stops.`.trim());
+    const caption = el('caption', {}, `${comparison} ${counting}`.trim());
     return [caption, el('thead', {}, head), el('tbody', {}, ...body)];
   });
 }

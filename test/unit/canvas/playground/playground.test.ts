@@ -176,6 +176,19 @@ test('moving the fanout early in a spread keeps that spread, as a fair partner f
   expect(tableOf(playground.state).comparison).toBe('The bold rows differ only in the fanout.');
 });
 
+test.each([
+  [{ fanout: 3, messages: 708 }, 'too little to show its cost', ''],
+  [{ fanout: 4, messages: 896 }, 'differ only in the fanout.', ''],
+  [{ step: 2, code: 'other' }, 'from different steps', 'step 02'],
+])('beside 740 messages at fanout 2, the row %j is described as "%s"', (change, sentence, label) => {
+  const row = { fanout: 2, loss: 0, hasRepair: false, wasCut: false, crashed: 0, writes: 1, missed: 0, repaired: 0 };
+  const first = { ...row, rounds: 7, messages: 740, step: 5, code: 'mine' };
+  const code = { features: [], step: 5, id: 'mine' };
+  const table = tableOf({ ...open().playground.state, code, rows: [first, { ...first, ...change }] });
+  expect(table.comparison).toContain(sentence);
+  expect(table.rows[0]!.cells.slice(4).join()).toBe(label);
+});
+
 test('after the first two dares, the opening rumor is the row to compare with, and not the race', async () => {
   const { playground, play } = open(reference, { rumors: Infinity, dares: ALL_DARES });
   await play('', 2);
