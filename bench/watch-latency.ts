@@ -8,14 +8,15 @@ import { dependenciesOf, fileOf, type Step } from '../src/course/content/steps.t
 import { mistakesOf, styledSolution, type SolutionStyle } from '../src/course/content/variants.ts';
 import { inScratchFolder } from '../src/course/source/workspace.ts';
 import { ROOT } from '../src/platform/fs/root.ts';
+import { megabytesOf, peakMegabytes } from './memory.ts';
 import {
   copyWorkshop,
   openVitest,
+  PLAYING,
   openWatchMode,
   VITEST_FAILED,
   VITEST_FINISHED,
   type Program,
-  type WatchMode,
 } from './watchers.ts';
 
 /** Milliseconds from writing the file to the change on the screen. */
@@ -55,20 +56,27 @@ export interface MeasuredLoop extends Situation {
   readonly quick: Situation;
   /** Watch mode's time for an infinite loop, and for the save after it. */
   readonly endless: { readonly verdict: number; readonly next: number };
-  /** The memory of watch mode and its children, after the first situation and at the end. */
-  readonly memory: { readonly firstBytes?: number; readonly lastBytes?: number };
+  readonly memory: { readonly ours: Memory; readonly vitest: Memory };
+}
+
+/** In megabytes, children included. */
+interface Memory {
+  readonly peak: number;
+  /** After a pause between saves. */
+  readonly waiting: number;
 }
 
 /** Long enough for all background work to finish. */
 const PAUSE_MS = 3000;
 /** About the pace of an editor's auto-save. */
 const QUICK_PAUSE_MS = 1500;
+/** Long enough for V8 to return the memory of a save. */
+const SETTLE_MS = 20_000;
 /** Vitest does nothing between saves. */
 const VITEST_PAUSE_MS = 500;
 
 const FAILED = /^ Step .*(failing|\d+ of \d+ (pass|written)|failed to run|stopped)/;
 const PASSED = /^ Step .*all \d+ pass/;
-const PLAYING = /^ Step .*all \d+ pass[^]*round +[1-9]\d*\//;
 
 /** `code` is an absolute folder, whose step must pass. Both programs work on copies of it. */
 export function measureLoop(
@@ -101,12 +109,12 @@ interface Times {
 class Benchmark {
   readonly #step: Step;
   readonly #saves: number;
-  readonly #ours: WatchMode;
+  readonly #ours: Program;
   readonly #vitest: Program;
   readonly #folders: { readonly ours: string; readonly vitest: string };
   #count = 0;
 
-  constructor(step: Step, saves: number, ours: WatchMode, vitest: Program, folders: { ours: string; vitest: string }) {
+  constructor(step: Step, saves: number, ours: Program, vitest: Program, folders: { ours: string; vitest: string }) {
     this.#step = step;
     this.#saves = saves;
     this.#ours = ours;
@@ -133,7 +141,6 @@ class Benchmark {
       };
     };
     const given = await measure(PAUSE_MS);
-    const firstBytes = await this.#memory();
     const ourStarter = await this.#timeOurs(starter, correct, QUICK_PAUSE_MS);
     const untouched = race(ourStarter.failure, (await this.#timeVitest(starter, correct)).failure);
     const styles: Partial<Record<SolutionStyle, Situation>> = {};
@@ -147,7 +154,7 @@ class Benchmark {
     const quick = await measure(QUICK_PAUSE_MS);
     const [verdict = 0] = await this.#save(this.#ours, 'while (true);\n', PAUSE_MS, [FAILED]);
     const [next = 0] = await this.#save(this.#ours, correct, QUICK_PAUSE_MS, [PASSED]);
-    const memory = { firstBytes, lastBytes: await this.#memory() };
+    const memory = { ours: await this.#memory(this.#ours, correct), vitest: await this.#memory(this.#vitest, correct) };
     return {
       step: step.number,
       saves: this.#saves,
@@ -203,9 +210,10 @@ class Benchmark {
     return (await Promise.all(shown)).map((time) => time - start);
   }
 
-  async #memory(): Promise<number | undefined> {
-    await sleep(PAUSE_MS);
-    return this.#ours.memoryBytes();
+  async #memory(program: Program, source: string): Promise<Memory> {
+    const saved = this.#save(program, source, PAUSE_MS, []).then(() => sleep(SETTLE_MS));
+    const peak = await peakMegabytes(program.pid, saved);
+    return { peak, waiting: Math.round(megabytesOf(program.pid)) };
   }
 }
 
@@ -226,9 +234,7 @@ export function renderLoop(measured: MeasuredLoop): string {
   const row = (name: string, cells: readonly string[]): string =>
     name.padEnd(14) + cells.map((text) => text.padStart(16)).join('');
   const situations = Object.entries({ 'given code': measured, plain, unusual, 'quick saves': quick });
-  const megabytes = [memory.firstBytes, memory.lastBytes].flatMap((bytes) =>
-    bytes === undefined ? [] : Math.round(bytes / 2 ** 20),
-  );
+  const megabytes = ({ waiting, peak }: Memory): string => `${waiting} MB between saves, and ${peak} at the peak`;
   return [
     row('save to screen', ['failure', 'pass', 'first frame', 'Vitest, pass']),
     ...situations.flatMap(([name, each]) =>
@@ -238,7 +244,7 @@ export function renderLoop(measured: MeasuredLoop): string {
     ),
     row('starter', [cell(wrong)]),
     `an infinite loop: ${ms(endless.verdict)}, and the next save ${ms(endless.next)}`,
-    ...(megabytes.length === 0 ? [] : [`memory, children included: ${megabytes.join(' MB early on, ')} MB at the end`]),
+    ...(memory.ours.peak === 0 ? [] : [`memory: ${megabytes(memory.ours)}`, `Vitest: ${megabytes(memory.vitest)}`]),
     `Step ${String(step).padStart(2, '0')}, medians of ${saves} saves, with the speedup over vitest --watch.`,
     `Saves are ${PAUSE_MS / 1000} s apart, or ${QUICK_PAUSE_MS / 1000} s if quick. The mistake: ${mistake.title}.`,
     '',

@@ -1,37 +1,44 @@
-/** The two programs that `bench loop` times: `rumor start` on a terminal, and `vitest --watch`. */
-import { execFileSync, spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process';
+/** The programs that the benchmarks time: our commands on a terminal, and `vitest --watch`. */
+import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import stripAnsi from 'strip-ansi';
 import type { Step } from '../src/course/content/steps.ts';
 import { copyFolder } from '../src/platform/fs/copy-folder.ts';
 import { replaceFile } from '../src/platform/fs/replace-file.ts';
 import { ROOT } from '../src/platform/fs/root.ts';
+import type { Size } from '../src/platform/text/line.ts';
 import { ScreenModel } from '../src/terminal/screen-model.ts';
 
 export interface Program {
+  readonly pid: number;
   /** Resolves with the time at which the output, from now on, first matches. */
   shows(pattern: RegExp): Promise<number>;
   close(): Promise<void>;
 }
 
-export interface WatchMode extends Program {
-  /** The resident memory of watch mode and its children. Undefined on a system without `ps`. */
-  memoryBytes(): number | undefined;
+export interface TerminalProgram extends Program {
+  readonly outputTimes: readonly number[];
+  /** Resolves with the time of the exit, and rejects if the program refused its arguments. */
+  readonly exit: Promise<number>;
+  type(keys: string): void;
 }
 
 /** The size of VS Code's terminal on a laptop. */
-const [COLUMNS, ROWS] = [81, 10];
-const TIMEOUT_MS = 120_000;
+const SMALL_TERMINAL: Size = { columns: 81, rows: 10 };
+const REFUSED = 2;
+const TIMEOUT_MS = 60_000;
 
+export const PLAYING = /^ Step .*all \d+ pass[^]*round +[1-9]\d*\//;
 export const VITEST_FAILED = /\bTests\b.*\d+ failed[^]*for file changes/;
 export const VITEST_FINISHED = /\bTests\b.*\d+ passed[^]*for file changes/;
 
-/** What the two programs need to run. */
-const WORKSHOP_FOLDERS = ['src', 'steps', 'solutions', 'test', 'edition'];
-const WORKSHOP_FILES = ['rumor.js', 'package.json', 'tsconfig.json', 'vitest.config.ts'];
+/** What the programs need to run. */
+const WORKSHOP_FOLDERS = ['src', 'steps', 'solutions', 'test', 'edition', 'incidents', 'take-home', 'docs'];
+const WORKSHOP_FILES = ['rumor.js', 'package.json', 'tsconfig.json', 'vitest.config.ts', 'LICENSE'];
 
 /** Each program gets its own workshop, with `code` as its steps. It must be below ours, to find the packages. */
 export function copyWorkshop(to: string, code: string): void {
@@ -44,18 +51,42 @@ export function copyWorkshop(to: string, code: string): void {
 }
 
 /** Starts watch mode in the copy of the workshop at `root`. Patterns are matched against the whole screen. */
-export function openWatchMode(root: string, step: Step): WatchMode {
-  const child = startOnTerminal(root, ['rumor.js', 'start', String(step.number), '--no-open']);
-  const screen = new ScreenModel(COLUMNS, ROWS);
-  const shows = follow(child, 'watch mode', (output) => {
+export function openWatchMode(root: string, step: Step, size = SMALL_TERMINAL): TerminalProgram {
+  const screen = new ScreenModel(size.columns, size.rows);
+  return openOnTerminal(root, ['start', String(step.number), '--no-open'], size, (output) => {
     screen.feed(output);
     return screen.rows().join('\n');
   });
-  return {
-    shows,
-    memoryBytes: () => memoryBelow(child.pid!),
-    close: () => end(child, () => child.stdin.write('\x03')),
-  };
+}
+
+/** Starts another command there. Patterns are matched against the end of its output. */
+export function openCommand(root: string, args: readonly string[]): TerminalProgram {
+  let printed = '';
+  const read = (output: string): string => (printed = printed.slice(-500) + stripAnsi(output));
+  return openOnTerminal(root, args, { columns: 120, rows: 40 }, read);
+}
+
+function openOnTerminal(
+  root: string,
+  args: readonly string[],
+  size: Size,
+  read: (output: string) => string,
+): TerminalProgram {
+  const child = startOnTerminal(root, ['rumor.js', ...args], size);
+  const outputTimes: number[] = [];
+  let text = '';
+  const shows = follow(child, args.join(' '), (output) => {
+    outputTimes.push(performance.now());
+    return (text = read(output));
+  });
+  const exit = once(child, 'close').then(([code]) => {
+    if (code === REFUSED) throw new Error(`${args.join(' ')} was refused:\n${text}`);
+    return performance.now();
+  });
+  // A caller that waits for a pattern learns of the exit there.
+  exit.catch(() => undefined);
+  const type = (keys: string): void => void child.stdin.write(keys);
+  return { pid: child.pid!, outputTimes, exit, shows, type, close: () => end(child, () => type('\x03')) };
 }
 
 /** Starts Vitest on a step's graded tests only. Patterns are matched against what it prints after the call. */
@@ -66,6 +97,7 @@ export function openVitest(root: string, step: Step): Program {
   let printed = '';
   const shows = follow(child, 'vitest --watch', (output) => (printed += output));
   return {
+    pid: child.pid!,
     shows(pattern) {
       printed = '';
       return shows(pattern);
@@ -75,17 +107,21 @@ export function openVitest(root: string, step: Step): Program {
 }
 
 /** Linux's `script` provides a pseudo-terminal. Elsewhere, the program is told that its pipes are one. */
-function startOnTerminal(root: string, args: readonly string[]): ChildProcessWithoutNullStreams {
+function startOnTerminal(
+  root: string,
+  args: readonly string[],
+  { columns, rows }: Size,
+): ChildProcessWithoutNullStreams {
   const { CI: _ci, ACCESSIBLE: _plain, ...inherited } = process.env;
   const options = {
     cwd: root,
     env: { ...inherited, TERM: 'xterm-256color', SHELL: '/bin/sh', NODE: process.execPath },
   };
   if (spawnSync('script', ['--version']).status === 0) {
-    const command = `stty cols ${COLUMNS} rows ${ROWS}; exec "$NODE" ${args.join(' ')}`;
+    const command = `stty cols ${columns} rows ${rows}; exec "$NODE" ${args.join(' ')}`;
     return spawn('script', ['--quiet', '--return', '--flush', '--command', command, '/dev/null'], options);
   }
-  const terminal = JSON.stringify({ isTTY: true, columns: COLUMNS, rows: ROWS });
+  const terminal = JSON.stringify({ isTTY: true, columns, rows });
   const pretend = `for (const stream of [process.stdin, process.stdout]) Object.assign(stream, ${terminal});`;
   const program = `${pretend} process.argv = ${JSON.stringify([process.execPath, ...args])};`;
   return spawn(
@@ -129,19 +165,4 @@ async function end(child: ChildProcessWithoutNullStreams, stop: () => void): Pro
   if (child.exitCode !== null || child.signalCode !== null) return;
   stop();
   await once(child, 'close');
-}
-
-function memoryBelow(pid: number): number | undefined {
-  if (process.platform === 'win32') return undefined;
-  const table = execFileSync('ps', ['-A', '-o', 'pid=,ppid=,rss='], { encoding: 'utf8' });
-  const rows = table
-    .trim()
-    .split('\n')
-    .map((row) => row.trim().split(/\s+/).map(Number));
-  const kilobytesOf = (id: number): number =>
-    rows.reduce(
-      (sum, [own, parent, size = 0]) => sum + (own === id ? size : 0) + (parent === id ? kilobytesOf(own!) : 0),
-      0,
-    );
-  return kilobytesOf(pid) * 1024;
 }

@@ -2,6 +2,8 @@ import { finishInterruptedChange } from '../platform/fs/change-together.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { fileTrouble, FileTrouble } from '../platform/fs/file-errors.ts';
 import { Refusal, UsageError } from '../platform/refusal.ts';
+import { wantsPlain } from '../terminal/colour.ts';
+import { startStatusLine } from '../terminal/progress.ts';
 import { endWithReader } from '../terminal/signals.ts';
 import { describeUnused, helpOf, parse, type Commands } from '../terminal/usage.ts';
 import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
@@ -46,6 +48,7 @@ const WRONG_USE = 2;
 /** Runs the command line, and leaves the exit code in `process.exitCode`. */
 export async function main(argv: readonly string[]): Promise<void> {
   endWithReader();
+  startStatusLine(argv.includes('--plain') || wantsPlain(process.env));
   process.exitCode = await runPolitely(argv);
 }
 

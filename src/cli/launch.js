@@ -46,7 +46,7 @@ const RUN_TESTS = ['hand-in', 'check', 'verify'];
 const NOT_FOR_STUDENTS = /^(test.*|verify|slides|publish)$/;
 
 /** Learners run these all day, so each has a bundle. They import step code only in child processes. */
-const BUNDLED = ['start', 'step', 'list', 'play', 'hint'];
+const BUNDLED = ['start', 'step', 'list', 'play', 'hint', 'incident'];
 
 /** These start at once. Where they need esbuild, they say themselves that it does not run. */
 const EVERYDAY = [...BUNDLED, 'undo', 'help'];

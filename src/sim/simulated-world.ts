@@ -87,10 +87,11 @@ export class SimulatedWorld<M extends Message> implements Surroundings<M> {
 
   send(from: NodeId, to: NodeId, message: M): void {
     this.sent++;
-    this.#observer?.tellSent(from, to, message);
-    this.#observer?.sent(this.nodes[from]!, message);
     const links = this.#gossipLinks === undefined || isProbe(message) ? this.#uplinks : this.#gossipLinks;
-    const delay = links === undefined ? 0 : links.enqueue(from, this.#sizeOf(from, message), this.now);
+    const bytes = links && this.#sizeOf(from, message);
+    this.#observer?.tellSent(from, to, message, bytes);
+    this.#observer?.sent(this.nodes[from]!, message);
+    const delay = links === undefined ? 0 : links.enqueue(from, bytes!, this.now);
     if (delay === undefined) return this.lose(from, to, message, 'queue');
     const fate = this.#network.fate(from, to, this.now);
     if (typeof fate !== 'number') return this.lose(from, to, message, fate);

@@ -1,4 +1,5 @@
 import { firstColumns } from '../platform/text/width.ts';
+import { showActivities } from './activity.ts';
 
 /** What is said where a verdict or a picture takes long because other programs have the processor. */
 export const BUSY = 'this machine is busy';
@@ -20,6 +21,16 @@ export function neverTellBusy(isOwned = true): void {
 /** Prints a status line from background work, unless a full-screen command owns the terminal. */
 export function printStatus(text: string): void {
   if (!isScreenOwned) process.stderr.write(text);
+}
+
+/** A pager or a log would get the status line mixed into the output. */
+export function hasStatusLine(): boolean {
+  return process.stdout.isTTY === true && process.stderr.isTTY === true;
+}
+
+/** From now on, a wait of more than a second says what it is for. */
+export function startStatusLine(isPlain: boolean): void {
+  if (hasStatusLine()) showActivities(process.stdout, process.stderr, isPlain, () => !isScreenOwned);
 }
 
 /** Says so once, apart from what is printed on standard output. */

@@ -4,6 +4,7 @@ import type { Investigation } from '../course/incidents/investigation.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { record } from '../runner/playback/record.ts';
 import { showRun } from '../runner/playback/show-run.ts';
+import { keepSpareRecorder } from '../runner/playback/spare-recorder.ts';
 import { wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { neverTellBusy } from '../terminal/progress.ts';
@@ -54,6 +55,7 @@ export function runIncidentViewer(all: readonly Incident[], code: string, first?
     onTick: () => Infinity,
   });
   neverTellBusy();
+  keepSpareRecorder(lifetime.signal);
   const list = new IncidentList(session, all, () => host.quit());
   if (first === undefined) list.show();
   else list.resume(first);

@@ -131,7 +131,10 @@ class WatchMode implements Host {
       io: this.#io,
       plain: options.plain,
       view: () => this.#withWayBack(session.view),
-      onKey: (key, layout, isTypedAhead) => session.press(key, layout, isTypedAhead),
+      onKey: (key, layout, isTypedAhead) => {
+        this.#work.noteKey();
+        session.press(key, layout, isTypedAhead);
+      },
       notify: (text) => session.notify(text),
       onTick: (run, milliseconds) => session.play(run, milliseconds),
     });

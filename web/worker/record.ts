@@ -1,5 +1,12 @@
 /** The `play` command: chooses whose code to run, and limits the recording to what the page can draw. */
-import { measureRun, observeRun, type Observed, type Reading } from '../../src/course/claims/claims.ts';
+import {
+  describeRound,
+  measureRun,
+  observeRun,
+  type Guard,
+  type Observed,
+  type Reading,
+} from '../../src/course/claims/claims.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
@@ -31,7 +38,7 @@ import { chooseHarmedRun } from '../../src/runner/playback/choose-run.ts';
 import { hasGain, measureGain } from '../../src/runner/playback/measure-gain.ts';
 import { BROWSER } from './runtime.ts';
 import { parse } from './parse-flags.ts';
-import { reportHeartbeat } from './serve.ts';
+import { reportHeartbeat, reportProgress } from './serve.ts';
 import type { Arguments } from '../../src/platform/arguments.ts';
 
 /** A recording is copied to the page, which must stay responsive. */
@@ -113,9 +120,9 @@ export async function observe(query: Query, isReference: boolean): Promise<Obser
   return { ...observeRun(run, createNode, guardFor(step, scenario)), scenario };
 }
 
-function guardFor({ number }: Step, { nodes }: Scenario): <T>(work: () => T) => T {
-  return (work) => {
-    reportHeartbeat();
+function guardFor({ number }: Step, { nodes, rounds }: Scenario): Guard {
+  return (work, round) => {
+    reportProgress(describeRound(round, { rounds }));
     return guarded(BROWSER, { nodes, step: number }, work);
   };
 }

@@ -8,6 +8,7 @@ import { measureLoop, renderLoop } from '../../../bench/watch-latency.ts';
 import { fuzzAll, renderFuzzReport } from '../../../bench/fuzz-parsers.ts';
 import { compareWithSerf, renderComparison, SERF_SIZES } from '../../../bench/serf/compare.ts';
 import { measureVirtual, renderVirtual, VIRTUAL_SIZES } from '../../../bench/serf/virtual.ts';
+import { survey } from '../../../bench/survey/survey.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
@@ -51,6 +52,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     write(renderFuzzReport(feast));
     return feast;
   },
+  survey: (args, code, write) => survey(code, args.text('only') ?? '', write),
   async serf(args, code, write) {
     if (args.on('virtual')) {
       const chosen = args.wholeNumbers('nodes', VIRTUAL_SIZES.min, VIRTUAL_SIZES.max);
@@ -79,7 +81,7 @@ const NAMES = Object.keys(SECTIONS);
 
 export const bench: Command = {
   name: 'bench',
-  summary: 'Benchmark the simulator, rendering and watch mode, and fuzz the file and datagram parsers.',
+  summary: 'Time the simulator, rendering, watch mode or every feature, and fuzz the file and datagram parsers.',
   usage: `${NAMES.map((name) => `[${name}]`).join(' ')} [flags]`,
   flags: {
     code: { ...codeFlag, help: 'code to run: solutions (the default), steps, or a folder with the same layout' },
@@ -89,10 +91,11 @@ export const bench: Command = {
     datagrams: { type: 'string', value: 'N', help: `wire: number of datagrams (default ${DATAGRAMS})` },
     seconds: { type: 'string', value: 'N', help: `readers: how long to fuzz the file parsers (default ${SECONDS})` },
     seed: { type: 'string', value: 'N', help: 'wire and readers: random seed for fuzzing (default 1)' },
+    only: { type: 'string', value: 'TEXT', help: 'survey: time only the features whose names contain this text' },
     virtual: { type: 'boolean', help: 'serf: measure only the library, on a virtual network with 32 and 320 members' },
     json: { type: 'boolean', help: 'print one JSON object, keyed by section, instead of tables' },
   },
-  examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench serf', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],
+  examples: ['node rumor bench', 'node rumor bench frames', 'node rumor bench serf', 'node rumor bench survey --only incident', 'node rumor bench loop --step 2', 'node rumor bench loop --json', 'node rumor bench wire --datagrams 1000000', 'node rumor bench readers --seconds 3600', 'node rumor bench sim --nodes 1000 --nodes 100000 --code steps'],
   async run(args) {
     const code = codeFolder(args.text('code') ?? 'solutions', STEPS[0]!);
     const sections = sectionsOf(args.positionals);
@@ -113,9 +116,9 @@ export const bench: Command = {
   },
 };
 
-/** What to measure: everything that needs no other program, unless some sections are named. */
+/** What to measure: everything that is quick and needs no other program, unless some sections are named. */
 function sectionsOf(named: readonly string[]): readonly string[] {
   const unknown = named.find((section) => !NAMES.includes(section));
-  if (unknown !== undefined) throw new UsageError(`bench ${unknown}: expected ${NAMES.join(', ')}, or no argument to run all but serf`);
-  return named.length === 0 ? NAMES.filter((name) => name !== 'serf') : NAMES.filter((name) => named.includes(name));
+  if (unknown !== undefined) throw new UsageError(`bench ${unknown}: expected ${NAMES.join(', ')}, or no argument to run all but survey and serf`);
+  return named.length === 0 ? NAMES.filter((name) => name !== 'serf' && name !== 'survey') : NAMES.filter((name) => named.includes(name));
 }

@@ -5,7 +5,9 @@ import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts
 import {
   investigate,
   NOT_PUBLISHED,
+  queryFor,
   type Investigation,
+  type Observe,
   type RemedyResult,
 } from '../../course/incidents/investigation.ts';
 import { evidencePage, HEADINGS, hintPage, VIEWS, type IncidentPage } from '../../course/incidents/pages.ts';
@@ -21,7 +23,7 @@ import { BY_NODE, COUNTER_NAMES, type Order } from '../../course/incidents/table
 import { MAX_VARIANT, swapFor, withSwap } from '../../course/incidents/variants.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
 import type { NodeId } from '../../gossip/types.ts';
-import { IncidentFault, observerOf } from '../../learner/incidents/observe.ts';
+import { IncidentFault, observerOf, sharingRuns } from '../../learner/incidents/observe.ts';
 import { pageLines } from '../../learner/incidents/pages.ts';
 import { pictureOf } from '../../learner/incidents/picture.ts';
 import { incidentStoreIn } from '../../learner/incidents/progress-file.ts';
@@ -140,12 +142,14 @@ class Inquiry {
   readonly #args: Arguments;
   readonly #variant: number;
   readonly #code: string;
+  readonly #observe: Observe;
 
   constructor(written: Incident, args: Arguments) {
     this.#written = written;
     this.#args = args;
     this.#variant = args.wholeNumber('variant', 1, MAX_VARIANT) ?? 1;
     this.#code = codeOf(args);
+    this.#observe = sharingRuns(observerOf(this.#code));
   }
 
   async respond(): Promise<Line[]> {
@@ -164,8 +168,7 @@ class Inquiry {
   }
 
   async #open(): Promise<Investigation> {
-    const code = this.#code;
-    const investigation = await investigate(this.#written, this.#variant, code !== 'solutions', observerOf(code));
+    const investigation = await investigate(this.#written, this.#variant, this.#code !== 'solutions', this.#observe);
     for (const note of investigation.attempt.notes) process.stdout.write(`${note}\n`);
     return investigation;
   }
@@ -250,14 +253,29 @@ class Inquiry {
     const letters = this.#written.remedies.map((each) => each.letter);
     const index = letters.indexOf(letter.toLowerCase());
     if (index === -1) throw new UsageError(`--remedy ${letter}: expected one of ${letters.join(', ')}`);
+    if (this.#args.text('node') === undefined) this.#startRemedy(index);
     const investigation = await this.#open();
     const remedy = investigation.attempt.incident.remedies[index]!;
     const tried = await investigation.tryRemedy(remedy, this.#node(investigation));
     if (tried === undefined) throw new UsageError(NOT_PUBLISHED);
-    // Scripts read the run's `end:` line.
-    const isWatched = this.#args.on('play') || !displayOf({ plain: this.#args.on('plain') }).animated;
-    if (isWatched) await this.#play(investigation, tried);
-    return this.#page(tried.page);
+    const display = displayOf({ plain: this.#args.on('plain') });
+    if (display.animated) {
+      if (this.#args.on('play')) await this.#play(investigation, tried);
+      return this.#page(tried.page);
+    }
+    // Scripts read the run's `end:` line. Recording the run takes a while, so the charts come first.
+    display.print([...this.#page(tried.page), []]);
+    await this.#play(investigation, tried);
+    return [];
+  }
+
+  /** Runs it beside the incident, on another core. Any failure is reported when its result is needed. */
+  #startRemedy(index: number): void {
+    const swap = swapFor(this.#written, this.#variant);
+    const told = withSwap(this.#written, swap);
+    this.#observe({ ...queryFor(told, told.remedies[index]!), swap }, this.#code === 'solutions').catch(
+      () => undefined,
+    );
   }
 
   async #size(): Promise<Line[]> {

@@ -9,6 +9,7 @@ import { NPM } from '../../platform/process/npm-command.js';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
+import { beginActivity } from '../../terminal/activity.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
@@ -68,7 +69,9 @@ async function passes(command: string, args: readonly string[], project: string)
   const child = spawn(command, [...args, ...flags], { cwd: ROOT, stdio: ['ignore', 'pipe', 'inherit'] });
   let output = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => (output += text));
+  const activity = beginActivity(`Checking ${project === '.' ? 'the workshop' : project}`);
   const [code] = await once(child, 'close');
+  activity.end();
   const all = output.split(/^(?=\S)/m).filter((error) => error !== '');
   const errors = project === 'steps' ? all : all.filter((error) => !/^steps[\\/]/.test(error));
   process.stdout.write(errors.join(''));

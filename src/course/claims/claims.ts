@@ -107,21 +107,30 @@ export function observeRun(
   let figures: Figure[] = [];
   let round = 0;
   for (figures of measureByRound({ ...run, listener: collector.listen }, remembering, guard, workload)) {
-    guard(() => collector.endRound(++round, nodes));
+    round++;
+    guard(() => collector.endRound(round, nodes), round);
   }
   const evidence = collector.finish();
   return { figures, evidence: run.omitsLog === true ? { ...evidence, log: [] } : evidence };
+}
+
+/** Wraps each stretch of work that calls the nodes. Round 0 creates them. */
+export type Guard = <T>(work: () => T, round: number) => T;
+
+/** A claim may continue a run beyond its last round. */
+export function describeRound(round: number, { rounds }: Pick<Scenario, 'rounds'>): string {
+  return `Simulating round ${Math.min(round, rounds)} of ${rounds}`;
 }
 
 /** Like `measureRun`, for a caller that must stay responsive. It yields the figures so far after each round. */
 export function* measureByRound(
   { step, scenario, conditions, hasEvidence, listener }: RunToRead,
   createNode: CreateNode,
-  guard: <T>(work: () => T) => T = (work) => work(),
+  guard: Guard = (work) => work(),
   workload?: Workload<unknown>,
 ): Generator<Figure[]> {
   const rounds = conditions.map(({ round }) => round ?? scenario.rounds);
-  const run = guard(() => new MeasuredRun(scenario, createNode, kindOf(step).sendsJson, workload, listener));
+  const run = guard(() => new MeasuredRun(scenario, createNode, kindOf(step).sendsJson, workload, listener), 0);
   const figures: Figure[] = [];
   for (let round = 1; round <= Math.max(...rounds, hasEvidence === true ? scenario.rounds : 0); round++) {
     guard(() => {
@@ -129,7 +138,7 @@ export function* measureByRound(
       for (const [index, { measure }] of conditions.entries()) {
         if (rounds[index] === round) figures[index] = MEASURES[measure](run);
       }
-    });
+    }, round);
     yield figures;
   }
 }

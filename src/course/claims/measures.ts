@@ -3,7 +3,6 @@ import type { CreateNode, GossipNode, Message, NodeId } from '../../gossip/types
 import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import { newcomersOf, type Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
-import { bytesOf } from '../../sim/uplinks.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { Clients } from '../../sim/clients/clients.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
@@ -129,7 +128,6 @@ export class MeasuredRun {
   /** The nodes that have yet to join. */
   readonly #absent: Set<NodeId>;
   readonly #listener: TraceListener | undefined;
-  readonly #countsBytes: boolean;
   readonly #census: Census | undefined;
 
   constructor(
@@ -140,7 +138,6 @@ export class MeasuredRun {
     listener?: TraceListener,
   ) {
     this.#listener = listener;
-    this.#countsBytes = scenario.bandwidth !== Infinity;
     this.clients = workload && new Clients(scenario, workload);
     this.key = scenario.writes[0]?.key ?? '';
     this.firstWritten = scenario.writes[0]?.value || NONE;
@@ -192,11 +189,11 @@ export class MeasuredRun {
     this.#absent.delete(node);
   }
 
-  #noteSent({ round, to, message }: Extract<TraceEvent, { type: 'sent' }>): void {
+  #noteSent({ round, to, message, bytes = 0 }: Extract<TraceEvent, { type: 'sent' }>): void {
     // In step 09, a message can be any JSON value.
     const { type, updates } = Object(message) as { type?: unknown; updates?: unknown };
     this.picks[to]!++;
-    if (this.#countsBytes) this.bytesByRound[round - 1]! += bytesOf(message);
+    this.bytesByRound[round - 1]! += bytes;
     if (type === 'digest') this.syncs++;
     if (type === 'push' && Array.isArray(updates)) this.pushedUpdates += updates.length;
   }

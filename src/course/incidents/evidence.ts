@@ -140,12 +140,12 @@ export class EvidenceCollector {
     this.#log.push({ at: this.#now, node, text, isDebug });
   }
 
-  #onSent({ from, to, message, round }: EventOf<'sent'>): void {
+  #onSent({ from, to, message, round, bytes = bytesOf(message) }: EventOf<'sent'>): void {
     const agent = this.#agents[from]!;
     const { type, seq, origin, target } = message as Probe;
     agent.counters.sent++;
-    this.#metrics.addMessage(from, round, message);
-    if (round > this.#scenario.rounds - WINDOW_SECONDS) agent.recentBytes += bytesOf(message);
+    this.#metrics.addMessage(from, round, message, bytes);
+    if (round > this.#scenario.rounds - WINDOW_SECONDS) agent.recentBytes += bytes;
     if (type === 'ping' && origin === from) agent.pings.set(`${to} ${seq}`, this.#now);
     if (type === 'digest') this.#add(from, `starts a sync with node ${to}`, true);
     if (type !== 'ping-req' || agent.lastIndirectProbe === seq) return;

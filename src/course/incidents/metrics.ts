@@ -2,7 +2,6 @@
 import type { Message, NodeId } from '../../gossip/types.ts';
 import { memberOfKey } from '../../host/node/membership.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { bytesOf } from '../../sim/uplinks.ts';
 import { onsetOf } from './timing.ts';
 
 /**
@@ -54,6 +53,13 @@ interface NodeState {
   readonly holds: readonly string[];
 }
 
+type Subject = 'data' | 'membership';
+
+/** Without the array's brackets and commas. */
+function sizeOf(entries: readonly unknown[]): number {
+  return JSON.stringify(entries).length - entries.length - 1;
+}
+
 export class MetricsCollector {
   readonly #seconds: number;
   readonly #nodes: {
@@ -79,18 +85,23 @@ export class MetricsCollector {
   }
 
   /** A message's bytes, headers included, are shared among the keys that it names. A probe names none. */
-  addMessage(node: NodeId, second: number, message: Message): void {
-    const bytes = bytesOf(message);
-    const entries = [message, ...Object.values(message).filter(Array.isArray).flat()].flatMap((entry: unknown) => {
-      const key = typeof entry === 'string' ? entry : (Object(entry) as { key?: unknown }).key;
-      return typeof key === 'string' ? [{ key, size: JSON.stringify(entry).length }] : [];
-    });
-    const total = entries.reduce((sum, { size }) => sum + size, 0);
+  addMessage(node: NodeId, second: number, message: Message, bytes: number): void {
     this.add(node, second, 'traffic', bytes);
-    for (const { key, size } of entries) {
-      const metric = memberOfKey(key) === undefined ? 'data' : 'membership';
-      this.add(node, second, metric, Math.round((bytes * size) / total));
-    }
+    const entries: Record<Subject, unknown[]> = { data: [], membership: [] };
+    const sort = (entry: unknown): void => {
+      const key = typeof entry === 'string' ? entry : (entry as { key?: unknown } | undefined)?.key;
+      if (typeof key === 'string') entries[memberOfKey(key) === undefined ? 'data' : 'membership'].push(entry);
+    };
+    sort(message);
+    for (const value of Object.values(message)) if (Array.isArray(value)) value.forEach(sort);
+    const { data, membership } = entries;
+    if (data.length === 0 && membership.length === 0) return;
+    // Encoding is most of this work, and only a message about both subjects needs it.
+    const isMixed = data.length > 0 && membership.length > 0;
+    const share = isMixed ? 1 / (1 + sizeOf(membership) / sizeOf(data)) : Math.sign(data.length);
+    const dataBytes = Math.round(bytes * share);
+    this.add(node, second, 'data', dataBytes);
+    this.add(node, second, 'membership', bytes - dataBytes);
   }
 
   endSecond(second: number, states: readonly NodeState[]): void {

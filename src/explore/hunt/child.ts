@@ -11,8 +11,5 @@ export interface HuntJob {
 }
 
 serveJob<HuntJob>((request) =>
-  runHunt(NODE, request, (share) => {
-    // The parent only needs to know that the code has loaded.
-    if (share === 0) reportProgress<HuntJob>({ type: 'playing', round: 1 });
-  }),
+  runHunt(NODE, request, (share) => reportProgress<HuntJob>({ type: 'playing', round: 1, share })),
 );

@@ -3,7 +3,7 @@ import { brief } from '../../platform/text/brief.ts';
 import { NodeFault } from './node-fault.ts';
 import type { Happening, TraceEvent, TraceListener } from './trace.ts';
 
-const FEW_KEYS = 50;
+const FEW_KEYS = 8;
 
 /**
  * Notices what changed inside a node while it handled an event, by looking before and after.
@@ -36,8 +36,8 @@ export class Observer {
   }
 
   /** Most events are sends and deliveries, and building them directly is faster than the spread in `tell`. */
-  tellSent(from: NodeId, to: NodeId, message: Message): void {
-    this.#listener({ round: this.round, at: this.at, type: 'sent', from, to, message });
+  tellSent(from: NodeId, to: NodeId, message: Message, bytes?: number): void {
+    this.#listener({ round: this.round, at: this.at, type: 'sent', from, to, message, bytes });
   }
 
   tellDelivered(from: NodeId, to: NodeId, message: Message, news: number): void {
@@ -83,8 +83,8 @@ export class Observer {
   /** Tells what `node` stopped spreading, and whom it thinks of differently. */
   settled(node: GossipNode, after?: Message & { readonly key?: string }): void {
     const hot = this.#hot[node.id - this.#first]!;
-    // An answer is about one key. Looking at all of them after each answer costs the cube of their number.
-    for (const key of hot.size > FEW_KEYS && after?.key !== undefined ? [after.key] : hot) {
+    // Checking every key after each message costs the cube of their number. The next round checks them all.
+    for (const key of hot.size > FEW_KEYS && after !== undefined ? keysIn(after) : hot) {
       if (!hot.has(key) || this.#isHot(node, key)) continue;
       hot.delete(key);
       this.tell({ type: 'cooled', node: node.id, key });
@@ -168,6 +168,10 @@ export class Observer {
   #blame(node: GossipNode, sentence: string, cause?: unknown): never {
     throw new NodeFault(node.id, this.round, sentence, cause);
   }
+}
+
+function keysIn({ key, updates = [] }: Message & { readonly key?: string }): string[] {
+  return key === undefined ? updates.map((update) => update.key) : [key];
 }
 
 export function isSameUpdate(a: Update, b: Update | undefined): boolean {

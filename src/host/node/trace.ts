@@ -14,7 +14,8 @@ export type TraceEvent = When &
   (
     | { readonly type: 'round' }
     | { readonly type: 'wrote'; readonly node: NodeId; readonly update: Update }
-    | { readonly type: 'sent'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
+    /** `bytes` is present if the run limits bandwidth. */
+    | { readonly type: 'sent'; readonly from: NodeId; readonly to: NodeId; readonly message: Message; readonly bytes?: number | undefined }
     /** The network delivers a message that was just sent a second time. */
     | { readonly type: 'doubled'; readonly from: NodeId; readonly to: NodeId; readonly message: Message }
     /** `news` counts the updates in the message that the recipient did not have yet. */

@@ -27,3 +27,13 @@ export function observerOf(ownCode: string): Observe {
     return { ...measured!, scenario };
   };
 }
+
+/** Answers equal queries with one run. The code must not change in the meantime. */
+export function sharingRuns(observe: Observe): Observe {
+  const runs = new Map<string, ReturnType<Observe>>();
+  return (query, isReference) => {
+    const key = JSON.stringify([query, isReference]);
+    if (!runs.has(key)) runs.set(key, observe(query, isReference));
+    return runs.get(key)!;
+  };
+}

@@ -35,6 +35,11 @@ export class LanguageChecker {
     return this.#lastCheck;
   }
 
+  /** Frees the process's memory. The next check starts another. */
+  rest(): void {
+    this.#supervisor.discardSpares();
+  }
+
   close(): void {
     this.#supervisor.close();
   }

@@ -33,7 +33,7 @@ const [SMALL, LARGE] = [12, 24];
 const SETTINGS = ['--fanout', '--k', '--repair-every'];
 /** In incident 6, a cluster overloads at about half of the rate that fills its links. */
 const SAFE_SHARE = 0.5;
-/** A link that one digest occupies for this long fails probes. In simulations, 0.66 s was healthy, and 0.92 s was not. */
+/** Probes fail if one digest occupies the link this long. In simulations, 0.66 s was healthy, and 0.92 s was not. */
 const MAX_DIGEST_SECONDS = 0.8;
 
 /** The arguments of `play` for two idle clusters, and for the larger one with a write per second. */

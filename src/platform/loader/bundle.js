@@ -58,6 +58,8 @@ async function bundleOf(program, omit) {
   if (!writeEntry(manifest, known.join('\n'))) return undefined;
 
   const { code, sources } = await build(program, omit);
+  // esbuild's process would keep the 100 MB that bundling takes. It starts again when it is needed.
+  await esbuild().stop();
   const entry = entryOf(sources);
   return writeEntry(entry, code) && writeEntry(manifest, [...sources.keys()].join('\n')) ? entry : undefined;
 }

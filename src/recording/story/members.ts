@@ -149,7 +149,8 @@ function describeSplit(recording: Recording, last: Frame): string | undefined {
   const shunned = nodesThatAre(last, 'shunned');
   if (shunned.length === 0) return undefined;
   if (partitionSide(recording, last.round) !== undefined) return 'The network is still partitioned.';
-  const doubt = `${counted(shunned.length, 'running node is', 'running nodes are')} still considered dead, or forgotten, by a peer.`;
+  const subject = counted(shunned.length, 'running node is', 'running nodes are');
+  const doubt = `${subject} still considered dead, or forgotten, by a peer.`;
   if (latestPartitionSide(recording, last.round) === undefined) return doubt;
   if (factsOf(recording).split === undefined) return `The partition is over, but ${doubt}`;
   const { listed, listedGone, running } = membersIn(last);

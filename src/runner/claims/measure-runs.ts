@@ -1,3 +1,4 @@
+import { describeRound } from '../../course/claims/claims.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { RECORDER } from '../playback/spare-recorder.ts';
 import type { ClaimJob, Measurement, RunToMeasure } from './measure.ts';
@@ -11,6 +12,7 @@ export async function measureRuns(
 ): Promise<readonly Measurement[]> {
   const step = runs.at(-1)?.step;
   if (step === undefined) return [];
+  let done = 0;
   const job = await runJob<ClaimJob>(
     RECORDER,
     { code, runs },
@@ -20,7 +22,10 @@ export async function measureRuns(
       signal,
       // The learner may change the value at any time, and the next job then needs a spare.
       wantsSpare: ({ measurement }) => measurement !== undefined,
+      describe: ({ round }) =>
+        runs.length === 1 ? describeRound(round, runs[0]!.scenario) : `Simulating: ${done} of ${runs.length} runs`,
       onProgress({ measurement }) {
+        if (measurement !== undefined) done++;
         if (measurement !== undefined && signal?.aborted !== true) onMeasured?.(measurement);
       },
     },

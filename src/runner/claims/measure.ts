@@ -1,5 +1,5 @@
 /** Measures runs in the recorder's child process, where an infinite loop can be stopped. */
-import { observeRun, type Condition, type Observed, type Reading } from '../../course/claims/claims.ts';
+import { observeRun, type Condition, type Guard, type Observed, type Reading } from '../../course/claims/claims.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { filterOutput } from '../../host/node/output.ts';
 import type { Scenario } from '../../sim/scenario.ts';
@@ -43,19 +43,18 @@ export async function measureAll({ code, runs }: ClaimJob['request']): Promise<M
     const key = JSON.stringify(run);
     if (!known.has(key)) known.set(key, await measure(code, run));
     measurements.push(known.get(key)!);
-    reportProgress<ClaimJob>({ type: 'playing', round: 0, measurement: known.get(key)! });
+    reportProgress<ClaimJob>({ type: 'playing', round: run.scenario.rounds, measurement: known.get(key)! });
   }
   return measurements;
 }
 
 async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
-  let round = 0;
   try {
     const { createNode, applications } = await loadRun(NODE, run.step, { ...run, code });
     const workload = workloadOf(run.app ?? run.step.topic, applications);
-    const guard = <T>(work: () => T): T => {
-      reportProgress<ClaimJob>({ type: 'playing', round: round++ });
+    const guard: Guard = (work, round) => {
+      reportProgress<ClaimJob>({ type: 'playing', round });
       return guarded(NODE, { nodes, fanout, step: run.step.number }, work);
     };
     return observeRun(run, createNode, guard, workload);

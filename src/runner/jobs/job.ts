@@ -4,8 +4,8 @@ import type { Failure } from '../../host/failure/failure.ts';
 /** The contract between `runJob` in the parent and `serveJob` in the child: one request, any progress, one result. */
 export interface Job {
   readonly request: object;
-  /** If the child crashes, the `round` of its last progress report says where. */
-  readonly progress: { readonly type: string; readonly round?: number };
+  /** If the child crashes, the `round` of its last progress report says where. `share` is the completed fraction. */
+  readonly progress: { readonly type: string; readonly round?: number; readonly share?: number };
   readonly result: unknown;
 }
 
@@ -35,6 +35,7 @@ export const REUSED = '--reused';
 export interface RoundProgress {
   readonly type: 'playing';
   readonly round: number;
+  readonly share?: number;
 }
 
 /** Why a run ended early. Round 0 means before the first round. */

@@ -2,14 +2,16 @@ import { join, relative } from 'node:path';
 import { describeEsbuildFailure } from '../../course/source/esbuild.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/steps.ts';
 import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 import type { ProcessFailure } from '../../host/failure/failure.ts';
 import { describeJobFailure } from '../../host/failure/describe.ts';
+import { beginActivity } from '../../terminal/activity.ts';
 import { Supervisor, type Program } from '../supervisor.ts';
 import { REUSED, type Job, type JobMessage, type RunFault } from './job.ts';
 
-const HEAP_MEGABYTES = 4096;
+/** With its parent, a run then fits in 2 GB. */
+const HEAP_MEGABYTES = 1400;
 /** A job that takes longer may be cut short by the next request, which must find a spare that is ready. */
 const LONG_JOB_MS = 1500;
 const URGENT_MS = 300;
@@ -22,6 +24,8 @@ export interface JobOptions<J extends Job> extends Pick<
   readonly step: Step;
   readonly code: string;
   readonly onProgress?: (progress: J['progress']) => void;
+  /** What to tell a person who is waiting. The default is the step, and the `share` of the job that is done. */
+  readonly describe?: (progress: J['progress']) => string | undefined;
   /** Called once if other programs leave the job little CPU time. */
   readonly onBusy?: () => void;
   /** The result is not urgent, so the job gets a low priority. */
@@ -64,6 +68,11 @@ export function keepSpare(program: string, signal: AbortSignal): void {
     supervisor.close();
     withSpares.delete(program);
   });
+}
+
+/** Undefined unless `keepSpare` has been called for `program`. */
+export function sparesOf(program: string): Pick<Supervisor, 'prepare' | 'discardSpares'> | undefined {
+  return withSpares.get(program);
 }
 
 /**
@@ -109,6 +118,12 @@ function runIn<J extends Job>(
   const yielding = standing && options.yieldsSoon ? setTimeout(() => child.lowerPriority(), URGENT_MS) : undefined;
   let last: JobMessage<J> | undefined;
   let stuck: ProcessFailure | undefined;
+  const running = `Running step ${labelOf(options.step.number)}`;
+  // Output that is passed through would land in the status line.
+  const activity = options.isBackground === true || options.stdout === 'inherit' ? undefined : beginActivity(running);
+  const describe = (progress: J['progress']): string | undefined =>
+    options.describe?.(progress) ??
+    (progress.share === undefined ? undefined : `${running}: ${Math.floor(100 * progress.share)}%`);
 
   const outcomeOf = (failure: ProcessFailure, exitCode: number | null): JobOutcome<J> => {
     const { printed } = child;
@@ -124,13 +139,14 @@ function runIn<J extends Job>(
   const reportBusy = (): void => {
     if (last?.type !== 'result') options.onBusy?.();
   };
-  return new Promise((resolve) => {
+  return new Promise<JobOutcome<J>>((resolve) => {
     child.watch({
       onBusy: options.onBusy && reportBusy,
       onStuck: (failure) => (stuck = failure),
       onMessage(message: JobMessage<J>) {
         last = message;
         if (message.type === 'progress') options.onProgress?.(message.progress);
+        if (activity && message.type === 'progress') activity.text = describe(message.progress) ?? activity.text;
         if (standing && message.type === 'progress') {
           const isWindingDown = options.isWindingDown?.(message.progress);
           if (isWindingDown) child.lowerPriority();
@@ -159,7 +175,7 @@ function runIn<J extends Job>(
     child.send(request);
     signal?.addEventListener('abort', kill);
     if (signal?.aborted === true) kill();
-  });
+  }).finally(() => activity?.end());
 }
 
 function crashFault<J extends Job>(

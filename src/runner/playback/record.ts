@@ -5,7 +5,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { unpackRecording } from '../../recording/packed-motion.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { printStatus } from '../../terminal/progress.ts';
+import { hasStatusLine, printStatus } from '../../terminal/progress.ts';
 import type { RunRecording } from './record-run.ts';
 import { fillOpenGaps } from './fill-open-gaps.ts';
 import { RECORDER } from './spare-recorder.ts';
@@ -67,8 +67,8 @@ async function recordCode(
   { onBusy, signal }: Pick<JobOptions<RecordJob>, 'onBusy' | 'signal'>,
   onGrowth?: GrowthListener,
 ): Promise<RecordedRun> {
-  // Only for callers that want to hear of a wait, and have no picture that shows the progress.
-  const tellProgress = onBusy && onGrowth === undefined ? progressTeller(request.scenario) : undefined;
+  // Only for callers that want to hear of a wait, and have neither a picture nor a status line to show it.
+  const tellProgress = onBusy && onGrowth === undefined && !hasStatusLine() ? progressTeller(request.scenario) : undefined;
   let soFar: RunRecording | undefined;
   const job = await runJob<RecordJob>(RECORDER, { ...request, streams: onGrowth !== undefined }, {
     step: ALL_STEPS[request.step - 1]!,
@@ -77,6 +77,7 @@ async function recordCode(
     onBusy,
     signal,
     yieldsSoon: onGrowth !== undefined,
+    describe: ({ round }) => `Simulating round ${round} of at most ${request.scenario.rounds}`,
     isWindingDown: ({ isOver }) => isOver,
     onProgress(progress) {
       tellProgress?.(progress);

@@ -16,13 +16,14 @@ import {
   locateTest,
   runsTest,
 } from '../../course/content/declared-tests.ts';
-import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, early, ended, type VitestError, classify } from './explain.ts';
 import { doesNotParse, isInGeneratedCode } from './parse-errors.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
 import { wantsWarmUp } from '../jobs/job.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
+import { beginActivity } from '../../terminal/activity.ts';
 import { printable } from '../../platform/text/printable.ts';
 import {
   FURTHER,
@@ -286,7 +287,9 @@ export class TestRunner {
     this.#current = run;
     const cancel = (): void => this.cancel();
     options.signal?.addEventListener('abort', cancel);
+    const activity = options.isBackground === true ? undefined : beginActivity(`Testing step ${labelOf(step.number)}`);
     const result = await this.#vitest.runTestSpecifications([specification]).finally(() => {
+      activity?.end();
       this.#current = undefined;
       options.signal?.removeEventListener('abort', cancel);
     });
@@ -308,6 +311,11 @@ export class TestRunner {
   /** Starts a spare process for the next run, unless there is one. */
   prepare(): void {
     this.#supervisor?.prepare();
+  }
+
+  /** Frees the memory of the spare process. */
+  discardSpare(): void {
+    this.#supervisor?.discardSpares();
   }
 
   /** Reads the step's file while its child starts, which would have to wait for it. What is wrong with it, the child is told. */

@@ -5,6 +5,7 @@ import { line } from '../../platform/text/line.ts';
 import { pageLines } from '../../learner/incidents/pages.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Session, type Shortcut } from '../session/page.ts';
+import { currentActivity } from '../../terminal/activity.ts';
 
 /** Of two bindings for one key, the first counts. `keyHelp` names keys that the menu has no room for. */
 export function showIncidentPage(
@@ -37,11 +38,21 @@ export function backTo(show: () => void): Shortcut {
   return pageKey(['q', 'escape'], undefined, show);
 }
 
+const PROGRESS_MS = 400;
+
 /** If `work` throws, the learner gets a notice. */
 export function simulate<Result>(
   session: Session,
   work: () => Promise<Result>,
   onDone: (result: Result) => void,
 ): void {
-  session.request({ wait: { name: 'The simulation', text: 'Simulating …', holdsKeys: true }, run: work, onDone });
+  session.request({
+    wait: { name: 'The simulation', text: 'Simulating …', holdsKeys: true },
+    run(_signal, report) {
+      if (session.host.plain) return work();
+      const timer = setInterval(() => report(`${currentActivity() ?? 'Simulating'} …`), PROGRESS_MS);
+      return work().finally(() => clearInterval(timer));
+    },
+    onDone,
+  });
 }

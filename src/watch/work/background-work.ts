@@ -10,7 +10,8 @@ import { Refusal } from '../../platform/refusal.ts';
 import { hasState } from '../../recording/events/failing-event.ts';
 import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
 import { filmWorthShowing } from '../../runner/playback/show-run.ts';
-import { keepSpareRecorder } from '../../runner/playback/spare-recorder.ts';
+import { sparesOf } from '../../runner/jobs/run-job.ts';
+import { keepSpareRecorder, RECORDER } from '../../runner/playback/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
@@ -19,6 +20,7 @@ import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { saveResults } from '../../learner/progress/listed-results.ts';
 import { standingsOf } from '../../learner/model/standing.ts';
 import type { Session } from '../session/page.ts';
+import { IdleTimer } from './idle-timer.ts';
 import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from '../session/reduce.ts';
@@ -48,6 +50,10 @@ export class BackgroundWork {
   readonly #lifetime = new AbortController();
   readonly #recordings = new Recordings();
   readonly #language = new LanguageChecker(ROOT);
+  readonly #idle = new IdleTimer(
+    () => this.#discardSpares(),
+    () => sparesOf(RECORDER)?.prepare(),
+  );
   /** The step whose examples the learner has asked to run. */
   #examplesStep: Step | undefined;
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
@@ -64,6 +70,7 @@ export class BackgroundWork {
 
   /** Cancels all work on older code, and starts on the current step. */
   restart(changed: readonly string[]): void {
+    this.#idle.touch();
     this.#scheduler.cancel();
     this.#recordings.forget();
     for (const file of changed) this.#runner.invalidate(file);
@@ -84,6 +91,18 @@ export class BackgroundWork {
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
     if (!isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
+  }
+
+  /** A key is a sign that a save may follow. */
+  noteKey(): void {
+    if (this.#idle.isIdle) this.#runner.prepare();
+    this.#idle.touch();
+  }
+
+  #discardSpares(): void {
+    this.#runner.discardSpare();
+    sparesOf(RECORDER)?.discardSpares();
+    this.#language.rest();
   }
 
   request(task: Task): void {

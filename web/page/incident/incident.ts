@@ -20,10 +20,11 @@ import { currentFiles, load, save } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
 import { nodeList, renderEvidence } from './evidence.ts';
-import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
+import { renderPage, renderProse, showEvidence, showProgress, whileSimulating } from './panel.ts';
 import { currentRoute, updateHistory } from '../route.ts';
 
 const recorder = createRecorder();
+recorder.onProgress = showProgress;
 const observe: Observe = (query, isReference) => recorder.call('observe', currentFiles(), query, isReference);
 const storage: IncidentStorage = {
   load: (key) => load<object>(`incident:${key}`, {}),
@@ -36,7 +37,7 @@ export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement 
   function open(variant = loadProgress(storage, incident.number)?.variant ?? 1, startsOver = false): void {
     recorder.cancel();
     showEvidence(true);
-    byId('evidence').replaceChildren(el('p', { class: 'dim' }, 'Simulating…'));
+    byId('evidence').replaceChildren(el('p', { class: 'dim simulating' }, 'Simulating…'));
     const hasOwnCode = [lesson, ...dependenciesOf(lesson)].every(hasPassed);
     void whileSimulating(root, recorder.signal, async () => {
       const investigation = await investigate(incident, variant, hasOwnCode, observe);

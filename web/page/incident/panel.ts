@@ -20,13 +20,18 @@ export function renderPage({ title, tone, paragraphs = [] }: IncidentPage): HTML
   return [el('h3', { class: tone ?? '' }, title), renderProse(paragraphs)];
 }
 
+/** Shows how far the run has got, wherever the page is waiting for it. */
+export function showProgress(text: unknown): void {
+  for (const each of document.querySelectorAll('.simulating')) each.textContent = `${String(text)}…`;
+}
+
 /** Fills `place` with what `work` returns, or with its error. */
 export async function whileSimulating(
   place: HTMLElement,
   signal: AbortSignal,
   work: () => Promise<readonly HTMLElement[]>,
 ): Promise<void> {
-  place.replaceChildren(el('p', { class: 'dim' }, 'Simulating…'));
+  place.replaceChildren(el('p', { class: 'dim simulating', 'aria-live': 'off' }, 'Simulating…'));
   try {
     place.replaceChildren(...(await work()));
     if (place.role === 'status') place.scrollIntoView({ block: 'nearest' });

@@ -78,7 +78,7 @@ describe('a dashboard', () => {
   test('shares the bytes of a message among its keys, by the length of their entries', () => {
     const collector = new MetricsCollector(1, 1);
     // 55 bytes of JSON and 28 of headers, for entries of 10 and 7 bytes.
-    collector.addMessage(0, 1, { type: 'delta', wanted: ['member/1', 'color'], a: 1234 } as never);
+    collector.addMessage(0, 1, { type: 'delta', wanted: ['member/1', 'color'], a: 1234 } as never, 83);
     const { traffic, membership, data } = collector.finish(defineScenario({})).nodes[0]!.sums;
     expect([traffic, membership, data]).toEqual([[83], [49], [34]]);
   });
