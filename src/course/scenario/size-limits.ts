@@ -12,11 +12,15 @@ const MAX_SENDS = TOO_MANY_EFFECTS - 1;
 const [MAX_SENDS_PER_ROUND, ALWAYS_ALLOWED] = [5_000_000, 20];
 /** A rumor often reaches every node before they all send at once, so later steps allow a larger fanout. */
 const ALWAYS_FOR_RUMORS = 50;
-/**
- * Each node keeps a full membership list at 8 bytes per entry, and round-robin copies a second one every round. Larger
- * clusters would exhaust the recording process's 4 GB heap.
- */
-const MAX_MEMBERS = { 'round-robin': 13_000, random: 22_000 };
+/** This limit and the next three keep a run within 2 GB. */
+const MAX_NODES = 500_000;
+/** Each node keeps a full membership list at 8 bytes per entry, and round-robin copies a second one every round. */
+const MAX_MEMBERS = { 'round-robin': 6_000, random: 10_000 };
+/** Each node of step 09 has its own copy of the step's modules. */
+const MAX_ISOLATED_NODES = 4_000;
+/** Nodes times rounds, for a protocol that never falls silent. A small cluster's recording has every message. */
+const MAX_NODE_ROUNDS = { small: 2_000_000, large: 20_000_000 };
+const SMALL_CLUSTER = 200;
 
 /** An application may write a key for each request, and every node gossips every key. */
 const MAX_APPLICATION_NODES = 200;
@@ -31,7 +35,7 @@ function losesPings({ nodes, loss, rounds, faults }: Scenario): boolean {
 
 /** Rejects a run that exceeds the fixed limits. playback/too-large.ts handles runs that prove too large at runtime. */
 export function checkSize(step: Step, scenario: Scenario): void {
-  const { nodes, fanout, writes, probeOrder } = scenario;
+  const { nodes, fanout, writes } = scenario;
   if (kindOf(step).hasApplications && nodes > MAX_APPLICATION_NODES) {
     refuse('nodes', nodes, `at most ${MAX_APPLICATION_NODES} in step ${step.number}`);
   }
@@ -39,6 +43,7 @@ export function checkSize(step: Step, scenario: Scenario): void {
     refuse('nodes', nodes, `at most ${MAX_LOADED_NODES} with a bandwidth limit or a write rate`);
   }
   const isPicker = kindOf(step).picksPeers;
+  checkMemory(step, scenario);
   const hasTraffic = isPicker || writes.length > 0;
   if (hasTraffic && Math.min(fanout, nodes - 1) > MAX_SENDS) refuse('fanout', fanout, `at most ${MAX_SENDS}`);
   const maxFanout = Math.max(ALWAYS_ALLOWED, Math.floor(MAX_SENDS_PER_ROUND / nodes));
@@ -53,11 +58,22 @@ export function checkSize(step: Step, scenario: Scenario): void {
   if (Math.min(scenario.proxies, nodes - 2) > MAX_SENDS && losesPings(scenario)) {
     refuse('proxies', scenario.proxies, `at most ${MAX_SENDS}`);
   }
-  const maxNodes = MAX_MEMBERS[probeOrder];
-  if (nodes > maxNodes) {
-    refuse('nodes', nodes, `at most ${maxNodes} from step 05 on, where each node keeps a full membership list`);
-  }
   checkMemberRumors(scenario);
+}
+
+function checkMemory(step: Step, { nodes, rounds, probeOrder }: Scenario): void {
+  const maxMembers = MAX_MEMBERS[probeOrder];
+  if (step.membership === true && nodes > maxMembers) {
+    refuse('nodes', nodes, `at most ${maxMembers} from step 05 on, where each node keeps a full membership list`);
+  }
+  if (kindOf(step).hasLevels && nodes > MAX_ISOLATED_NODES) {
+    refuse('nodes', nodes, `at most ${MAX_ISOLATED_NODES} in step 09`);
+  }
+  if (nodes > MAX_NODES) refuse('nodes', nodes, `at most ${MAX_NODES}`);
+  const maxRounds = Math.floor(MAX_NODE_ROUNDS[nodes <= SMALL_CLUSTER ? 'small' : 'large'] / nodes);
+  if ((step.membership === true || kindOf(step).picksPeers) && rounds > maxRounds) {
+    refuse('rounds', rounds, `at most ${maxRounds} with ${nodes} nodes`);
+  }
 }
 
 /** About what 400 nodes do in a round when there is a rumor about each of them. */

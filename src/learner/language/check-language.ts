@@ -17,7 +17,7 @@ const API_TIMEOUT_MS = 30_000;
 export class LanguageChecker {
   hasStarted = false;
   readonly #root: string;
-  readonly #supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: [] });
+  readonly #supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: ['--optimize-for-size'] });
   #lastCheck: Promise<Problem[]> = Promise.resolve([]);
 
   constructor(root: string) {
