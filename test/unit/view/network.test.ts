@@ -15,7 +15,7 @@ const runs = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((step) => runOf(step
 const [picks, push, , decay, crash, , partition] = runs as [Recording, ...Recording[]] &
   Record<1 | 3 | 4 | 6, Recording>;
 const SIZES = ['81x10', '80x24', '160x45'];
-const NODE = /[❍◉∎❖◭✘]/g;
+const NODE = /[❍◉∎❖◭✘▫_]/g;
 
 function draw(recording: Recording, position: number, size: string, options: Partial<FrameOptions> = {}): string[] {
   const [columns, rows] = size.split('x').map(Number) as [number, number];
@@ -28,7 +28,7 @@ function draw(recording: Recording, position: number, size: string, options: Par
 /** The rows between the header and the words, without the panel beside a ring. */
 function networkIn(rows: string[], size: string): string {
   const width = { '80x24': 49, '160x45': 86 }[size];
-  const isLegend = (row: string) => /[❍◉∎❖◭✘] [a-z]{3}|no value/.test(row);
+  const isLegend = (row: string) => /[❍◉∎❖◭✘▫_] [a-z]{3}|no value/.test(row);
   return (
     width === undefined
       ? rows.slice(1, -1).filter((row) => !isLegend(row))
