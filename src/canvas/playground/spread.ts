@@ -2,7 +2,6 @@
 import * as v from 'valibot';
 import type { NodeId, Update } from '../../gossip/types.ts';
 import { isSameWrite, type NodeState, type Round, type RoundInput } from './cluster.ts';
-import type { Code } from './state.ts';
 import { Finite, type Shape } from '../../platform/schema.ts';
 
 /** Without a change for this many rounds, repair is not going to find anything, and endless gossip is stuck. */
@@ -110,7 +109,7 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
   return { ...next, isOver: isOver(next, observed) };
 }
 
-export function rowOf(spread: Spread, { id: code, step }: Pick<Code, 'id' | 'step'> = {}): Row {
+export function rowOf(spread: Spread, { id: code, step }: { readonly id?: string; readonly step?: number } = {}): Row {
   const { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired } = spread;
   const origin = { ...(spread.isOpening === true && { isOpening: true }), ...(code !== undefined && { code, step }) };
   return { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired, ...origin };
