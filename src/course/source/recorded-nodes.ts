@@ -151,7 +151,7 @@ export function replayNodes(recording: unknown): CreateNode {
     let isIdle: boolean | undefined;
     const node = {
       [PLAYBACK]: true,
-      hasRuntime: calls[0]?.hasRuntime,
+      ...(calls[0]?.hasRuntime && { hasRuntime: true }),
       id,
       get beliefs() {
         return currentBeliefs;
