@@ -28,7 +28,7 @@ test('publish, get stuck, release a solution, update, submit and grade', async (
   expect((await student.run(...demo, '--seed', '99')).stderr).toContain('has not released the solution for step 06');
   expect((await student.run('play', '10', '--code', 'solutions')).stderr).toMatch(/solution for step 10\.?\n$/);
   expect((await student.run('incident', '4', '--remedy', 'b')).stdout).toMatch(
-    /^Reference solution[^]*converged on "new"/,
+    /Remedy b[^]*\nReference solution[^]*converged on "new"/,
   );
 
   for (const step of [ALL_STEPS[0]!, ALL_STEPS[1]!, decay!]) {

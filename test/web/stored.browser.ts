@@ -63,5 +63,6 @@ test.each([...links])('the link %s opens its run', async (link) => {
   const page = await newPage();
   await page.goto(inject('lightPage') + link);
   await expect.poll(() => page.inputValue('#flags')).toBe(RUN_FLAGS);
-  await expectText(page, '#run', '17 nodes');
+  // Each of its 17 nodes picks 2 peers in each of 20 rounds.
+  await expectText(page, '#run', '680 sent');
 });

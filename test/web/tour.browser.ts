@@ -243,7 +243,9 @@ test("the course ends on the finale, run on the learner's code, and then the fin
   const page = await openPhone('#8', answersUpTo(8));
   await page.tap('#guide :text("See the takeaway")');
   await expectText(page, '#guide .takeaway', 'Put a seed in each zone');
-  await page.tap('#guide :text("Finish the course")');
+  // The guide's one button still offers the decision.
+  await page.tap('button:text-is("Result")');
+  await page.tap('#tests :text("Finish the course")');
   await expectText(page, '#guide .conclusion', 'all 97 live nodes');
   await page.tap('#guide :text("See your findings")');
   await expectText(page, '#guide .offers', 'Locks and balances need consensus');

@@ -28,7 +28,7 @@ test('a result is a line whose cells stand below the names of their columns', ()
 });
 
 test.each([
-  [['bench', 'network'], 'bench network: expected sim, frames, loop, wire, readers, serf, or no argument to run all but serf'],
+  [['bench', 'network'], 'bench network: expected sim, frames, loop, wire, readers, survey, serf, or no argument to run all but survey and serf'],
   [['bench', 'sim', '--nodes', '1'], `--nodes 1: expected an integer from 2 to ${MOST_NODES}`],
   [['bench', 'sim', '--nodes', '2.5'], `--nodes 2.5: expected an integer from 2 to ${MOST_NODES}`],
   [['bench', 'sim', '--nodes', String(MOST_NODES + 1)], `--nodes ${MOST_NODES + 1}: expected an integer from 2 to ${MOST_NODES}`],

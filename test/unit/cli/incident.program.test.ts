@@ -33,7 +33,7 @@ test('a pipe gets the evidence, and a right answer gets the remedies, on code wi
 test('says so and runs the reference when the code avoids the symptom', async () => {
   const keepsTombstones = edited('this.forgetTheOld();', '');
   const { stdout } = await rumorHere(['incident', '3', '--remedy', 'a', '--plain', '--code', keepsTombstones]);
-  expect(stdout).toMatch(/^Your code avoids this symptom[^]*Reference solution[^]*on "active"[^]*This fails/);
+  expect(stdout).toMatch(/^Your code avoids this symptom[^]*This fails[^]*Reference solution[^]*on "active"/);
 });
 
 test.each([
@@ -41,7 +41,7 @@ test.each([
   ['3', 11],
 ])('remedy b of incident 3 erases a healthy node in variant %s', async (variant, node) => {
   const { stdout } = await rumorHere(['incident', '3', '--remedy', 'b', '--variant', variant, '--plain']);
-  expect(stdout).toMatch(new RegExp(`on "active"[^]*Erase node ${node} before[^]*This fails. Node ${node} returns`));
+  expect(stdout).toMatch(new RegExp(`Erase node ${node} before[^]*This fails. Node ${node} returns[^]*on "active"`));
 });
 
 test('reports code that throws', async () => {

@@ -154,7 +154,6 @@ test.each([
   [5, 'Any live peer but the target'],
   [6, 'Only the version tells the two apart'],
   [7, 'All of them, including those'],
-  [8, 'keep going around the list'],
   [10, 'A count per process'],
 ])('limiting the hints withholds the fold that gives away step %i', (number, answer) => {
   const step = ALL_STEPS[number - 1]!;

@@ -79,7 +79,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
 
     expect(await loop.ended).toBe(0);
     expect(loop.raw()).toMatch(/\x1b\[\?1049lRun npm start to resume\.\r\n$/);
-    expect(JSON.parse(readFileSync(join(root, '.workshop', 'state.json'), 'utf8'))).toMatchObject({ current: 2, done: [1], hints: { 2: 2 } });
+    expect(JSON.parse(readFileSync(join(root, '.workshop', 'state.json'), 'utf8'))).toMatchObject({ current: 2, tested: { 1: { passed: true } }, hints: { 2: 2 } });
   });
 
   test('catches up, plays full screen, follows what another terminal does, and lets undo bring the files back', async () => {

@@ -179,7 +179,7 @@ describe('a decision', () => {
     await watch.finish();
     const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
     expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3, 5]);
-    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 \.{20}/);
+    expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 ◉{20} [\d.]+ ✘{20}/);
     expect(watch.session.state.progress.experiments).toEqual({ 4: ['decide when to stop'] });
     watch.after('v');
     await settled();

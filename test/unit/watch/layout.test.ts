@@ -134,7 +134,7 @@ test("an incident's briefing, evidence and hints can be read in full", async () 
   await expect.poll(() => watch.words()).toContain('open an incident');
   watch.after('1');
   await expect.poll(() => watch.words()).toContain('Incident 1');
-  const titles = { b: 'Dashboard', c: 'Counters', l: 'Main events', k: 'Stored keys', h: 'Hints', q: 'Incident 1' };
+  const titles = { o: 'Dashboard', c: 'Counters', l: 'Main events', k: 'Stored keys', h: 'Hints', q: 'Incident 1' };
   for (const [columns, rows] of SIZES) {
     for (const [key, title] of Object.entries(titles)) {
       expect(watch.resize(columns, rows).after(key).session.page?.title).toContain(title);

@@ -110,7 +110,7 @@ test.each([
 ])('a file with %s is packed byte for byte, and is never missing', async (_, bytes, state) => {
   const archive = join(folder, 'unusual.zip');
   writeFileSync(archive, packSteps(repository({ [`steps/${FIRST}`]: bytes })).bytes);
-  expect(zipEntries(readFileSync(archive))[0]!.bytes(1e6)).toEqual(bytes);
+  expect(Buffer.from(zipEntries(readFileSync(archive))[0]!.bytes(1e6))).toEqual(bytes);
   const { steps, total } = await judge(await benchFor(1), [...takeIn(archive)][0]!);
   expect([steps[0]!.state, total === null]).toEqual([state, state === 'unread']);
 });

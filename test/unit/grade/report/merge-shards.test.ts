@@ -47,7 +47,7 @@ test('three merged shards produce the same reports as a single run', async () =>
   expect(() => mergeShards(parts.slice(1))).toThrow(/^shard 3 of 3 is missing/);
   expect(() => mergeShards([join(root, 'class', 'notes.txt')])).toThrow(/is not a grader report/);
   const { submissions, ...head } = JSON.parse(renderJson(whole));
-  for (const row of [null, { ...submissions[0], total: undefined }, { ...submissions[0], steps: [{}] }]) {
+  for (const row of [null, { ...submissions[0], total: 'many' }, { ...submissions[0], steps: [{}] }]) {
     write('edited.json', JSON.stringify({ ...head, submissions: [row] }));
     expect(() => mergeShards([join(root, 'edited.json')])).toThrow(/is not a grader report/);
   }

@@ -19,7 +19,7 @@ describe('a name of somebody who wants more than a row', () => {
   test('is listed with its version, if that differs from the grader\'s', () => {
     const results = [{ ...named('ann'), release: '1.0.0' }, { ...named('bob'), release: '1.1.0' }, named('cid')];
     expect(renderTable({ steps: [], results, twins: [], release: '1.1.0' }).map(textOf)).toContain(
-      'Graded with version 1.1.0. Submitted from version 1.0.0: ann. No version is named by cid. Version 0.1.0 could leave a file out, so ask about any missing step.',
+      'Graded with version 1.1.0. Submitted from version 1.0.0: ann. No version is named by cid.',
     );
   });
 

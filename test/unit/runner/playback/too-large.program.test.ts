@@ -17,7 +17,7 @@ test.each([
   '4 --nodes 100000 --fanout 100 --rounds 3',
   '2 --nodes 10000 --fanout 999',
   '5 --nodes 1100 --fanout 1000 --rounds 2',
-  '5 --nodes 10001 --probe-order random',
+  '5 --nodes 10000 --probe-order random',
   '7 --nodes 380 --cut 190@1-20',
   '6 --nodes 1500 --cut 750@2-30 --rounds 6',
   '6 --nodes 1500 --loss 0.05',
