@@ -34,6 +34,15 @@ export function beginActivity(text: string): Activity {
   return activity;
 }
 
+export async function duringActivity<T>(text: string, work: () => Promise<T>): Promise<T> {
+  const activity = beginActivity(text);
+  try {
+    return await work();
+  } finally {
+    activity.end();
+  }
+}
+
 /** The latest one that is still running. */
 export function currentActivity(): string | undefined {
   return [...activities].at(-1)?.text;

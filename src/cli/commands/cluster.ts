@@ -24,6 +24,7 @@ import { Recorder } from '../../recording/recorder.ts';
 import { addressesOf, isHere, tellLostHost } from '../../wire/own-addresses.ts';
 import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../arguments/cluster-settings.ts';
 import { CLUSTER_STEP } from '../../course/content/steps.ts';
+import { duringActivity } from '../../terminal/activity.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */
 const LONGEST_ANSWER = 60_000;
@@ -85,8 +86,7 @@ export const cluster: Command = {
     for (const signal of ENDINGS) {
       process.on(signal, () => void end(running, settings, exitCodeOf(signal)).then(process.exit));
     }
-    if (live) process.stdout.write(`Starting ${settings.nodes} processes …\n`);
-    await running.open();
+    await duringActivity(`Starting ${settings.nodes} processes`, () => running.open());
     if (settings.open && running.members[0]!.addresses.length === 0) {
       running.close();
       throw new UsageError('cannot open the cluster: member 0 is not listening on any address');

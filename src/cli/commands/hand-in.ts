@@ -20,6 +20,7 @@ import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-his
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { checkRepository } from '../../update/git/repository-state.ts';
+import { duringActivity } from '../../terminal/activity.ts';
 
 export const handIn: Command = {
   name: 'hand-in',
@@ -68,7 +69,8 @@ function saveArchive(file: string, { bytes, isRepeatOf }: HandIn): string | unde
 async function tellHowFar(submission: Submission, showTests: boolean, due?: readonly Step[]): Promise<void> {
   if (canPreviewScore(due?.at(-1))) {
     const store = openStore(join(ROOT, '.workshop', 'grade', 'results.jsonl'), { fresh: false });
-    for (const line of await previewScore(submission, store, showTests, due)) process.stdout.write(`${line}\n`);
+    const lines = await duringActivity('Counting your points', () => previewScore(submission, store, showTests, due));
+    for (const line of lines) process.stdout.write(`${line}\n`);
     return;
   }
   for await (const { step, far } of lookThrough(ROOT, 'steps', lookAt(ROOT, 'steps'))) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { beginActivity, showActivities } from '../../../src/terminal/activity.ts';
+import { beginActivity, currentActivity, duringActivity, showActivities } from '../../../src/terminal/activity.ts';
 
 const ERASE = '\r\u001b[K';
 
@@ -49,4 +49,11 @@ test('plain output gets a line after a second, and then every five', () => {
   const { written } = openTerminal({ isPlain: true });
   work(7000);
   expect(written).toEqual(['Testing ...\n', 'Testing ...\n']);
+});
+
+test('work that fails is no longer reported as running', async () => {
+  const work = duringActivity('Counting', () => Promise.reject(new Error('no')));
+  expect(currentActivity()).toBe('Counting');
+  await expect(work).rejects.toThrow('no');
+  expect(currentActivity()).toBeUndefined();
 });
