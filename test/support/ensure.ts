@@ -36,8 +36,7 @@ export class Explained extends Error {
   constructor(explanation: Explanation, options?: ErrorOptions) {
     const replay = explanation.replay?.();
     super(explanationText({ ...explanation, given: [explanation.given ?? []].flat(), replay }), options);
-    // Of the frames, only the test file's helps the learner.
-    this.stack = [this.message, ...(TEST_FRAME.exec(this.stack ?? '') ?? [])].join('\n');
+    keepTestFrame(this);
     this.#replay = replay;
     this.#explanation = explanation;
     // A test that shrinks its input throws this error only after it has tried others.
@@ -77,6 +76,25 @@ export class Explained extends Error {
 export function ensure(condition: boolean, explanation: Explanation | (() => Explanation)): void {
   if (!condition) throw explained(typeof explanation === 'function' ? explanation() : explanation);
   noteCheck();
+}
+
+/**
+ * Of the frames, only the test file's helps the learner. It is looked up on first use: Vitest maps every frame to its
+ * source, which doubles the time of a test that discards hundreds of errors while it shrinks its input.
+ */
+function keepTestFrame(error: Error): void {
+  const { message } = error;
+  const origin = new Error();
+  let stack: string | undefined;
+  // Redefining the property would format the frames.
+  delete error.stack;
+  Object.defineProperty(error, 'stack', {
+    configurable: true,
+    get: () => (stack ??= [message, ...(TEST_FRAME.exec(origin.stack ?? '') ?? [])].join('\n')),
+    set(text: string) {
+      stack = text;
+    },
+  });
 }
 
 /** The error that `ensure` throws. */
