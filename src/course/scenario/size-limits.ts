@@ -70,10 +70,19 @@ function checkMemory(step: Step, { nodes, rounds, probeOrder }: Scenario): void 
     refuse('nodes', nodes, `at most ${MAX_ISOLATED_NODES} in step 09`);
   }
   if (nodes > MAX_NODES) refuse('nodes', nodes, `at most ${MAX_NODES}`);
-  const maxRounds = Math.floor(MAX_NODE_ROUNDS[nodes <= SMALL_CLUSTER ? 'small' : 'large'] / nodes);
-  if ((step.membership === true || kindOf(step).picksPeers) && rounds > maxRounds) {
-    refuse('rounds', rounds, `at most ${maxRounds} with ${nodes} nodes`);
+  if ((step.membership === true || kindOf(step).picksPeers) && rounds > maxRoundsFor(nodes)) {
+    refuse('rounds', rounds, `at most ${maxRoundsFor(nodes)} with ${nodes} nodes`);
   }
+}
+
+/** `--min-rounds` keeps a run going that would otherwise end by itself. */
+export function checkMinRounds({ nodes, rounds }: Scenario, minRounds: number): void {
+  if (Math.min(rounds, minRounds) <= maxRoundsFor(nodes)) return;
+  throw new UsageError(`--min-rounds ${minRounds}: expected at most ${maxRoundsFor(nodes)} with ${nodes} nodes`);
+}
+
+function maxRoundsFor(nodes: number): number {
+  return Math.floor(MAX_NODE_ROUNDS[nodes <= SMALL_CLUSTER ? 'small' : 'large'] / nodes);
 }
 
 /** About what 400 nodes do in a round when there is a rumor about each of them. */

@@ -9,6 +9,7 @@ import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
 import { createLevel, LEVEL_COUNT } from '../challenge/levels.ts';
 import { ALL_STEPS, CHALLENGE, kindOf, type Step } from '../content/steps.ts';
 import { isApplication, type ApplicationName } from '../../sim/clients/workloads.ts';
+import { checkMinRounds } from './size-limits.ts';
 
 /** A run of somebody's code that is to be recorded. */
 export interface RunRequest {
@@ -110,6 +111,7 @@ export function readRun(args: Arguments, { folderOf, readScenario, isPuzzle }: R
   const round = args.wholeNumber('round', 0, scenario.rounds);
   const node = args.wholeNumber('node', 0, scenario.nodes - 1);
   const minRounds = args.wholeNumber('min-rounds', 0, Number.MAX_SAFE_INTEGER);
+  checkMinRounds(scenario, minRounds ?? 0);
   return {
     // Who asks for a round wants to see that round, and what a test saw after it.
     request: { step: step.number, code: folder, scenario, key, minRounds, ...applicationIn(step, args), ...(isPuzzle(folder, args.text('scenario') ?? '') && { hidesCauses: true }), whole: round !== undefined || args.text('level') !== undefined, trace: false },

@@ -41,6 +41,7 @@ test.each([
 test.each([
   ['4 --nodes 100000 --fanout 100', 'at most 50 with 100000 nodes'],
   ['2 --nodes 200000 --fanout 500 --kill 17@2 --latency 20-1000', 'at most 50 with 200000 nodes'],
+  ['2 --nodes 10000 --rounds 100000 --min-rounds 100000', 'at most 2000 with 10000 nodes'],
   ['5 --nodes 1500 --proxies 1400 --loss 0.01', 'at most 999'],
 ])('%s is refused before anything is played', (words, limit) => {
   expect(() => wantedRun(parse({ name: 'play', flags: RUN_FLAGS }, words.split(' ')), 'solutions')).toThrow(limit);
