@@ -83,6 +83,32 @@ test('a late recording leaves the address of the next page alone', async () => {
   expect(await page.evaluate('location.hash')).toBe('#home');
 });
 
+test.each([
+  [
+    'Start over',
+    async (page: Page) => {
+      await page.click('#lesson >> text=Start over');
+      await page.click('dialog >> text=Erase and start over');
+    },
+  ],
+  [
+    'a change of variant',
+    async (page: Page) => {
+      await page.getByLabel('Variant').fill('2');
+      await page.keyboard.press('Tab');
+    },
+  ],
+])("a late recording stays out of an incident's address after %s", async (_what, reopen) => {
+  const page = await open();
+  const address = '#incidents/1-bad-routes';
+  await hold(page, 'play', () => page.evaluate(`void (location.hash = '${address}?play=7')`));
+  await page.waitForSelector('text=Commit to this diagnosis');
+  await reopen(page);
+  await page.evaluate('release()');
+  await page.waitForSelector('text=Commit to this diagnosis');
+  expect(await page.evaluate('location.hash')).toBe(address);
+});
+
 test('an experiment concludes on the code that it played', async () => {
   const page = await open(2);
   await choose(page, '#catch-up');

@@ -16,6 +16,7 @@ import type { Lesson } from '../../protocol.ts';
 import { byId, closeDialog, showDialog } from '../dom.ts';
 import { revealPanel } from '../layout.ts';
 import { createRecorder } from '../simulation/recorder.ts';
+import { discardRun } from '../simulation/simulation.ts';
 import { currentFiles, load, save } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
@@ -71,6 +72,7 @@ function renderCase(
   // The address may name a run, which belongs to the previous attempt and gives its answer away.
   const reopen = (wanted: number, startsOver = false): void => {
     closeDialog();
+    discardRun();
     updateHistory({}, new URL(`#${currentRoute().page}`, location.href).href);
     open(wanted, startsOver);
   };

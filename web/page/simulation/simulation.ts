@@ -120,11 +120,17 @@ export function quotedRun(quoted: PlayCommand): PlayCommand {
 
 /** Prepares the step's standard run or the incident's symptom, which is recorded when the panel is shown. */
 export function resetSimulation(lesson: Lesson, article?: Article): void {
-  inspector.close();
   openLesson = lesson;
   autoplay = 'unedited';
   incident = article && new Incident(article, lesson);
-  command = quotedRun(incident?.symptom ?? { args: featuredArguments(lesson) });
+  discardRun();
+}
+
+/** Drops the run on screen, and one that is still being recorded, which would put itself in the address. */
+export function discardRun(): void {
+  recorder.cancel();
+  inspector.close();
+  command = quotedRun(incident?.symptom ?? { args: featuredArguments(openLesson!) });
   view = undefined;
   isStale = true;
   isRecording = false;
