@@ -1,11 +1,9 @@
 #!/usr/bin/env node
 // The one door: `node rumor play 4`, and every npm script. It is the first file to run, on whatever
 // Node there is, so it is written in old JavaScript and imports nothing before it knows which one.
-var OLDEST_NODE = [20, 19];
-var version = process.versions.node.split('.').map(Number);
-var isOldEnough = version[0] > OLDEST_NODE[0] || (version[0] === OLDEST_NODE[0] && version[1] >= OLDEST_NODE[1]);
+var OLDEST_NODE = 26;
 
-if (isOldEnough) {
+if (parseInt(process.versions.node, 10) >= OLDEST_NODE) {
   import('node:fs').then(function (fs) {
     if (fs.existsSync(new URL('src', import.meta.url))) return import('./src/cli/enter.js');
     // The package of a course holds only its student edition.
@@ -25,7 +23,7 @@ if (isOldEnough) {
   });
 } else {
   console.error(
-    'Rumor Has It needs Node ' + OLDEST_NODE.join('.') + ' or newer, but found ' + process.versions.node +
+    'Rumor Has It needs Node ' + OLDEST_NODE + ' or newer, but found ' + process.versions.node +
       ': install the LTS version from https://nodejs.org, then open a new terminal.'
   );
   process.exitCode = 1;

@@ -10,24 +10,20 @@ permissions:
 
 jobs:
   linux:
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 26]
     runs-on: ubuntu-latest
     # Debian packages the three browsers and Serf, which .ci/run installs.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       # Firefox and WebKit run in a network namespace that has only loopback.
       options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
-    # .ci/run takes 45 to 65 minutes on two cores, and longer with everything on Node 20.
+    # .ci/run takes 45 to 65 minutes on two cores.
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run --same-node
+      - run: .ci/run
 
   desktop:
     strategy:

@@ -7,18 +7,11 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { truePath } from '../platform/fs/true-path.js';
 import { releaseOf } from '../platform/release.js';
 import { isPutAway, moveOut } from './move-out.js';
-import { INSTALL_NODE, neededInsteadOf } from './bootstrap/node-version.js';
 
 /** @param {readonly string[]} argv */
 export async function enter(argv) {
   const root = truePath(join(dirname(fileURLToPath(import.meta.url)), '..', '..'));
   if (argv[0] === '--version') return void process.stdout.write(`${releaseOf(root)}\n`);
-  const needed = neededInsteadOf(process.versions.node);
-  if (needed !== undefined) {
-    process.stderr.write(`Rumor Has It needs Node ${needed}, but found ${process.versions.node}: ${INSTALL_NODE}.\n`);
-    process.exitCode = 1;
-    return;
-  }
   const home = isPutAway(root) ? moveOut(root, process.cwd()) : root;
   if (home === undefined) return void (process.exitCode = 1);
   // Releases before the first package have no move-out.js.

@@ -40,7 +40,7 @@ export async function bundleInto(folder: string, entry: string): Promise<string>
 }
 
 async function bundled(entry: string): Promise<string> {
-  const options = { entryPoints: [entry], write: false, bundle: true, format: 'esm', platform: 'node', target: 'node20', sourcemap: 'inline', logLevel: 'silent' } as const satisfies BuildOptions;
+  const options = { entryPoints: [entry], write: false, bundle: true, format: 'esm', platform: 'node', target: 'node26', sourcemap: 'inline', logLevel: 'silent' } as const satisfies BuildOptions;
   try {
     // Asked to copy a source into the map, esbuild never comes back if the file ends in half a UTF-8 letter.
     return (await build({ ...options, sourcesContent: false })).outputFiles[0]!.text;

@@ -48,7 +48,7 @@ export async function openRelay({ host, port, beat = BEAT }: RelaySetup): Promis
       guests.set((own = name), socket);
       pass(socket, own, new Uint8Array());
     });
-    socket.on('data', (piece) => {
+    socket.on('data', (piece: Buffer) => {
       sockets.set(socket, performance.now());
       if (!read(piece)) socket.destroy();
     });
@@ -103,7 +103,7 @@ export async function openRelayed(options: RelayedOptions): Promise<Transport> {
       if (!closed && !isEcho) listener(frame.name, frame.datagram);
     });
     socket.on('connect', () => socket.write(encodeFrame({ name, datagram: new Uint8Array() })!));
-    socket.on('data', (piece) => read(piece) || socket.destroy());
+    socket.on('data', (piece: Buffer) => read(piece) || socket.destroy());
     socket.on('error', ({ message }) => fail(new SocketError(`cannot reach ${where}: ${message}`)));
     socket.on('close', () => fail(new SocketError(`${where} rejected the name ${JSON.stringify(name)}: it is already in use`)));
   });

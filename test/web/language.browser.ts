@@ -6,7 +6,7 @@ import { testLanguageRules } from '../unit/support/language-examples.ts';
 
 testLanguageRules((root, files) => {
   const names = [...files.keys()].filter((name) => name.endsWith('.ts'));
-  const options = { ...COMPILER_OPTIONS, lib: ['lib.es2023.d.ts'] };
+  const options = { ...COMPILER_OPTIONS, lib: ['lib.es2025.d.ts'] };
   const host = { ...ts.createCompilerHost(options), getCurrentDirectory: () => root };
   const program = ts.createProgram(
     names.map((name) => `${root}/${name}`),

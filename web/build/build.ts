@@ -136,7 +136,7 @@ function buildLanguageService(handout: Handout): Promise<string> {
     ...readAll(handout, ['src/gossip/types.ts', 'steps/console.d.ts']),
     ...new Reference(handout).providedHelpers(),
   };
-  const libraries = new Set(['es2023']);
+  const libraries = new Set(['es2025']);
   for (const name of libraries) {
     const text = readText(ROOT, `web/node_modules/typescript/lib/lib.${name}.d.ts`);
     files[`lib.${name}.d.ts`] = text;

@@ -28,11 +28,13 @@ export async function bundle(
 }
 
 function virtualModules(generated: Readonly<Record<string, string>>): Plugin {
-  const sources: typeof generated = { ...generated, 'es-module-lexer': "export * from './web/fakes/lexer.ts';" };
+  // The lexer's WebAssembly build starts faster, but a browser may refuse to compile it.
+  const lexer = "export * from 'es-module-lexer/minimal/js';";
+  const sources: typeof generated = { ...generated, 'es-module-lexer/minimal': lexer };
   return {
     name: 'virtual-modules',
     setup({ onResolve, onLoad }) {
-      onResolve({ filter: /^(generated:|es-module-lexer$)/ }, ({ path }) => ({ path, namespace: 'virtual' }));
+      onResolve({ filter: /^(generated:|es-module-lexer\/minimal$)/ }, ({ path }) => ({ path, namespace: 'virtual' }));
       onLoad({ filter: /./, namespace: 'virtual' }, ({ path }) => ({ contents: sources[path], resolveDir: ROOT }));
     },
   };

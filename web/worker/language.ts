@@ -15,7 +15,7 @@ const service = ts.createLanguageService({
   fileExists: (path) => readFile(path) !== undefined,
   getCompilationSettings: () => COMPILER_OPTIONS,
   getCurrentDirectory: () => '/',
-  getDefaultLibFileName: () => '/lib.es2023.d.ts',
+  getDefaultLibFileName: () => '/lib.es2025.d.ts',
   getScriptFileNames: () => Object.keys(sources).map((path) => `/${path}`),
   getScriptVersion: (path) => readFile(path) ?? '',
   getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(readFile(path) ?? ''),

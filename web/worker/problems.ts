@@ -4,7 +4,7 @@ import { findProblems, type CompilerError, type LocatedProblem } from '../../src
 import type { Compiler } from '../../src/course/language/compiler.ts';
 
 export const COMPILER_OPTIONS: ts.CompilerOptions = {
-  target: ts.ScriptTarget.ES2023,
+  target: ts.ScriptTarget.ES2025,
   module: ts.ModuleKind.Preserve,
   strict: true,
   noImplicitOverride: true,

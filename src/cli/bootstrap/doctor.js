@@ -12,7 +12,6 @@ import { NPM } from '../../platform/process/npm-command.js';
 import { removeFile } from '../../platform/fs/remove.js';
 import { releaseOf } from '../../platform/release.js';
 import { refusePath, refuseTempFolder } from './folders.js';
-import { INSTALL_NODE, neededInsteadOf } from './node-version.js';
 import { isInstallIncomplete } from './native-binaries.js';
 import { IF_AGAIN, missingPackages, outdatedPackages, readPackage, tellWhatIsBlocked } from './packages.js';
 import { PLUG_AND_PLAY } from './set-up.js';
@@ -40,8 +39,7 @@ function workshop({ root }) {
 
 /** @returns {Finding} */
 function node({ node: version }) {
-  const needed = neededInsteadOf(version);
-  return needed === undefined ? good('Node', `v${version}`) : bad('Node', `v${version}`, `needs ${needed}: ${INSTALL_NODE}`);
+  return good('Node', `v${version}`);
 }
 
 /** @returns {Finding} */

@@ -21,7 +21,7 @@ import { renderTable } from '../../grade/report/table.ts';
 import { fill, describeFillResult, scaleGrade, type FillResult, type Grade, type GradebookRow } from '../../grade/gradebook/fill-gradebook.ts';
 import { BenchError } from '../../grade/scoring/judge.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
-import { checkWalls, endCells, isNetworkClosed, limitCellMemory } from '../../grade/sandbox/isolation.ts';
+import { endCells, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { formatStepRanges, parseStepRanges } from '../../grade/step-ranges.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { displayOf } from '../../terminal/display.ts';
@@ -178,7 +178,6 @@ function mergeParts(args: Arguments): Report {
 /** Ctrl-C loses nothing: what is known is written down at once. */
 async function gradePeople(args: Arguments): Promise<Report> {
   if (args.positionals.length === 0) throw new UsageError('nothing to grade; pass folders or archives, or one folder that contains them: node rumor grade submissions');
-  checkWalls();
   const [steps, shard] = [parseStepRanges(args.text('steps') ?? formatStepRanges(REQUIRED_STEPS)), shardOf(args)];
   checkThreshold(args, { steps });
   const isUpload = args.text('gradescope') !== undefined;
@@ -196,7 +195,6 @@ async function gradePeople(args: Arguments): Promise<Report> {
   };
   process.once('SIGINT', stop);
   try {
-    if (!isNetworkClosed()) process.stderr.write('The sandbox cannot block network access on this machine, so code that escapes its VM context could use the network. Node 25 blocks it.\n');
     progress.say('checking the tests against the reference solutions');
     return await gradeAll({ handed, steps, released: readCourse(ROOT)?.released, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
   } finally {

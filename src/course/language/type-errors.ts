@@ -26,21 +26,9 @@ const COPY_FIRST = 'this array is shared and read-only; change a copy: `[...list
 const HOST_API =
   /find name '(\w+(?='\. Do you)|set(?:Timeout|Interval|Immediate)|queueMicrotask|performance|crypto|fetch|global)'/;
 
-const ITERATOR_HELPERS = 'map|flatMap|filter|forEach|find|some|every|reduce|take|drop|toArray';
-/** The compiler knows most additions since ES2023, and advises changing `lib`. On some types, it misses these. */
-const UNRECOGNIZED_ADDITIONS =
-  'union|intersection|difference|symmetricDifference|is(?:Subset|Superset)Of|isDisjointFrom|sumPrecise|toBase64|toHex';
-/** Additions since ES2023 that Node 20 already has. */
-const IN_NODE_20 =
-  /^((is|to)WellFormed|resize|resizable|grow|growable|maxByteLength|waitAsync|(asyncD|d)ispose|unicodeSets)$/;
+/** The compiler knows most additions since ES2025, and advises changing `lib`. On some types, it misses these. */
+const UNRECOGNIZED_ADDITIONS = 'sumPrecise|toBase64|toHex';
 const REPLACEMENTS: Readonly<Record<string, string>> = {
-  union: '`new Set([...a, ...b])`',
-  intersection: '`[...a].filter((x) => b.has(x))`',
-  difference: '`[...a].filter((x) => !b.has(x))`',
-  isSubsetOf: '`[...a].every((x) => b.has(x))`',
-  isSupersetOf: '`[...b].every((x) => a.has(x))`',
-  isDisjointFrom: '`![...a].some((x) => b.has(x))`',
-  groupBy: 'a `for...of` loop that fills a Map',
   getOrInsert: '`get`, and `set` if the key is missing',
   getOrInsertComputed: '`get`, and `set` if the key is missing',
 };
@@ -52,7 +40,6 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     /^Cannot find name '(\w+)'\. Did you mean the instance member/,
     (name) => `fields and methods need \`this\`; write \`this.${name}\``,
   ],
-  ['type', /^'Iterator' only refers to a type/, () => 'Node 20 has no `Iterator`; use an array: `[...items]`'],
   ['mistake', /^(?:Cannot find name '|'(?=\w+' only refers to a type))(\w+)'/, describeForeignName],
   [
     'mistake',
@@ -82,15 +69,10 @@ const REWORDINGS: readonly (readonly [Problem['kind'], RegExp, Reword])[] = [
     /^Property '(?:push|pop|shift|unshift|splice|sort|reverse)' does not exist on type 'readonly |only permits reading/,
     () => COPY_FIRST,
   ],
-  [
-    'type',
-    new RegExp(`^Property '(${ITERATOR_HELPERS})' does not exist on type '\\w*(?:Iterator|Generator)<`),
-    (name) => `an iterator has no \`${name}\` in Node 20; make it an array first: \`[...map.values()]\``,
-  ],
   ['type', /^Property '(\w+)' does not exist on type '(.+?)'\. Do you need to change your target/, describeNewerMember],
   [
     'type',
-    new RegExp(`^Property '(${UNRECOGNIZED_ADDITIONS})' does not exist on type '(ReadonlySet|Math|Uint8Array)\\b`),
+    new RegExp(`^Property '(${UNRECOGNIZED_ADDITIONS})' does not exist on type '(Math|Uint8Array)\\b`),
     describeNewerMember,
   ],
   ['mistake', /^Property '(\w+)' does not exist on type '(\d+)'\./, describeRange],
@@ -204,12 +186,10 @@ function describeRange(end: string, start: string, { code = '' }: ErrorContext):
   return 'there is no range syntax; use `for (let i = start; i < end; i++)`, or `list.slice(start, end)`';
 }
 
-/** Changing `lib` would silence the compiler, but the code would still fail on Node 20, which the course supports. */
-function describeNewerMember(name: string, type: string): string {
-  if (IN_NODE_20.test(name)) return `\`${name}\` is newer than ES2023, the version of JavaScript that the steps use`;
-  const owner = type.replace(/^Readonly|Constructor$|<.*/g, '');
+/** Changing `lib` would silence the compiler, but the code may be continued in a browser that lacks the feature. */
+function describeNewerMember(name: string): string {
   const advice = name in REPLACEMENTS ? `use ${REPLACEMENTS[name]}` : 'write this without it';
-  return `${abbreviate(`\`${owner}\``)} has no \`${name}\` in Node 20; ${advice}`;
+  return `\`${name}\` is newer than ES2025, which the steps use; ${advice}`;
 }
 
 function describeForeignMember(name: string, type: string, { members = [] }: ErrorContext): string | undefined {

@@ -1,5 +1,5 @@
 /** The only code that finds imports in source text. It needs no file system, so the browser edition uses it too. */
-import { initSync, parse, type ImportSpecifier } from 'es-module-lexer';
+import { parse, type ImportSpecifier } from 'es-module-lexer/minimal';
 import { blankComments } from '../content/without-comments.ts';
 
 export interface Import {
@@ -61,7 +61,6 @@ export function importedPaths(source: string): string[] {
 export function exportedNames(source: string): string[] | undefined {
   if (findImports(source).some(({ kind, bindings }) => kind === 'export' && bindings[0]?.local === '*'))
     return undefined;
-  initSync();
   try {
     return parse(asJavaScript(source))[1].map(({ n }) => n);
   } catch {
@@ -94,7 +93,6 @@ function asJavaScript(source: string): string {
 /** `code` corresponds to the part of `source` at `offset`. Undefined if it does not parse. */
 function lex(code: string, source: string, offset = 0): Import[] | undefined {
   const IMPORT_META = -2;
-  initSync();
   try {
     return parse(code)[0].flatMap((found) => (found.d === IMPORT_META ? [] : describe(found, source, offset)));
   } catch {

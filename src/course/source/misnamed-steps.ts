@@ -22,16 +22,14 @@ const STEP_FILE_ALIASES = new Map(
 
 /** Normalizes a file name by removing what copying, downloading or saving it again may have added. */
 export function plainName(name: string): string {
-  return (
-    name
-      .normalize('NFKC')
-      .toLowerCase()
-      // Collapse whitespace first, so that the patterns below avoid catastrophic backtracking.
-      .replace(/\s+/g, ' ')
-      .replace(/^#|[~#]$/g, '')
-      .replace(/\.(txt|bak|orig|old|save)$/, '')
-      .replace(/(\.ts)?\.([mc]?[jt]sx?)$/, '.ts')
-      .replace(/ ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)\b( ?\d+)?/g, '')
-      .replace(/[\s_-]+/g, '')
-  );
+  return name
+    .normalize('NFKC')
+    .toLowerCase()
+    // Collapse whitespace first, so that the patterns below avoid catastrophic backtracking.
+    .replace(/\s+/g, ' ')
+    .replace(/^#|[~#]$/g, '')
+    .replace(/\.(txt|bak|orig|old|save)$/, '')
+    .replace(/(\.ts)?\.([mc]?[jt]sx?)$/, '.ts')
+    .replace(/ ?\(\d+\)| ?-? ?\b(copy|kopie|copie|copia)\b( ?\d+)?/g, '')
+    .replace(/[\s_-]+/g, '');
 }

@@ -22,7 +22,7 @@ const KIT_README = `Rumor Has It: the offline kit
 =============================
 
 This kit contains everything you need for the workshop except Node itself
-(24, 22.12+ or 20.19+, https://nodejs.org). It works on Linux, macOS and
+(26 or newer, https://nodejs.org). It works on Linux, macOS and
 Windows, on x64 and arm64, without network access.
 
 Copy this whole folder to your machine, open a terminal in it, and run:

@@ -14,7 +14,6 @@ import type { SecondOpinion } from '../../runner/tests/runner.ts';
 import { isDoneHere } from '../result.ts';
 import type { StepResult } from '../result-format.ts';
 import { findRiskyFeatures } from '../sandbox/unsupported-apis.ts';
-import { canSealRealm } from '../sandbox/isolation.ts';
 
 /** @param code the folder of the learner's steps */
 export function createSandboxCheck(code: string): SecondOpinion {
@@ -27,9 +26,7 @@ export function createSandboxCheck(code: string): SecondOpinion {
     );
   return {
     isNeeded: (step) =>
-      canSealRealm() &&
-      (hasSolutions(ROOT, step.number) || readManifest(ROOT) !== undefined) &&
-      riskyFeaturesIn(step).length > 0,
+      (hasSolutions(ROOT, step.number) || readManifest(ROOT) !== undefined) && riskyFeaturesIn(step).length > 0,
     objection: async (step, signal) => {
       const result = await gradeStep(resolve(ROOT, code), step, signal);
       return result && sandboxProblem(result, code, riskyFeaturesIn(step));

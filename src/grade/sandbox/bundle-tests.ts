@@ -40,7 +40,7 @@ export async function compileKit(steps: readonly Step[]): Promise<Kit> {
  * Vitest's `expect` keeps its state on `globalThis`, where a submission could add an equality tester that accepts
  * anything. So it gets a private one, and the classes that it uses but a realm lacks.
  */
-const PRIVATE_SCOPE = 'const globalThis = {}; class Event {} class URL {} class EventTarget { dispatchEvent() {} }';
+const PRIVATE_SCOPE = 'const globalThis = { WeakRef }; class Event {} class URL {} class EventTarget { dispatchEvent() {} }';
 
 async function bundleRealm(): Promise<string> {
   const [shim, realm] = await Promise.all([

@@ -17,16 +17,6 @@ const ONLY_IN_NODE = [
   'TypeError: Buffer',
 ];
 
-const NODE_MAJOR = parseInt(process.versions.node, 10);
-
-/** Language features added in Node 22 and 24. A learner's Node may be newer than the grader's. */
-const ADDED_IN: readonly (readonly [version: number, failure: RegExp])[] = [
-  [22, /\.(groupBy|union|intersection|\w*[dD]ifference|is(Subset|Superset)Of|isDisjointFrom) is not a function/],
-  [22, /\.(toArray|take|drop) is not a function|Iterator is not defined/],
-  [22, /\.(keys|values|entries)\(\.{3}\)\.(map|flatMap|filter|find|some|every|reduce|forEach) is not a function/],
-  [24, /(RegExp\.escape|Error\.isError|Promise\.try) is not a function/],
-];
-
 /**
  * Finds a limitation of the sandbox in an error message. Only text leaves the sandbox, so this is the one
  * place that reads it. The sandbox's own errors are matched by the constants they are built from.
@@ -35,7 +25,5 @@ export function classifySandboxError(message: string): SandboxFailure | undefine
   const text = message.replaceAll(/\s+/g, ' ');
   if (text.includes(CONFLICT)) return { kind: 'merge-conflict' };
   if (text.includes(NOT_HANDED_IN)) return { kind: 'missing-import' };
-  const [version] = ADDED_IN.find(([added, pattern]) => added > NODE_MAJOR && pattern.test(text)) ?? [];
-  if (version !== undefined) return { kind: 'needs-newer-node', version };
   return ONLY_IN_NODE.some((marker) => text.includes(marker)) ? { kind: 'unsupported-feature' } : undefined;
 }

@@ -2,8 +2,6 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, resolve } from 'node:path';
-import { constants } from 'node:vm';
-import { UsageError } from '../../platform/refusal.ts';
 import { killWhenOrphaned } from './orphan-guard.ts';
 
 /** How much memory a cell may take: objects, and everything together. */
@@ -23,7 +21,7 @@ export function limitCellMemory(megabytes: number): void {
  */
 export function startCell(): ChildProcess {
   const node = [
-    permissionFlag(),
+    '--permission',
     '--disallow-code-generation-from-strings',
     '--no-warnings',
     '--no-addons',
@@ -72,10 +70,6 @@ const BOOTSTRAP = [
   '}',
 ].join(' ');
 
-function permissionFlag(): string {
-  return process.allowedNodeEnvironmentFlags.has('--permission') ? '--permission' : '--experimental-permission';
-}
-
 /** Windows starts no program without these. Elsewhere a cell gets no environment at all. */
 function keptEnvironment(): NodeJS.ProcessEnv {
   if (process.platform !== 'win32') return {};
@@ -101,20 +95,6 @@ function tried(): readonly string[] | undefined {
   const prefix = [program, '--user', '--net', '--map-root-user'];
   const { status } = spawnSync(program, [...prefix.slice(1), process.execPath, '--version'], { stdio: 'ignore', cwd: tmpdir(), env: keptEnvironment() });
   return status === 0 ? prefix : undefined;
-}
-
-/** From version 25 on, Node's permission model closes the network too, unless `--allow-net` is given. */
-export function isNetworkClosed(): boolean {
-  return ownNetwork() !== undefined || process.allowedNodeEnvironmentFlags.has('--allow-net');
-}
-
-/** Node 21, and 22 before 22.8, cannot give a realm a global object of its own. */
-export function canSealRealm(node: { readonly DONT_CONTEXTIFY?: unknown } = constants): boolean {
-  return node.DONT_CONTEXTIFY !== undefined;
-}
-
-export function checkWalls(node?: Parameters<typeof canSealRealm>[0]): void {
-  if (!canSealRealm(node)) throw new UsageError(`cannot grade: Node ${process.versions.node} cannot sandbox submissions; use 20.19, or 22.8 or newer`);
 }
 
 /** What a process uses: memory in megabytes, and the processor in milliseconds since it started. */

@@ -29,8 +29,6 @@ export function describeSandboxFailure(failure: SandboxFailure): string {
       return 'has git conflict markers';
     case 'missing-import':
       return 'imports a file that was not submitted';
-    case 'needs-newer-node':
-      return `needs a newer Node: grade again with Node ${failure.version} or later`;
     case 'unsupported-feature':
       return 'uses a feature that the grader does not support';
   }

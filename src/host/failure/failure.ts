@@ -17,9 +17,7 @@ export type ProcessFailure =
   | { readonly kind: 'out-of-memory' | 'exited'; readonly exit: string };
 
 /** The code may be correct, but the grader's sandbox cannot run it. */
-export type SandboxFailure =
-  | { readonly kind: 'merge-conflict' | 'missing-import' | 'unsupported-feature' }
-  | { readonly kind: 'needs-newer-node'; readonly version: number };
+export type SandboxFailure = { readonly kind: 'merge-conflict' | 'missing-import' | 'unsupported-feature' };
 
 /**
  * Why step code did not finish, for the causes that callers treat specially. An ordinary exception has no `Failure`.

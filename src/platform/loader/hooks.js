@@ -2,7 +2,7 @@
 /** Module hooks that load TypeScript, and resolve a learner's imports the way Vite does for the tests. */
 import { existsSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { compile, compileSync } from './compile.js';
+import { compile } from './compile.js';
 
 const COMPILED = /\.(m?ts|json)$/;
 
@@ -45,21 +45,13 @@ export function resolve(specifier, context, nextResolve) {
   return nextResolve(complete(specifier, context.parentURL));
 }
 
-/** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
-  if (!needsCompiling(url)) return nextLoad(url, context);
-  return moduleOf(url, await compile(url));
-}
-
 /**
- * Synchronous hooks also see `require`, which reads JSON by itself.
- * @param {string} url
- * @param {{ conditions: Iterable<string> }} context
- * @param {(url: string) => unknown} nextLoad
+ * The hooks also see `require`, which reads JSON by itself.
+ * @type {import('node:module').LoadHookSync}
  */
-export function loadSync(url, context, nextLoad) {
+export function load(url, context, nextLoad) {
   if (!needsCompiling(url) || ![...context.conditions].includes('import')) return nextLoad(url);
-  return moduleOf(url, compileSync(url));
+  return moduleOf(url, compile(url));
 }
 
 /**

@@ -31,7 +31,7 @@ export function serveJob<J extends Job>(
     // A result can be many megabytes. Disconnecting before it is sent would lose it.
     process.send!({ type: 'result', result, isSilent, isReady } satisfies JobMessage<J>, () => {
       if (isReady) return;
-      process.disconnect();
+      process.disconnect!();
       endSoon();
     });
   };

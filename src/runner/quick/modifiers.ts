@@ -1,9 +1,10 @@
 /** `.only`, `.skip`, `.todo` and `.each` for the shim's `test` and `describe`. */
-import { format, objDisplay } from '@vitest/utils/display';
+import { format, inspect, truncateString } from '@vitest/utils/display';
 import { objectAttr } from '@vitest/utils/helpers';
-import { CHAI_CONFIG } from '../../course/content/declared-tests.ts';
 
 const MODIFIERS = ['only', 'skip', 'todo'] as const;
+/** Vitest's default for `taskTitleValueFormatTruncate`. */
+const TITLE_VALUES = { truncate: 40 };
 
 export type Modifiers = { readonly [name in (typeof MODIFIERS)[number]]?: boolean };
 
@@ -49,9 +50,10 @@ function titleOf(template: string, values: readonly unknown[], index: number): s
   return template.replaceAll(/%[sdjifoOc%#$]|\$([$\w.]+)/g, (placeholder, path: string | undefined) => {
     if (placeholder === '%#') return String(index);
     if (placeholder === '%$') return String(index + 1);
-    if (path === undefined) return format(placeholder, unused.shift());
+    if (path === undefined) return format([placeholder, unused.shift()], TITLE_VALUES);
     const owner = /^\d+$/.test(path) ? values : values[0];
     if (typeof owner !== 'object' || owner === null) return placeholder;
-    return objDisplay(objectAttr(owner, path), { truncate: CHAI_CONFIG.truncateThreshold });
+    const value: unknown = objectAttr(owner, path);
+    return typeof value === 'string' ? truncateString(value, TITLE_VALUES.truncate) : inspect(value, TITLE_VALUES);
   });
 }

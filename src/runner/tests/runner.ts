@@ -135,7 +135,6 @@ export class TestRunner {
     // Vitest takes longer to load than most commands take to run, and many never need it.
     const { createVitest } = await import('vitest/node');
     runner.#vitest = await createVitest(
-      'test',
       {
         root,
         config: false,

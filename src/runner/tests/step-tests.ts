@@ -2,7 +2,7 @@ import { SETUP_FILES } from '../../course/content/test-files.ts';
 
 /** How Vitest runs the tests that learners read, whoever starts it. */
 export const stepTests = {
-  // Vitest 5 would keep modules on disk, and test the file in place of the source that stands in for it.
+  // Vitest would keep modules on disk, and test the file in place of the source that stands in for it.
   fsModuleCache: false,
   include: ['test/[0-9][0-9]-*.test.ts'],
   // What is looked at after each test, the last one first.

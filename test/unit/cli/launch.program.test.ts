@@ -75,12 +75,12 @@ test('a conflict that git has left in the settings is named in one sentence', as
 
 test('a Node that is too old is told which one is needed, before anything is imported', () => {
   const root = temporaryFolder();
-  const old = "Object.defineProperty(process, 'versions', { value: { node: '18.20.8' } });\n";
+  const old = "Object.defineProperty(process, 'versions', { value: { node: '24.11.0' } });\n";
   writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
   writeFileSync(join(root, 'rumor.js'), old + readFileSync(join(ROOT, 'rumor.js'), 'utf8').replace(/^#!.*\n/, ''));
   const { status, stdout, stderr } = spawnSync(process.execPath, ['rumor', 'play', '4'], { cwd: root, encoding: 'utf8' });
   expect([status, stdout]).toEqual([1, '']);
-  expect(stderr).toBe('Rumor Has It needs Node 20.19 or newer, but found 18.20.8: install the LTS version from https://nodejs.org, then open a new terminal.\n');
+  expect(stderr).toBe('Rumor Has It needs Node 26 or newer, but found 24.11.0: install the LTS version from https://nodejs.org, then open a new terminal.\n');
 });
 
 test('it works from every folder, and needs no dashes', () => {

@@ -2,7 +2,7 @@ import * as node from 'node:buffer';
 import { mkdirSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -68,7 +68,7 @@ test('ordinary code needs no sandbox check, even after reformatting', () => {
   }
 });
 
-test('the Buffer shim encodes and decodes strings like Node', () => {
+test('the Buffer shim encodes and decodes strings like Node', async () => {
   const agree = (bytes: Uint8Array, text: string): void => {
     expect(BufferShim.from(bytes as never).toString()).toBe(Buffer.from(bytes).toString());
     expect([isUtf8(bytes), isUtf8(Buffer.from(text))]).toEqual([node.isUtf8(bytes), true]);
@@ -76,5 +76,5 @@ test('the Buffer shim encodes and decodes strings like Node', () => {
   };
   agree(Uint8Array.of(0xef, 0xbb, 0xbf, 65), '');
   const unit = fc.constantFrom('a', 'ä', '€', '😀');
-  fc.assert(fc.property(fc.uint8Array(), fc.string({ unit }), agree), { seed: 1 });
+  await fc.assert(fc.property(fc.uint8Array(), fc.string({ unit }), agree), { seed: 1 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as reference from '../../../solutions/10-applications/applications.ts';
 import { APPLICATIONS, COUNTER, openingFrames, SYNC } from '../../../src/course/content/applications.ts';
@@ -21,7 +21,7 @@ test.each(APPLICATIONS)('the obvious $name goes wrong only in the last event of 
   expect(application.frameAfter(reference, application.opening).isWrong).toBe(false);
 });
 
-test.each(APPLICATIONS)('no moves by hand make a correct $name look wrong', (application) => {
+test.each(APPLICATIONS)('no moves by hand make a correct $name look wrong', async (application) => {
   const moves = [0, 1].flatMap((at): Move[] => [
     SYNC,
     { type: 'crash', at },
@@ -30,7 +30,7 @@ test.each(APPLICATIONS)('no moves by hand make a correct $name look wrong', (app
   const property = fc.property(fc.array(fc.constantFrom(...moves), { maxLength: 14 }), (played) => {
     expect(application.frameAfter(reference, played)).toMatchObject({ isWrong: false });
   });
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });
 
 test('replicas that show the same count may be behind, or agree on a wrong answer', () => {

@@ -1,6 +1,6 @@
 /** Compares the text of each summary with the nodes of a separate simulation, which no recorder listens to. */
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
@@ -73,7 +73,12 @@ function observe(step: number, view: ViewName, scenario: Scenario) {
   return { scenario, summary, recording, simulation, live, mistaken, key, held, diverged };
 }
 
-function check(view: ViewName, steps: number[], values: number, assert: (run: ReturnType<typeof observe>) => void) {
+async function check(
+  view: ViewName,
+  steps: number[],
+  values: number,
+  assert: (run: ReturnType<typeof observe>) => void,
+) {
   const property = fc.property(fc.constantFrom(...steps), scenarios(values), (step, scenario) => {
     const run = observe(step, view, scenario);
     const { summary, held, diverged, key, simulation } = run;
@@ -85,7 +90,7 @@ function check(view: ViewName, steps: number[], values: number, assert: (run: Re
     expect(summary).toMatch(new RegExp(` ${simulation.sent} (sent|messages)`));
     if (run.recording.ending === 'agreed') expect(diverged).toEqual([]);
   });
-  fc.assert(property, { seed: 65, numRuns: 100, endOnFailure: true });
+  await fc.assert(property, { seed: 65, numRuns: 100, endOnFailure: true });
 }
 
 function nameOf(value: string | undefined) {
@@ -93,20 +98,23 @@ function nameOf(value: string | undefined) {
   return value === '' ? 'the delete' : `"${value}"`;
 }
 
-test.each([4, 400])('the values view reports convergence exactly when it happened (up to %i values)', (values) => {
-  check('values', [2, 3, 4, 7], values, ({ summary, held, diverged, key }) => {
-    const winner = /converged on ("\w+"|the delete)/.exec(summary)?.[1];
-    if (winner !== undefined) {
-      expect(new Set(held.map((update) => nameOf(update?.value ?? ''))), summary).toEqual(new Set([winner]));
-    }
-    expect(summary.startsWith('not converged'), summary).toBe(diverged.includes(key));
-    if (summary.startsWith('no live replica')) expect(held.filter(Boolean)).toEqual([]);
-    else expect(winner !== undefined, summary).toBe(diverged.length === 0);
-  });
-});
+test.each([4, 400])(
+  'the values view reports convergence exactly when it happened (up to %i values)',
+  async (values) => {
+    await check('values', [2, 3, 4, 7], values, ({ summary, held, diverged, key }) => {
+      const winner = /converged on ("\w+"|the delete)/.exec(summary)?.[1];
+      if (winner !== undefined) {
+        expect(new Set(held.map((update) => nameOf(update?.value ?? ''))), summary).toEqual(new Set([winner]));
+      }
+      expect(summary.startsWith('not converged'), summary).toBe(diverged.includes(key));
+      if (summary.startsWith('no live replica')) expect(held.filter(Boolean)).toEqual([]);
+      else expect(winner !== undefined, summary).toBe(diverged.length === 0);
+    });
+  },
+);
 
-test('the rumor view counts the live nodes that were missed', () => {
-  check('rumor', [2, 4], 1, ({ summary, held }) => {
+test('the rumor view counts the live nodes that were missed', async () => {
+  await check('rumor', [2, 4], 1, ({ summary, held }) => {
     const missed = held.filter((update) => update === undefined).length;
     expect(summary).toContain(
       missed === 0 && held.length > 0 ? 'nodes reached' : `residue ${missed} of ${held.length}`,
@@ -114,8 +122,8 @@ test('the rumor view counts the live nodes that were missed', () => {
   });
 });
 
-test('the beliefs view reports what live nodes believe, and when the cluster healed', () => {
-  check('beliefs', [5, 6, 7], 400, ({ summary, live, mistaken }) => {
+test('the beliefs view reports what live nodes believe, and when the cluster healed', async () => {
+  await check('beliefs', [5, 6, 7], 400, ({ summary, live, mistaken }) => {
     expect(Number(/at the end: (\d+)/.exec(summary)?.[1] ?? 0), summary).toBe(mistaken.at(-1)!.length);
     for (const finding of summary.split('. ')[0]!.split('; ')) {
       const subject = /node (\d+)/.exec(finding)?.[1];
@@ -129,8 +137,8 @@ test('the beliefs view reports what live nodes believe, and when the cluster hea
   });
 });
 
-test('the replicas view counts the holders of the winning write', () => {
-  check('replicas', [9], 400, ({ summary, scenario, held, key }) => {
+test('the replicas view counts the holders of the winning write', async () => {
+  await check('replicas', [9], 400, ({ summary, scenario, held, key }) => {
     const accepted = scenario.writes.filter((w) => w.key === key && !isDownIn(scenario, w.node, w.round));
     const best = accepted.sort((a, b) => a.version - b.version || a.node - b.node || a.round - b.round).at(-1);
     const holders = held.filter(

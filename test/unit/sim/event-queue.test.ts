@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EventQueue } from '../../../src/sim/event-queue.ts';
 import { seed } from '../../support/seed.ts';
@@ -80,7 +80,7 @@ describe('the event queue', () => {
     expect(drainAll(queue).map(({ item }) => item)).toEqual(['second', 'third']);
   });
 
-  it('does the same as a sorted list, with any number of recipients', () => {
+  it('does the same as a sorted list, with any number of recipients', async () => {
     const entry = fc.record({
       instant: fc.constantFrom(1, 2, 2.5, 7, 1000),
       // Up to 2 000 000 nodes, so that every digit of the sort by recipient counts.
@@ -88,7 +88,7 @@ describe('the event queue', () => {
       sender: fc.nat(9),
       item: fc.string({ maxLength: 2 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(entry, { maxLength: 200 }), (entries) => {
         const queue = new EventQueue<string>();
         for (const { instant, recipient, sender, item } of entries) queue.add(instant, recipient, sender, item);
@@ -98,12 +98,12 @@ describe('the event queue', () => {
     );
   });
 
-  it('does the same as a sorted list when adding and handing out take turns', () => {
+  it('does the same as a sorted list when adding and handing out take turns', async () => {
     const step = fc.oneof(
       fc.record({ delay: fc.integer({ min: 1, max: 6 }), recipient: fc.nat(4) }),
       fc.constant('drain' as const),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
         const queue = new EventQueue<string>();
         let waiting: Entry[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NodeSet } from '../../../src/sim/node-set.ts';
 import { seed } from '../../support/seed.ts';
@@ -34,9 +34,9 @@ describe('a set of nodes', () => {
     expect(set.size).toBe(0);
   });
 
-  it('does the same as a Set that is walked in ascending order', () => {
+  it('does the same as a Set that is walked in ascending order', async () => {
     const change = fc.record({ node: fc.nat(99), add: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 300 }), (changes) => {
         const set = new NodeSet(100);
         const model = new Set<number>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawFrame } from '../../../src/view/layout/frame.ts';
 import { join, line, textOf, type Line, type Style } from '../../../src/platform/text/line.ts';
@@ -19,8 +19,8 @@ describe('differences', () => {
     .map((spans): Line => join(...spans.map(([text, style]) => line(text, style))));
   const aFrame = fc.array(aLine, { maxLength: 6 });
 
-  it('turn any frame into any other', () => {
-    fc.assert(
+  it('turn any frame into any other', async () => {
+    await fc.assert(
       fc.property(fc.array(aFrame, { minLength: 1, maxLength: 5 }), (frames) => {
         const screen = new ScreenModel(80, 10);
         let shown: readonly Line[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import type { TraceEvent } from '../../../src/host/node/trace.ts';
@@ -66,7 +66,7 @@ function countsAfter(trace: TraceEvent[], round: number, screen: string) {
 
 test('the counts on a screen match the trace, and a tree starts only at writers', async () => {
   const usedRules = new Set<number>();
-  for (const { step, seed, fault, network, writes, mark } of fc.sample(runs, { seed: 1, numRuns: 60 })) {
+  for (const { step, seed, fault, network, writes, mark } of await fc.sample(runs, { seed: 1, numRuns: 60 })) {
     const flags = `${step} --nodes ${NODES} --rounds 16 --seed ${seed} ${fault} ${network} ${writes}`;
     const { request } = runForArguments(flags.match(/\S+/g)!, 'solutions');
     const trace: TraceEvent[] = [];

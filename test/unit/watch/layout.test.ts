@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { observeRun } from '../../../src/course/claims/claims.ts';
 import { hintsOf, whyOf } from '../../../src/course/content/hints.ts';
@@ -30,7 +30,7 @@ type Watch = ReturnType<typeof openSession>;
 
 const wordsIn = (texts: readonly string[]) => texts.join(' ').split(/\s+/).filter(Boolean);
 
-test('any blocks fit any area, and paging down shows every word', () => {
+test('any blocks fit any area, and paging down shows every word', async () => {
   const block = fc.record({
     priority: fc.constantFrom('essential', 'high', 'normal', 'low'),
     minRows: fc.option(fc.integer({ min: 1, max: 3 }), { nil: undefined }),
@@ -58,7 +58,7 @@ test('any blocks fit any area, and paging down shows every word', () => {
       for (let word = 0; word < count; word++) expect(seen).toContain(`word${word}.`);
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  await fc.assert(property, { seed: 1, numRuns: 200 });
 });
 
 function setupOf(step: Step) {

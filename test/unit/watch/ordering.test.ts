@@ -1,6 +1,6 @@
 /** A key acts on what the screen showed, whatever happens before its work completes. */
 import { setImmediate as settled } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { offerUpdate } from '../../../src/watch/actions/step-actions.ts';
@@ -104,7 +104,7 @@ test('in any order of answers, a request acts exactly once, unless something cam
     answers: fc.array(fc.nat(5), { maxLength: 3 }),
     next: fc.constantFrom('completes', 'escape', ...Object.keys(CHANGES)),
   });
-  const property = fc.asyncProperty(fc.array(round, { maxLength: 8 }), async (rounds) => {
+  const property = fc.property(fc.array(round, { maxLength: 8 }), async (rounds) => {
     const watch = slowSession();
     for (const { keys, answers, next } of rounds) {
       // A gap is located only once for the same source.

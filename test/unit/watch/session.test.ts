@@ -154,7 +154,7 @@ describe('hints', () => {
     const watch = openSession({ step: 5, lesson, source: solution }).after(failureIn('answer'));
     watch.host.findFaultyGap.mockResolvedValue('declareDead');
     expect(watch.after('h', 'h').screen()).toContain('Looking for the gap');
-    await expect.poll(watch.screen).toMatch(/Hint 1 of \d+: declareDead/);
+    await expect.poll(() => watch.screen()).toMatch(/Hint 1 of \d+: declareDead/);
     expect(watch.after('h').screen()).toContain('Hint 2 of');
     expect(watch.host.findFaultyGap).toHaveBeenCalledOnce();
   });
@@ -169,13 +169,13 @@ describe('hints', () => {
     const watch = openSession({ step: 5, lesson, source: solution })
       .resize(81, 10)
       .after(failureIn('declareDead'), 'h');
-    await expect.poll(watch.screen).toMatch(/Hint 1 of \d+: declareDead/);
+    await expect.poll(() => watch.screen()).toMatch(/Hint 1 of \d+: declareDead/);
     watch.save().after(tested(BROKEN));
     expect(watch.screen()).toMatch(/Hint 1 of \d+: declareDead[^]*Syntax error/);
     expect(watch.after('h').screen()).toMatch(/Hint 2 of .*declareDead/);
     expect(watch.save().after(failureIn('answer')).screen()).toMatch(/Hint 2 of .*declareDead[^]*never returns self/);
     watch.after('h');
-    await expect.poll(watch.screen).toMatch(/Hint 1 of \d+: answer/);
+    await expect.poll(() => watch.screen()).toMatch(/Hint 1 of \d+: answer/);
   });
 
   test('an open hint closes when its gap passes, but not when an unwritten gap is saved again', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { nonces, OVERHEAD, sealWith } from '../../../src/wire/encryption.ts';
 import { seed } from '../../support/seed.ts';
@@ -6,8 +6,8 @@ import { seed } from '../../support/seed.ts';
 const OURS = sealWith('the word on the wall', 'room 1');
 const MESSAGE = Uint8Array.from([1, 2, 3]);
 
-test('what was sealed is opened by who has the secret and the label', () => {
-  fc.assert(
+test('what was sealed is opened by who has the secret and the label', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1_400 }), (bytes) => {
       const sealed = OURS.seal(bytes);
       expect(sealed.length).toBe(bytes.length + OVERHEAD);
@@ -52,8 +52,8 @@ test('two datagrams that say the same look different', () => {
   expect(OURS.seal(MESSAGE)).not.toEqual(OURS.seal(MESSAGE));
 });
 
-test('garbage is refused, and never thrown at', () => {
-  fc.assert(
+test('garbage is refused, and never thrown at', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       expect(['short', 'version', 'key']).toContain(OURS.open(bytes));
     }),

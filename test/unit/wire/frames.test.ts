@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeFrame, frameReader, type Frame } from '../../../src/wire/frames.ts';
 import { MOST_CARRIED } from '../../../src/wire/transport.ts';
@@ -12,8 +12,8 @@ function pieces(bytes: Uint8Array, cuts: readonly number[]): Uint8Array[] {
   return at.slice(1).map((end, i) => bytes.subarray(at[i], end));
 }
 
-test('frames come out of a stream as they went in, wherever it is cut', () => {
-  fc.assert(
+test('frames come out of a stream as they went in, wherever it is cut', async () => {
+  await fc.assert(
     fc.property(frames, fc.array(fc.nat(), { maxLength: 9 }), (sent, cuts) => {
       const stream = Buffer.concat(sent.map((frame) => encodeFrame(frame)!));
       const got: Frame[] = [];
@@ -42,8 +42,8 @@ test('what is too long for a frame is none', () => {
   expect(encodeFrame({ name: 'a'.repeat(255), datagram: new Uint8Array(MOST_CARRIED) })).toBeDefined();
 });
 
-test('garbage is never thrown at, and never kept', () => {
-  fc.assert(
+test('garbage is never thrown at, and never kept', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 100 }), { maxLength: 20 }), (garbage) => {
       const read = frameReader(() => {});
       for (const piece of garbage) read(piece);

@@ -54,8 +54,6 @@ export function freezeBuiltIns(globals: readonly string[]): readonly object[] {
   return [...found];
 }
 
-const { Iterator: iterator } = globalThis as { Iterator?: { from(walker: object): { map(each: unknown): object } } };
-
 /** Intrinsics that have no global name. */
 const HIDDEN: readonly unknown[] = [
   Object.getPrototypeOf(globalThis),
@@ -65,9 +63,8 @@ const HIDDEN: readonly unknown[] = [
   Object.getPrototypeOf(new Map()[Symbol.iterator]()),
   Object.getPrototypeOf(new Set()[Symbol.iterator]()),
   Object.getPrototypeOf('a'.matchAll(/a/g)),
-  // Not before Node 22.
-  iterator?.from({ next: Object }),
-  iterator?.from([].values()).map(Object),
+  Iterator.from({ next: Object }),
+  Iterator.from([].values()).map(Object),
   function* () {},
   async function () {},
   async function* () {},

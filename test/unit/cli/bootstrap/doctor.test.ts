@@ -19,8 +19,8 @@ interface Doctor {
 /** A machine on which everything is right. Port 0 is always free. */
 const HEALTHY = {
   root: ROOT,
-  node: '20.19.0',
-  env: { npm_config_user_agent: 'npm/10.8.2 node/v20.19.0' },
+  node: '26.15.0',
+  env: { npm_config_user_agent: 'npm/10.8.2 node/v26.15.0' },
   screen: { isTTY: true, columns: 80, rows: 24, getColorDepth: () => 24 },
   freeMemory: 2 ** 31,
   port: 0,
@@ -51,7 +51,6 @@ test('a machine on which everything is right is called ready', async () => {
 });
 
 test.each([
-  ['a Node that is too old', { node: '20.18.3' }, / NO {2}Node +v20\.18\.3\n +needs 24 or newer \(20\.19 and 22\.12 work too\): install/],
   ['an npm that is not there', { env: {} }, / NO {2}npm +not found\n +npm comes with Node/],
   ['an npm that Yarn only guesses at', { env: { npm_config_user_agent: 'yarn/4.9.1 npm/?' } }, / NO {2}npm +not found/],
   ["Yarn's Plug'n'Play", { pnp: '3' }, / NO {2}packages .*\n +Vite and tsx cannot find packages/],
@@ -89,13 +88,6 @@ test('little free memory is no fault on macOS, which does not count its caches',
 });
 
 test.each([
-  ['ready', ['20.19.0', '20.20.2', '22.12.0', '24.0.0', '25.1.0', '26.15.0']],
-  ['NO  Node', ['21.7.3', '22.2.0', '22.11.0', '23.11.1']],
-])('what the packages run on is %s', async (word, versions) => {
-  for (const node of versions) expect((await told({ node })).text, node).toContain(word);
-});
-
-test.each([
   ['lightningcss/index.js', 'require("./lightningcss.node")', /NO {2}tools .*lightningcss.*\n.*security software/],
   ['tsx/esm/api.js', 'require("../dist/tsx.js")', /NO {2}tools .*tsx.*\n +run: npm(\.cmd)? ci/],
   ['typescript/bin/tsc', '', /NO {2}tools +tsc does not run\n +run: npm(\.cmd)? ci/],
@@ -121,9 +113,9 @@ test('a port that is taken only matters for the slides', async () => {
 });
 
 test('--json prints the same findings for programs', async () => {
-  const { code, text } = await told({ node: '18.0.0' }, ['--json']);
+  const { code, text } = await told({ now: 0 }, ['--json']);
   const findings = JSON.parse(text) as { name: string; state: string; remedy?: string }[];
-  expect(findings.filter(({ state }) => state === 'bad').map(({ name }) => name)).toEqual(['Node']);
+  expect(findings.filter(({ state }) => state === 'bad').map(({ name }) => name)).toEqual(['clock']);
   expect(code).toBe(1);
 });
 

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { isRunning } from '../../../../src/platform/process/is-running.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { checkWalls, isNetworkClosed, startCell, usageOf } from '../../../../src/grade/sandbox/isolation.ts';
+import { startCell, usageOf } from '../../../../src/grade/sandbox/isolation.ts';
 
 /** On Windows, libuv gives these variables to every child. */
 const KEPT = process.platform !== 'win32' ? [] : `HOMEDRIVE HOMEPATH LOGONSERVER PATH SYSTEMDRIVE SYSTEMROOT TEMP
@@ -54,7 +54,7 @@ test('whoever breaks out of the realm finds no files, programs, threads or secre
     'sqlite ERR_ACCESS_DENIED', 'trace ERR_ACCESS_DENIED', 'flags ERR_ACCESS_DENIED', 'socket ERR_ACCESS_DENIED', 'globals 0', 'process env,exit', 'eval undefined', 'environment []',
   ]);
   expect(readdirSync(folder)).toEqual([]);
-  expect(lines.at(-1)).toBe(isNetworkClosed() ? 'network refused' : 'network DONE');
+  expect(lines.at(-1)).toBe('network refused');
 });
 
 test('a looping cell ends with a grader that is killed', async () => {
@@ -75,7 +75,3 @@ test('a looping cell ends with a grader that is killed', async () => {
   await expect.poll(isAlive).toBe(false);
 });
 
-test('nobody is graded by a Node that lacks a wall', () => {
-  expect(() => checkWalls()).not.toThrow();
-  expect(() => checkWalls({})).toThrow(/cannot sandbox submissions; use 20\.19, or 22\.8 or newer$/);
-});

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import * as small from '../../../../src/grade/sandbox/guest/text.ts';
 
@@ -11,11 +11,11 @@ const anyBytes = fc.oneof(
   fc.array(fc.constantFrom(0x41, 0x80, 0xbf, 0xc1, 0xc2, 0xe0, 0x9f, 0xa0, 0xed, 0xef, 0xbb, 0xf0, 0x8f, 0x90, 0xf4, 0xf5, 0xff), { maxLength: 8 }).map((bytes) => Uint8Array.from(bytes)),
 );
 
-test('encodes as the encoder of the world outside does', () => {
-  fc.assert(fc.property(anyText, (text) => void expect([...new small.TextEncoder().encode(text)]).toEqual([...new TextEncoder().encode(text)])), SEED);
+test('encodes as the encoder of the world outside does', async () => {
+  await fc.assert(fc.property(anyText, (text) => void expect([...new small.TextEncoder().encode(text)]).toEqual([...new TextEncoder().encode(text)])), SEED);
 });
 
-test('decodes as the decoder of the world outside does, and refuses what that refuses', () => {
+test('decodes as the decoder of the world outside does, and refuses what that refuses', async () => {
   const outcome = (decode: () => string): string | undefined => {
     try {
       return decode();
@@ -26,7 +26,7 @@ test('decodes as the decoder of the world outside does, and refuses what that re
   for (const fatal of [false, true]) {
     const read = (bytes: Uint8Array): void =>
       void expect(outcome(() => new small.TextDecoder('utf-8', { fatal }).decode(bytes))).toBe(outcome(() => new TextDecoder('utf-8', { fatal }).decode(bytes)));
-    fc.assert(fc.property(anyBytes, read), SEED);
+    await fc.assert(fc.property(anyBytes, read), SEED);
     read(new TextEncoder().encode('long, 👋 '.repeat(20_000)));
   }
 });

@@ -103,11 +103,10 @@ test.each(['./util.ts', '../shared/util'])(
 );
 
 test.each(['new Map().values().some(Boolean);', 'Object.groupBy([], String);', 'new Set().union(new Set());'])(
-  'code that needs a newer Node does not score 0: %s',
+  'code may use ES2025: %s',
   async (line) => {
     const { total, note } = await gradeSource(line + ownOf(step));
-    const isNew = 'Iterator' in globalThis;
-    expect([total, note]).toEqual(isNew ? [10, undefined] : [null, expect.stringMatching('Node 22')]);
+    expect([total, note]).toEqual([10, undefined]);
   },
 );
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { messageLabel, messageText, updateText, valueText } from '../../../../src/host/node/notation.ts';
 import { inline } from '../../../../src/platform/text/line.ts';
@@ -44,7 +44,7 @@ test('a long value keeps the end in which it differs', () => {
   expect(valueText(values[0]!, [])).toBe('"server-a.ex..."');
 });
 
-test('different values and updates never look alike in a terminal', () => {
+test('different values and updates never look alike in a terminal', async () => {
   const middle = fc.string({
     unit: fc.constantFrom('a', ' ', '\t', '…', '.', '’', "'", '\u200b', '\\', '"'),
     maxLength: 3,
@@ -58,5 +58,5 @@ test('different values and updates never look alike in a terminal', () => {
     ];
     for (const write of writers) expect(new Set(values.map((value) => inline(write(value)))).size).toBe(values.length);
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });

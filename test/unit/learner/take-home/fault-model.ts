@@ -8,7 +8,7 @@
  * - Every datagram fits a 1,280-byte path.
  */
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
 

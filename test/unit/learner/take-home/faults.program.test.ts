@@ -1,5 +1,5 @@
 /** Set FAULT_RUNS for a longer search, and FAULT_SEED for a different one. A failure is shrunk before it is shown. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test } from 'vitest';
 import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
 import { runScenario, scenarios } from './fault-model.ts';
@@ -13,7 +13,7 @@ test.for(SOLUTIONS)(
   { timeout: numRuns * 60_000 },
   async (solution) => {
     const bundle = await bundleLibrary(solutionFolder(solution));
-    const property = fc.asyncProperty(scenarios, (scenario) => runScenario(bundle, scenario));
+    const property = fc.property(scenarios, (scenario) => runScenario(bundle, scenario));
     await fc.assert(property, { numRuns, seed: seed + SOLUTIONS.indexOf(solution) });
   },
 );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   BYTES,
@@ -51,7 +51,7 @@ test.each([
   expect(describeRefusal(text, quantity)).toContain(`could mean ${readings};`);
 });
 
-test('what JavaScript reads as a number keeps its value, or is refused with both readings', () => {
+test('what JavaScript reads as a number keeps its value, or is refused with both readings', async () => {
   const text = fc.string({ unit: fc.constantFrom(...'00112589..e+-x '.split('')), minLength: 1, maxLength: 6 });
   const keepsValue = fc.property(text, (typed) => {
     fc.pre(typed.trim() !== '' && !Number.isNaN(Number(typed)));
@@ -59,5 +59,5 @@ test('what JavaScript reads as a number keeps its value, or is refused with both
     if (Number.isNaN(value)) expect(describeRefusal(typed, COUNT)).toContain(`could mean ${Number(typed)} or `);
     else expect(value).toBe(Number(typed));
   });
-  fc.assert(keepsValue, { seed: 1, numRuns: 2_000, examples: [['50.000'], ['1.500e3']] });
+  await fc.assert(keepsValue, { seed: 1, numRuns: 2_000, examples: [['50.000'], ['1.500e3']] });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, standardScenario } from '../../../../src/course/content/steps.ts';
@@ -101,7 +101,7 @@ function play(step: number, scenario: Scenario, createNode: CreateNode) {
   return { cards: cards!, facts: [...facts.values()].filter((each) => each.time < 1000 * (fault?.round ?? Infinity)) };
 }
 
-test.each([2, 3, 4, 5, 6, 7])('the cards of step %i say what the nodes hold, at every instant', (number) => {
+test.each([2, 3, 4, 5, 6, 7])('the cards of step %i say what the nodes hold, at every instant', async (number) => {
   const step = ALL_STEPS[number - 1]!;
   // An infinite loop is stopped by the clock, so its run is not repeatable.
   const mistakes = mistakesOf(ROOT, step).filter(({ source }) => !/\bwhile \(|for \(;;\)|\basync\b/.test(source!));
@@ -129,7 +129,7 @@ test.each([2, 3, 4, 5, 6, 7])('the cards of step %i say what the nodes hold, at 
       compared++;
     }
   });
-  fc.assert(property, { seed: number, numRuns: Number(process.env['CARD_RUNS'] ?? 30) });
+  await fc.assert(property, { seed: number, numRuns: Number(process.env['CARD_RUNS'] ?? 30) });
   expect(compared).toBeGreaterThan(500);
 });
 

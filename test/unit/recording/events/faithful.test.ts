@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, standardScenario } from '../../../../src/course/content/steps.ts';
@@ -69,7 +69,7 @@ function spyOn(createNode: CreateNode, id: number, seen: string[][]): CreateNode
 
 test.each([2, 3, 4, 5, 6, 7])(
   'inspecting step %i changes no trace, and shows the values that the node holds',
-  (number) => {
+  async (number) => {
     const step = ALL_STEPS[number - 1]!;
     // An infinite loop is stopped by the clock, so its run is not repeatable.
     const mistakes = mistakesOf(ROOT, step).filter(({ source }) => !/\bwhile \(|for \(;;\)|\basync\b/.test(source!));
@@ -116,7 +116,7 @@ test.each([2, 3, 4, 5, 6, 7])(
       expect(handled.map(({ state }) => shownLeaves(state).sort())).toEqual(actual);
       compared += actual.length;
     });
-    fc.assert(property, { seed: number, numRuns: 25 });
+    await fc.assert(property, { seed: number, numRuns: 25 });
     expect(compared).toBeGreaterThan(100);
   },
 );

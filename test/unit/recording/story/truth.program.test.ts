@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
@@ -47,7 +47,7 @@ test.each(ALL_STEPS.slice(0, 7))(
     let checked = 0;
     for (const [index, { title, source }] of variants.entries()) {
       const loadDemo = compileStep(step.number, source! + (step.number === 1 ? AS_NODE : ''));
-      for (const flags of fc.sample(flagsFor(step.number), { seed: 1000 * SEED + index, numRuns: 2 })) {
+      for (const flags of await fc.sample(flagsFor(step.number), { seed: 1000 * SEED + index, numRuns: 2 })) {
         const { request } = runForArguments(flags.match(/\S+/g)!, 'solutions');
         const trace: object[] = [];
         const toldLive: string[] = [];

@@ -12,7 +12,6 @@ import { solutionsWith } from '../../support/code-folder.ts';
 /** What Vitest says that was started by hand: how many tests passed and failed, and its errors. */
 async function plainVitest(code: string): Promise<{ passed: number; failed: number; errors: string[]; failures: TestError[] }> {
   const vitest = await createVitest(
-    'test',
     { root: ROOT, config: false, watch: false, reporters: [{}], ...stepTests, include: ['test/01-*.test.ts'], pool: guardedPool('steps'), env: { ...guardedEnv, [PATIENCE_VARIABLE]: '0.7' } },
     { plugins: [codeFrom(ROOT, code)], logLevel: 'silent' },
   );

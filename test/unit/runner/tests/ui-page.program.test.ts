@@ -6,7 +6,7 @@ import { ROOT } from '../../support/cli.ts';
 test('the Vitest UI page links to no external resources, and wraps long failures', async () => {
   const api = { host: '127.0.0.1', port: 51_299 };
   const config = join(ROOT, 'vitest.config.ts');
-  const vitest = await createVitest('test', { root: ROOT, config, ui: true, open: false, watch: true, api });
+  const vitest = await createVitest({ root: ROOT, config, ui: true, open: false, watch: true, api });
   onTestFinished(() => vitest.close());
   const page = await (await fetch(`${vitest.vite.resolvedUrls!.local[0]}__vitest__/`)).text();
   expect(page).toContain('VITEST_API_TOKEN');

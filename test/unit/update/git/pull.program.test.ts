@@ -1,6 +1,6 @@
 import { chmodSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parseRecord, serializeRecord } from '../../../../src/course/content/submission-record.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
@@ -54,9 +54,10 @@ const details = fc.record({
   pullsByHand: fc.boolean(),
 });
 const pairs = STATES.flatMap((state) => Object.keys(CHANGES).map((change) => ({ state, change })));
-const scenarios = fc
-  .sample(fc.noBias(details), { seed: 77, numRuns: pairs.length })
-  .map((each, index) => ({ ...each, ...pairs[index % pairs.length]! }));
+const scenarios = (await fc.sample(fc.noBias(details), { seed: 77, numRuns: pairs.length })).map((each, index) => ({
+  ...each,
+  ...pairs[index % pairs.length]!,
+}));
 
 test.each(scenarios)('no work is lost: $state, $change (%#)', ({ state, change, also, files, pullsByHand }) => {
   const [course, student] = startCourse();
@@ -114,8 +115,8 @@ const copies = (['fork', 'template'] as const).flatMap((kind) =>
     [false, true].map((isOverlapping) => ({ kind, address, isOverlapping })),
   ),
 );
-const twoComputers = fc
-  .sample(
+const twoComputers = (
+  await fc.sample(
     fc.noBias(
       fc.record({
         atHome: fc.subarray(OWN_FILES, { minLength: 1, maxLength: 5 }),
@@ -125,7 +126,7 @@ const twoComputers = fc
     ),
     { seed: 113, numRuns: copies.length },
   )
-  .map((each, index) => ({ ...each, ...copies[index]! }));
+).map((each, index) => ({ ...each, ...copies[index]! }));
 
 test.each(twoComputers)(
   'no work is lost on two computers: $kind, $address, $how, $change, overlap: $isOverlapping',

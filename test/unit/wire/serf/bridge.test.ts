@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { encode } from '@msgpack/msgpack';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createNode } from '../../../../solutions/06-suspicion/suspicion.ts';
 import { SeededRandom } from '../../../../src/host/node/random.ts';
@@ -225,7 +225,7 @@ test('decompression stops at its limit', () => {
   expect(() => decompressLzw(bomb, MAX_PACKET_BYTES)).toThrow('too large');
 });
 
-test('the node survives any packets, and still acks afterward', () => {
+test('the node survives any packets, and still acks afterward', async () => {
   const valid = encodePackets([PING, PING_REQ, { type: 'alive', Incarnation: 2, ...identity('c', 4) }])[0]!;
   const mutated = fc
     .tuple(fc.nat(valid.length - 1), fc.nat(255))
@@ -245,5 +245,5 @@ test('the node survives any packets, and still acks afterward', () => {
     expect(receive(2, { ...PING, SeqNo: 12_345 })).toContainEqual({ to: 2, type: 'ack', SeqNo: 12_345 });
     expect(bridge.members()[0]).toMatchObject({ ...identity('me', 1), status: 'alive' });
   });
-  fc.assert(property, { seed: 1, numRuns: 300 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
 });
