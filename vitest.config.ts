@@ -97,7 +97,6 @@ const steps = {
 };
 
 export default defineConfig({
-  // Vitest also finds this file from inside a step's folder.
   root,
   plugins: [uiPage()],
   test: {

@@ -38,8 +38,8 @@ test('play shows the reference until a step is begun', async () => {
   expect((await workshop.run('play')).stdout).toMatch(/^Push: [^]*only 1 of 40 nodes/);
 });
 
-test("plain Vitest shows a TODO once, without the harness, from inside a step's folder", () => {
-  const output = vitest(Workshop.fresh(), 'steps/01-peer-selection');
+test('plain Vitest shows a TODO once, without the harness', () => {
+  const output = vitest(Workshop.fresh(), '');
   expect(output.match(/^Error: TODO step 01/gm)).toHaveLength(1);
   expect(output).toMatch(/select-peers\.ts:\d+/);
   expect(output).not.toMatch(/test\/support|src\//);

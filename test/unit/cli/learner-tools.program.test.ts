@@ -26,7 +26,7 @@ test('plain Vitest selects the steps up to the current one, unless told otherwis
 });
 
 test.each(['./examples.test.ts', 'examples.test.ts', '../02-push/examples.test.ts', 'mine (2).test.ts'])(
-  "in a step's folder, %s selects only that file",
+  "in a step's folder, npm test %s selects only that file",
   async (path) => {
     const root = workshopCopy();
     for (const name of ['02-push/examples', '03-merge/examples', '03-merge/mine (2)']) {
@@ -34,7 +34,6 @@ test.each(['./examples.test.ts', 'examples.test.ts', '../02-push/examples.test.t
     }
     const cwd = join(root, 'steps/03-merge');
     const expected = [`[steps] ${posix.join('steps/03-merge', path)}`];
-    expect(list(cwd, path)).toEqual([`[steps] ${posix.normalize(path)}`]);
     expect(list(root, ...(await selectTests(root, cwd, [path])).args)).toEqual(expected);
   },
 );

@@ -8,7 +8,8 @@ test('the Vitest UI page links to no external resources, and wraps long failures
   const config = join(ROOT, 'vitest.config.ts');
   const vitest = await createVitest({ root: ROOT, config, ui: true, open: false, watch: true, api });
   onTestFinished(() => vitest.close());
-  const page = await (await fetch(`${vitest.vite.resolvedUrls!.local[0]}__vitest__/`)).text();
+  const headers = { cookie: `vitest-ui-token=${vitest.config.api.token}` };
+  const page = await (await fetch(`${vitest.vite.resolvedUrls!.local[0]}__vitest__/`, { headers })).text();
   expect(page).toContain('VITEST_API_TOKEN');
   expect(page).not.toMatch(/(href|src)="https?:/);
   expect(page).toContain('.task-error pre { white-space: pre-wrap');
