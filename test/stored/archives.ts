@@ -4,7 +4,16 @@ import { basename, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 
-export type Kind = 'folder' | 'submission' | 'report' | 'course' | 'room' | 'browser' | 'download';
+export type Kind =
+  | 'folder'
+  | 'submission'
+  | 'report'
+  | 'course'
+  | 'room'
+  | 'browser'
+  | 'download'
+  | 'findings'
+  | 'browser-findings';
 export type Files = Record<string, Uint8Array>;
 
 export function archivePath(kind: Kind, commit: string): string {

@@ -2,6 +2,7 @@
 export const FIRST_STEP = 'steps/01-peer-selection/select-peers.ts';
 export const SECOND_STEP = 'steps/02-push/push.ts';
 export const THIRD_STEP = 'steps/03-merge/merge.ts';
+export const LAST_STEP = 'steps/08-cluster/cluster.ts';
 
 export const ANSWER = `const others = members.filter((id) => id !== self);
   const picked: number[] = [];
@@ -11,6 +12,7 @@ export const WRONG_ANSWER = 'return members.filter((id) => id !== self).slice(0,
 export const ATTEMPT = "return []; // Zoë's attempt, before catching up";
 export const HALF_DONE = "return true; // Zoë's unfinished answer";
 
+export const CLUSTER_NODES = 500;
 export const LEARNER = 'Zoë';
 export const ROOM_SECRET = 'k7f3-9qmx-2wtb';
 /** Replaces the path of the learner's folder, which differs on every machine. */

@@ -6,6 +6,7 @@ import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { archivePath, commitsOf, storedFiles, type Files, type Kind } from '../archives.ts';
 import { FIRST_STEP, SECOND_STEP, THIRD_STEP } from '../work.ts';
 import { recordBrowser } from './browser-edition.ts';
+import { recordBrowserFindings, recordFindings } from './findings.ts';
 import { ReleaseCopy } from './release-copy.ts';
 import { shapeOf } from './shape.ts';
 import { recordCourse, recordFolder, recordReport, recordRoom, recordSubmission } from './terminal-edition.ts';
@@ -35,4 +36,8 @@ if (copy.hasCommand('hand-in')) {
   keep('report', recordReport(copy));
 }
 if (copy.hasCommand('room')) keep('room', await recordRoom(copy));
+if (copy.has('src/learner/model/findings.ts')) {
+  keep('browser-findings', await recordBrowserFindings(copy));
+  keep('findings', await recordFindings(copy));
+}
 if (copy.hasCommand('publish')) keep('course', recordCourse(copy));

@@ -26,13 +26,21 @@ export async function recordFolder(copy: ReleaseCopy): Promise<Files> {
   copy.save(THIRD_STEP, HALF_DONE);
   copy.run('step', '3');
   copy.run('list');
-  if (copy.has('src/learner/incidents/progress-file.ts')) {
+  if (['incidents/progress-file.ts', 'progress/folder-activity.ts'].some((name) => copy.has(`src/learner/${name}`))) {
     const incident = copy.terminal('incident 1');
     await incident.press('', 6);
     await incident.press('h', 2);
     await incident.close();
   }
-  const stores = inWorkshop('state.json', 'backups', 'replays', 'list.json', 'incidents.json', 'copy-id');
+  const stores = inWorkshop(
+    'state.json',
+    'backups',
+    'replays',
+    'list.json',
+    'incidents.json',
+    'record.json',
+    'copy-id',
+  );
   return copy.collect(FIRST_STEP, SECOND_STEP, THIRD_STEP, 'steps/submission.json', ...stores);
 }
 
