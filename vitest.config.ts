@@ -69,6 +69,7 @@ const EXHAUSTIVE = [
   'course/traffic-chart',
   'explore/hunt/{hunt,record-events}',
   'learner/language/rules',
+  'learner/record/transfers',
   'learner/take-home/{application-recipes,protocol,store-contract}',
   'watch/{close-up,draw,experiment,keys,layout,ordering}',
   'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',

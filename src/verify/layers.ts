@@ -22,7 +22,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   runner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course'],
   explore: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner'],
   grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
-  learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade'],
+  learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'canvas', 'runner', 'explore', 'grade'],
   distribution: ['gossip', 'platform', 'sim', 'terminal', 'course', 'canvas', 'runner', 'grade'],
   update: ['platform', 'terminal', 'course', 'runner', 'grade', 'learner', 'distribution'],
   watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade', 'learner', 'update'],

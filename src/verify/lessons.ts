@@ -1,4 +1,6 @@
-import { parseExperiments } from '../course/content/experiments.ts';
+import { isDecision } from '../course/claims/decision.ts';
+import { experimentIdFor } from '../course/content/experiment-id.ts';
+import { experimentsOf, experimentsWithoutId, parseExperiments } from '../course/content/experiments.ts';
 import { WHY } from '../course/content/hints.ts';
 import type { Document } from '../course/content/markdown.ts';
 import { readText } from '../course/content/material.ts';
@@ -34,11 +36,27 @@ export function checkLesson(step: Step, lesson: Document): Finding[] {
 /** The claims of an experiment are checked with the lesson's others. */
 export function checkExperiments(root: string, { where }: Document): Finding[] {
   try {
-    parseExperiments(readText(root, where));
-    return [];
+    return checkExperimentIds(root, where).map((problem) => ({ where, problem }));
   } catch (error) {
     return [{ where, problem: `has an experiment that cannot be offered: ${(error as Error).message}` }];
   }
+}
+
+/** Learners' results are stored under these IDs. */
+function checkExperimentIds(root: string, where: string): string[] {
+  const markdown = readText(root, where);
+  const experiments = parseExperiments(markdown);
+  const others = ALL_STEPS.filter(({ folder }) => !where.includes(`/${folder}/`));
+  const decisions = others.flatMap((step) => experimentsOf(root, step).filter(isDecision));
+  const repeated = experiments.filter((each, index) =>
+    [...experiments.slice(0, index), ...(isDecision(each) ? decisions : [])].some(({ id }) => id === each.id),
+  );
+  return [
+    ...experimentsWithoutId(markdown).map(
+      (title) => `has no ID for the experiment "${title}"; add <!-- id: ${experimentIdFor(title)} --> below its <summary>`,
+    ),
+    ...repeated.map(({ id, title }) => `gives the experiment "${title}" the ID ${id}, which another one has`),
+  ];
 }
 
 function checkParts({ where, headings }: Document): Finding[] {

@@ -28,7 +28,8 @@ import { addMissingStarter, checkDerivation, compareStarter, stepsAreUntouched, 
 import { findStray, findStrayFolders } from './stray.ts';
 import { checkTypes, snippetsIn } from './types.ts';
 import { checkVsCodeTask } from './vscode-task.ts';
-import { INCIDENT_INDEX, incidentPages } from '../course/content/incidents.ts';
+import { incidentPages } from '../course/content/incident-pages.ts';
+import { INCIDENT_INDEX } from '../course/content/incidents.ts';
 import { workedAnswerFile } from '../course/content/variants.ts';
 import { isFile } from '../course/source/imported-files.ts';
 

@@ -9,7 +9,8 @@ import { wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { neverTellBusy } from '../terminal/progress.ts';
 import { observerOf } from '../learner/incidents/observe.ts';
-import { incidentStoreIn } from '../learner/incidents/progress-file.ts';
+import { incidentStorage } from '../learner/model/record/incident-activity.ts';
+import { activityIn } from '../learner/progress/folder-activity.ts';
 import { AT_THE_START } from '../learner/progress/state-format.ts';
 import { IncidentList } from './pages/incidents.ts';
 import { Surface } from './screen/surface.ts';
@@ -27,7 +28,7 @@ export function runIncidentViewer(all: readonly Incident[], code: string, first?
   const host: ViewerHost = {
     plain: false,
     observe: observerOf(code),
-    incidents: incidentStoreIn(ROOT),
+    incidents: incidentStorage(activityIn(ROOT)),
     request: (task) =>
       void Promise.resolve(task(lifetime.signal)).catch((error: Error) => session.notify(error.message)),
     record: (request, _onGrowth, onBusy) => record(request, onBusy, lifetime.signal),

@@ -15,6 +15,7 @@ import { checkLanguage } from '../learner/language/check-language.ts';
 import { aroundResult } from '../learner/language/problem-lines.ts';
 import { standingsOf, type Standing, type Tested } from '../learner/model/standing.ts';
 import { describeOffer, lookAt } from '../learner/progress/written-files.ts';
+import { keepPassingVersions } from '../learner/progress/folder-activity.ts';
 import { syncHistory } from '../learner/progress/catch-up-history.ts';
 import { tellBusy } from '../terminal/progress.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../learner/progress/store.ts';
@@ -62,6 +63,7 @@ async function findCurrent(code: string, progress: Progress, chosen?: Step): Pro
       outcome = await run(current);
     }
     for (const step of REQUIRED_STEPS) if (standingsOf(files, tested, [step])[0] === 'unknown') await run(step);
+    if (code === 'steps') keepPassingVersions(ROOT, files, tested);
     return { current, outcome, standings: standingsOf(files, tested) };
   } finally {
     await runner.close();

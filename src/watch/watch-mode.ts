@@ -27,7 +27,7 @@ import { processIo, type Io } from '../terminal/io.ts';
 import { neverTellBusy } from '../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../terminal/signals.ts';
 import { observerOf } from '../learner/incidents/observe.ts';
-import { incidentStoreIn } from '../learner/incidents/progress-file.ts';
+import { RETRY_MS } from '../learner/model/record/activity-store.ts';
 import { OPEN_APPLICATIONS } from '../learner/model/finish.ts';
 import { readBasis, type Basis } from '../learner/progress/replace-files.ts';
 import { lookAt } from '../learner/progress/written-files.ts';
@@ -44,7 +44,7 @@ import { followLearner } from './session/follow-learner.ts';
 import { followInViewer } from './actions/live-views.ts';
 import { openInEditor } from './actions/open-in-editor.ts';
 import type { Host, RunToView } from './session/page.ts';
-import { ProgressFile } from './files/progress-file.ts';
+import { ProgressFile, type SaveResult } from './files/progress-file.ts';
 import { initialState } from './session/reduce.ts';
 import type { Task } from './work/scheduler.ts';
 import { WatchSession, type View } from './session/session.ts';
@@ -96,7 +96,7 @@ export async function runWatchMode(options: WatchOptions): Promise<never> {
 class WatchMode implements Host {
   readonly plain: boolean;
   readonly observe: Host['observe'];
-  readonly incidents = incidentStoreIn(ROOT);
+  readonly incidents: Host['incidents'];
   readonly #options: WatchOptions;
   readonly #io = processIo();
   readonly #status = new StatusWriter(ROOT);
@@ -113,6 +113,7 @@ class WatchMode implements Host {
   #hasUpdated = false;
   #reportedTests: TestRun | undefined;
   #isFlushPending = false;
+  #retry: NodeJS.Timeout | undefined;
   /** How to undo the current step's reset, if that was the last change that it was backed up for. */
   #wayBack: string | undefined;
   readonly #resetSteps = new Set<Step>();
@@ -123,6 +124,7 @@ class WatchMode implements Host {
     this.#options = options;
     this.#keeper = new MembershipKeeper(ROOT, resolve(ROOT, options.code));
     this.#progress = new ProgressFile(options.code);
+    this.incidents = this.#progress.incidents;
     const { progress } = this.#progress.loaded;
     const state = initialState(choosingEditor(progress, options.editor), options.code, wantsMotion(this.#io.env));
     const session = new WatchSession(state, this, () => this.#onChange());
@@ -278,7 +280,7 @@ class WatchMode implements Host {
     this.#surface.close();
     this.#work.abandon();
     this.#cluster?.kill();
-    this.#progress.save(this.#session.state.progress);
+    this.#progress.saveAgain(this.#session.state);
     for (const step of this.#resetSteps) {
       const wayBack = describeUndoOfReset(ROOT, step);
       if (wayBack !== undefined) this.#io.writeNow(`${wayBack}\n`);
@@ -311,9 +313,20 @@ class WatchMode implements Host {
       this.#reportedTests = state.tests;
       this.#status.write(state);
     }
-    const { problem, movedTo } = this.#progress.save(state.progress);
+    const result = this.#progress.save(state);
+    if (result.problem !== undefined && view.notice === undefined) this.#session.notify(result.problem);
+    this.#afterSave(result);
+  }
+
+  #afterSave({ problem, movedTo }: SaveResult): void {
     if (movedTo !== undefined) this.goTo(movedTo);
-    if (problem !== undefined && view.notice === undefined) this.#session.notify(problem);
+    if (problem === undefined) return;
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => this.#afterSave(this.#progress.saveAgain(this.#session.state)), RETRY_MS);
+  }
+
+  readActivity(): void {
+    this.#session.dispatch({ type: 'activity', change: this.#progress.activity });
   }
 
   #enter(step: Step): void {
@@ -333,6 +346,7 @@ class WatchMode implements Host {
     this.#wayBack = this.#options.code === 'steps' ? describeUndoOfReset(ROOT, step) : undefined;
     const { tested } = this.#session.state.progress;
     const results = this.#options.code === 'steps' ? withSavedResults(ROOT, saved.files, tested) : tested;
+    this.readActivity();
     this.#session.dispatch({ type: 'entered', step: step.number, lesson, saved, tested: results });
     this.#work.restart(changed);
     const mayAsk = !this.#hasUpdated && this.#options.code === 'steps' && step.number >= FIRST_STEP_NEEDING_UPDATE;

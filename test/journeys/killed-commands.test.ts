@@ -15,7 +15,7 @@ import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
 
 const [first, second, third] = [ALL_STEPS[0]!, ALL_STEPS[1]!, ALL_STEPS[2]!];
-const SINGLE_FILES = ['.workshop/state.json', '.workshop/incidents.json', 'ann.zip', 'grades.csv'];
+const SINGLE_FILES = ['.workshop/state.json', '.workshop/record.json', 'ann.zip', 'grades.csv'];
 const WATCHED = ['steps', BACKUPS, JOURNAL, ...SINGLE_FILES];
 const PRELOAD = new URL('killed/copy-before-writes.mjs', import.meta.url).href;
 

@@ -9,6 +9,8 @@ import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
 import { demoFile } from '../../src/course/source/recorded-nodes.ts';
 import { ALL_STEPS, standardScenario } from '../../src/course/content/steps.ts';
+import { hintsSeen } from '../../src/learner/model/record/step-activity.ts';
+import { activityIn } from '../../src/learner/progress/folder-activity.ts';
 
 test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progress and backups", async (commit) => {
   const old = temporaryFolder();
@@ -27,7 +29,11 @@ test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progr
     dueTakeaway,
   } = JSON.parse(storedText('folder', commit, '.workshop/state.json')!);
   const progress = JSON.parse(workshop.read('.workshop/state.json'));
-  expect([progress, progress.dueTakeaway]).toMatchObject([{ current, hints, hintGaps }, dueTakeaway]);
+  expect([progress, progress.dueTakeaway]).toMatchObject([{ current }, dueTakeaway]);
+  const activity = activityIn(workshop.root).read();
+  for (const [step, count] of Object.entries(hints)) {
+    expect(hintsSeen(activity, ALL_STEPS[Number(step) - 1]!, hintGaps[step])).toBe(count);
+  }
   const record = JSON.parse(workshop.read('steps/submission.json'));
   expect(record.steps['02-push/push.ts']).toEqual({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
 

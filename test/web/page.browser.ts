@@ -6,6 +6,7 @@ import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { CHALLENGE, fileOf, STEPS, ALL_STEPS } from '../../src/course/content/steps.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
+import { fakeCourse } from '../unit/learner/record/support.ts';
 import { importWork } from '../../src/update/import/import-work.ts';
 import { catchUpHistory } from '../../src/learner/progress/catch-up-history.ts';
 import { unpackSteps } from '../../src/update/import/unpack-steps.ts';
@@ -103,7 +104,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   const terminal = join(folder, 'terminal');
   for (const part of ['steps', 'solutions']) copyFolder(join(ROOT, part), join(terminal, part));
   unpackSteps(zip, join(folder, 'unpacked'));
-  importWork(terminal, join(folder, 'unpacked'), new Date());
+  await importWork(terminal, join(folder, 'unpacked'), new Date(), fakeCourse(terminal));
   expect(readText(terminal, 'steps/02-push/push.ts')).toBe(solutionOf(ROOT, STEPS[1]!));
   expect(catchUpHistory(terminal).get('06-suspicion/suspicion.ts')).toEqual({
     caughtUp: true,
@@ -252,7 +253,7 @@ test('the browser keeps own work through a catch-up, a rewrite and an older zip'
   expect([early!.name, early!.copy, early!.time < late!.time]).toEqual(['early', late!.copy, true]);
 
   await page.setInputFiles('#file', starters);
-  await expectText(page, 'dialog', 'Kept select-peers.ts');
+  await expectText(page, 'dialog', 'Nothing was imported');
   await page.reload();
   await expectText(page, '#tests', 'Step 1 is done');
 
@@ -262,7 +263,9 @@ test('the browser keeps own work through a catch-up, a rewrite and an older zip'
   await page.click('text=Use the solutions');
   await goToStep(page, 1);
   await expectText(page, '#tests', 'Step 1 was caught up');
-  await replaceCode(page, `${solution}// edited\n`);
+  const edited = Buffer.from(`${solution}// edited\n`);
+  await page.setInputFiles('#file', { name: 'select-peers.ts', mimeType: 'text/plain', buffer: edited });
+  await page.click('text=Replace with the imported code');
   await expectText(page, '#caught-up', 'these edits earn no points');
   await page.click('text=Make it your own');
   await page.click('text=Continue my attempt');

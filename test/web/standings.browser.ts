@@ -59,7 +59,8 @@ test('the same edits and catch-ups give the same standings and files in both edi
   await catchUp(3, 4);
   await expectBoth('caught up', 'done', 'caught up', 'open');
   await edit(1, own(1));
-  // Only the browser marks an edited solution as caught up, and offers to make the step the learner's own.
+  await expectBoth('caught up', 'done', 'caught up', 'open');
+  await terminal.run('reset', '1');
   await expectText(page, '#caught-up', 'earn no points');
   await page.click('text=Make it your own');
   await page.click('button:text-is("Restore the starter")');

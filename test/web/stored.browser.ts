@@ -3,7 +3,16 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import type { Page } from '../slides/driver.ts';
 import { commitsOf, storedText } from '../stored/archives.ts';
-import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, RUN_FLAGS, SECOND_STEP, THIRD_STEP } from '../stored/work.ts';
+import {
+  ANSWER,
+  ATTEMPT,
+  CLUSTER_NODES,
+  FIRST_STEP,
+  HALF_DONE,
+  RUN_FLAGS,
+  SECOND_STEP,
+  THIRD_STEP,
+} from '../stored/work.ts';
 import { expectText } from './expect-text.ts';
 import { choose, launch, seedStorage } from './support.ts';
 
@@ -42,20 +51,44 @@ test.each(having('storage.json'))('the storage of %s has its work, results and b
   await expectWork(page);
 });
 
-// A saved page carries its own program, so only its data can meet a later one.
-test.each(having('saved-work.json'))('the work in a page that %s saved is restored', async (commit) => {
-  const file = new URL(`saved-${commit}.html`, inject('lightPage'));
-  const json = storedText('browser', commit, 'saved-work.json');
+/** A saved page carries its own program, so only its data can meet a later one. Returns the page's URL. */
+function pageWith(json: string, name: string): string {
+  const file = new URL(`${name}.html`, inject('lightPage'));
   const data = `<script type="application/json" id="saved-work">${json}</script>`;
   const html = readFileSync(new URL(inject('lightPage')), 'utf8');
   writeFileSync(
     file,
     html.replace('</head>', () => `${data}</head>`),
   );
+  return file.href;
+}
+
+test.each(having('saved-work.json'))('the work in a page that %s saved is restored', async (commit) => {
+  const url = pageWith(storedText('browser', commit, 'saved-work.json')!, `saved-${commit}`);
   const page = await newPage();
-  await page.goto(`${file.href}#3`);
+  await page.goto(`${url}#3`);
   await expectWork(page);
 });
+
+test.each(commitsOf('browser-findings').flatMap((commit) => ['storage', 'saved-work'].map((name) => [name, commit])))(
+  'the %s of %s has its decision, estimate, incident and rows',
+  async (name, commit) => {
+    const page = await newPage();
+    const json = storedText('browser-findings', commit, `${name}.json`)!;
+    const url = name === 'storage' ? inject('lightPage') : pageWith(json, `findings-${commit}`);
+    await seedStorage(page, url, {});
+    if (name === 'storage') await page.evaluate((stored) => void Object.assign(localStorage, stored), JSON.parse(json));
+    await page.goto(`${url}#home`);
+    await expect.poll(() => page.locator('#demo tbody tr:not(.running)').count()).toBe(2);
+    await page.goto(`${url}#8`);
+    for (const label of ['Finish the course', 'See your findings']) await page.click(`#tests button:text("${label}")`);
+    await expectText(page, '#guide .findings', 'How long to remember the dead: 30 rounds');
+    await expectText(page, '.cluster-size', `With ${CLUSTER_NODES} nodes`);
+    await page.goto(`${url}#incidents/1-bad-routes`);
+    await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');
+    expect(await page.textContent('#warning')).toBe('');
+  },
+);
 
 const links = new Set(having('link.txt').map((commit) => storedText('browser', commit, 'link.txt')!));
 

@@ -5,16 +5,18 @@ import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { closeDialog, showDialog, showOutdatedDialog, waitInDialog } from './dom.ts';
 import { emit } from './events.ts';
-import { backups, currentFiles, isCaughtUp, replaceWork, workOn, lessonOf } from './store.ts';
-import type { Snapshot, Work } from './stored-items.ts';
-import { lastPassing, testResults, tryStep, writtenSteps } from './testing.ts';
+import { backups, currentFiles, eraseBackups, isCaughtUp, replaceWork, workOn, lessonOf } from './store.ts';
+import type { Code, Work } from '../../src/learner/model/record/record.ts';
+import { confirmingButton } from '../../src/canvas/draw/confirming-button.ts';
+import { isStorageRefusing } from './storage.ts';
+import { passingWork, testResults, tryStep, writtenSteps } from './testing.ts';
 import { prerequisitesOf, type Step } from '../../src/course/content/steps.ts';
 import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../src/learner/model/catch-up.ts';
 
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';
 
 /** Returns false, and says why, if the code is no longer `basis`. */
-export function applyChanges(reason: string, basis: Files, changes: Snapshot, others?: Snapshot): boolean {
+export function applyChanges(reason: string, basis: Files, changes: Code, others?: Code): boolean {
   if (!replaceWork(reason, basis, changes, others)) {
     showOutdatedDialog();
     return false;
@@ -105,22 +107,31 @@ export function reset({ number, path, starter }: Lesson): void {
 }
 
 export function undo(): void {
-  const passing = lessons
-    .filter((lesson) => lastPassing(lesson).source !== workOn(lesson).source)
-    .map((lesson) =>
-      restoreRow(`The last version of ${lesson.file} that passed`, { [lesson.path]: lastPassing(lesson) }),
-    );
+  const passing = lessons.flatMap((lesson) =>
+    passingWork(lesson).flatMap((work, index) => {
+      const label = `${index === 0 ? 'The last' : 'An earlier'} version of ${lesson.file} that passed`;
+      return work.source === workOn(lesson).source ? [] : [restoreRow(label, { [lesson.path]: work })];
+    }),
+  );
   const replaced = backups().map(({ reason, time, steps, others, isDeclined }) => {
     const names = Object.keys(steps).map((path) => path.split('/').at(-1));
-    const origin = isDeclined ? 'Not taken from the saved page' : `Before ${reason}`;
+    if (names.length === 0) names.push('helper files');
+    const origin = isDeclined ? 'Imported, but not taken' : `Before ${reason}`;
     return restoreRow(`${origin}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`, steps, others);
   });
   const rows = [...replaced, ...passing];
+  if (replaced.length > 0 && isStorageRefusing()) {
+    const erase = confirmingButton('Erase the backups', 'Erase them all? Your current code stays.', () => {
+      eraseBackups();
+      undo();
+    });
+    rows.push(el('p', {}, 'Browser storage may be full. Save for home keeps a copy of these backups. ', erase));
+  }
   const empty = 'There is nothing to undo. Catch up, Reset and Import each leave a backup here.';
   showDialog('Undo', rows.length > 0 ? 'Restoring also backs up your current code.' : empty, ...rows);
 }
 
-function restoreRow(label: string, steps: Snapshot, others?: Snapshot): HTMLElement {
+function restoreRow(label: string, steps: Code, others?: Code): HTMLElement {
   const basis = currentFiles();
   const restore = button('Restore', () => applyChanges('undo', basis, steps, others));
   return el('p', { class: 'row' }, restore, label);

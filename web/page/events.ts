@@ -5,6 +5,8 @@ import type { Lesson } from '../protocol.ts';
 interface Events {
   /** Step files were replaced by a toolbar command or by another tab. */
   workReplaced: [];
+  /** Decisions or other results have arrived from another copy. */
+  activityImported: [];
   /** Another page is about to open. Work that was started for this one must stop. */
   pageClosed: [];
   /** The learner typed in the editor. */

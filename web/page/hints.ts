@@ -5,7 +5,8 @@ import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
-import { load, save } from './store.ts';
+import { hintsSeen, noteHints } from '../../src/learner/model/record/step-activity.ts';
+import { activityStore, addActivity } from '../record-storage.ts';
 import { CancelledError } from './worker-client.ts';
 
 interface Offer {
@@ -44,11 +45,10 @@ async function locateIfShown(): Promise<void> {
 }
 
 function showHints(lesson: Lesson, { hints, gap = '' }: GapHints): void {
-  const key = `hints:${lesson.number}:${gap}`;
-  const count = load<number>(key, 1);
+  const count = Math.max(1, hintsSeen(activityStore.read(), lesson, gap));
   panel.replaceChildren(...hints.slice(0, count).map(({ title, text }) => renderMarkdown(`## ${title}\n${text}`)));
   const reveal = (): void => {
-    save(key, count + 1);
+    addActivity(noteHints(activityStore.read(), lesson, gap, count + 1));
     showHints(lesson, { hints, gap });
     panel.focus();
     panel.children[count]?.scrollIntoView({ block: 'nearest' });

@@ -1,7 +1,7 @@
 /** Arranges the panels in the column beside the code, and those below it. A small screen has one pane. */
 import { byId, onPress, press } from './dom.ts';
 import { emit } from './events.ts';
-import { load, save } from './store.ts';
+import { load, save } from './storage.ts';
 import { updateHistory } from './route.ts';
 
 const SIDE_PANELS = ['guide', 'lesson', 'hints', 'simulation', 'playground', 'events'] as const;

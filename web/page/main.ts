@@ -1,5 +1,6 @@
 /** Starts the page, and opens whatever its address names. */
 // This import comes first, because it copies the document before other modules change it.
+import './original-document.ts';
 import { restoreSavedWork, savePage } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
 import { el } from '../../src/canvas/draw/controls.ts';
@@ -23,11 +24,13 @@ import { setUpPlayground } from './playground.ts';
 import { setUpRoom } from './room.ts';
 import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
-import { hasUnsavedWork, load, save, workOn } from './store.ts';
+import { load, save } from './storage.ts';
+import { hasUnsavedWork, keepSaving, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
 import { showCaughtUpNotice } from './caught-up.ts';
 import { shownStanding, surveySteps } from './testing.ts';
-import { download, importFiles } from './transfer.ts';
+import { download } from './download.ts';
+import { importFiles } from './import.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
 import { setUpUpdates } from './update.ts';
 import { closeGuide, openGuide, setUpGuide } from './guide/guide.ts';
@@ -212,6 +215,7 @@ on('edited', () => scheduleTests(lesson!));
 on('edited', () => showCaughtUpNotice(lesson!));
 on('workReplaced', refresh);
 on('resultsChanged', showProgress);
+on('activityImported', refresh);
 on('movedOn', () => refreshSuccess(lesson!));
 on('runEnded', () => refreshSuccess(lesson!));
 on('panelShown', (name) => {
@@ -239,6 +243,7 @@ addEventListener('storage', ({ key }) => {
 addEventListener('beforeunload', (event) => {
   if (hasUnsavedWork()) event.preventDefault();
 });
+keepSaving();
 restoreSavedWork();
 migrateStorage();
 setUpTheme();

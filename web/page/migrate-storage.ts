@@ -1,47 +1,57 @@
 /** Converts what earlier releases stored, so that the rest of the page reads only today's items. */
-import { lessons } from 'generated:page';
+import { articles, lessons } from 'generated:page';
 import * as v from 'valibot';
+import { dependenciesOf } from '../../src/course/content/steps.ts';
+import type { Activity } from '../../src/learner/model/record/activity.ts';
+import { activityInItems } from '../../src/learner/model/record/earlier-formats.ts';
+import type { Backup } from '../../src/learner/model/record/record.ts';
 import type { Tested } from '../../src/learner/model/standing.ts';
 import type { Lesson } from '../protocol.ts';
-import { backups, currentFiles, hasUnsavedWork, lessonAt, load, OTHER_FILES, otherFiles } from './store.ts';
-import { lessonOf, remove, replaceWork, save, workOn } from './store.ts';
-import { Work, type Snapshot } from './stored-items.ts';
-import { dependenciesOf } from '../../src/course/content/steps.ts';
+import { addActivity } from '../record-storage.ts';
+import { allItems, load, save } from './storage.ts';
+import {
+  BACKUPS,
+  backups,
+  currentFiles,
+  hasUnsavedWork,
+  lessonAt,
+  lessonOf,
+  OTHER_FILES,
+  otherFiles,
+} from './store.ts';
+import { putCode, replaceWork, separateSteps, workOn } from './store.ts';
 
 export function migrateStorage(): void {
-  adoptStepsInBackups();
+  const stored = backups();
+  if (stored.some(({ others = {} }) => Object.keys(others).some(lessonAt))) save(BACKUPS, stored.map(withAdoptedSteps));
   adoptImportedSteps();
+  // The earlier items stay, because a page that an earlier release saved for home may share this storage.
+  addActivity(earlierActivity(allItems()));
   for (const lesson of lessons) migrateResults(lesson);
   rename('size:besideRun', 'size:result');
 }
 
+export function earlierActivity(items: Readonly<Record<string, unknown>>): Activity {
+  return activityInItems(
+    items,
+    articles.flatMap(({ incident }) => incident?.id ?? []),
+  );
+}
+
 /** A page that did not have a step yet kept its imported file among the other files. */
 function adoptImportedSteps(): void {
-  const { steps, others } = separateSteps(otherFiles());
+  const { steps, helpers } = separateSteps(otherFiles());
   if (Object.keys(steps).length === 0) return;
   const isStarted = Object.keys(steps).some((path) => workOn(lessonAt(path)!).source !== lessonAt(path)!.starter);
-  if (isStarted) return void replaceWork('import', currentFiles(), steps, others);
-  for (const [path, work] of Object.entries(steps)) save(path, work);
-  if (!hasUnsavedWork()) save(OTHER_FILES, others);
+  if (isStarted) return void replaceWork('import', currentFiles(), steps, helpers);
+  putCode(steps);
+  if (!hasUnsavedWork()) save(OTHER_FILES, helpers);
 }
 
-function adoptStepsInBackups(): void {
-  const stored = backups();
-  if (!stored.some(({ others = {} }) => Object.keys(others).some(lessonAt))) return;
-  const migrated = stored.map((backup) => {
-    if (backup.others === undefined) return backup;
-    const { steps, others } = separateSteps(backup.others);
-    return { ...backup, steps: { ...steps, ...backup.steps }, others };
-  });
-  save('backups', migrated);
-}
-
-function separateSteps(files: Snapshot): { steps: Snapshot; others: Snapshot } {
-  const entries = Object.entries(files);
-  return {
-    steps: Object.fromEntries(entries.filter(([path]) => lessonAt(path))),
-    others: Object.fromEntries(entries.filter(([path]) => !lessonAt(path))),
-  };
+function withAdoptedSteps(backup: Backup): Backup {
+  if (backup.others === undefined) return backup;
+  const { steps, helpers } = separateSteps(backup.others);
+  return { ...backup, steps: { ...steps, ...backup.steps }, others: helpers };
 }
 
 function migrateResults(lesson: Lesson): void {
@@ -53,8 +63,6 @@ function migrateResults(lesson: Lesson): void {
       .map(lessonOf)
       .every((each) => isLastPass(each) || each.references.includes(workOn(each).source));
   if (isSound && !has(`tested:${number}`)) save(`tested:${number}`, { of: '', passed: true } satisfies Tested);
-  // The reference solution was stored as the learner's last pass, too.
-  if (load(`last-pass:${number}`, undefined, Work)?.caughtUp === true) remove(`last-pass:${number}`);
 }
 
 function isLastPass(lesson: Lesson): boolean {

@@ -17,7 +17,9 @@ import { focusEditor } from './editor/editor.ts';
 import { commandButton } from './lesson/commands.ts';
 import { explainAnswer } from './lesson/lesson.ts';
 import { renderMarkdown } from './lesson/markdown.ts';
-import { isCaughtUp, load, workOn } from './store.ts';
+import { isCaughtUp, workOn } from './store.ts';
+import { answerTo } from '../../src/learner/model/record/step-activity.ts';
+import { activityStore } from '../record-storage.ts';
 import { foldToFit, renderResult, renderWarnings } from './test-result.ts';
 import type { OpenGap } from '../../src/course/source/partial-step.ts';
 import { hasBonusTasks } from '../../src/course/content/gap-functions.ts';
@@ -139,7 +141,7 @@ function renderSuccess(lesson: Lesson, phase: Pass): HTMLElement {
   const idea = takeawayOf(phase, lesson);
   const takeaway = idea === undefined ? '' : renderTakeaway(idea);
   if (phase.kind === 'milestone') return el('div', { class: 'success' }, row, takeaway);
-  const guess = load<string>(`guess:${lesson.number}`, '');
+  const guess = answerTo(activityStore.read(), lesson, 'guess') ?? '';
   if (!isFirstRun) row.append(el('a', { href: `#${lesson.number}?section=what-you-should-see` }, 'Lesson'));
   row.prepend(el('h2', { class: 'good' }, `Step ${lesson.number} ${isCaughtUp(lesson) ? 'was caught up' : 'is done'}`));
   return el(

@@ -12,7 +12,8 @@ import { asSentence, byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
 import { describeFault } from './simulation/author.ts';
-import { currentFiles, lessonOf, load, save, workOn } from './store.ts';
+import { currentFiles, lessonOf, workOn } from './store.ts';
+import { storageOfPlayground } from '../record-storage.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 import { writtenSteps } from './testing.ts';
 import { WorkerClient, WorkerError } from './worker-client.ts';
@@ -20,12 +21,12 @@ import { firstFailure } from '../../src/runner/tests/outcome.ts';
 
 /** The reference's busiest round takes less than a tenth of a second. */
 const ROUND_TIMEOUT_MS = 3000;
-const STORAGE_KEY = 'playground:editor';
 
 interface Running {
   readonly open: Step;
   readonly files: Files;
   readonly fingerprint: string;
+  readonly codeId: string;
   /** The steps that run, and that a catch-up has replaced. */
   readonly caughtUp: readonly number[];
 }
@@ -49,19 +50,19 @@ export function setUpPlayground(openLesson: () => Lesson | undefined): void {
 function start(open: Step): void {
   const step = stepToRun(open);
   const written = writtenSteps();
-  const { fingerprint } = written[step.number - 1]!;
+  const { fingerprint, codeId } = written[step.number - 1]!;
   if (running?.open.number === open.number && running.fingerprint === fingerprint) return;
   const isCaughtUp = (each: Step): boolean =>
     written[each.number - 1]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
   const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
-  running = { open, fingerprint, caughtUp, files: currentFiles() };
+  running = { open, fingerprint, codeId: codeId(), caughtUp, files: currentFiles() };
   setText(byId('playground-code'), playground?.state.isPaused === true ? 'Resume to load this code.' : 'Loading…');
-  const code = { ...codeOf(step), id: fingerprint };
+  const code = { ...codeOf(step), id: codeId() };
   playground?.reload(code);
   playground ??= mountPlayground(byId('playground-cluster'), {
     playRound,
     code,
-    storage: { load: () => load<object>(STORAGE_KEY, {}), save: (progress) => save(STORAGE_KEY, progress) },
+    storage: storageOfPlayground('editor'),
     controls: CONTROLS,
     // Without it, step 07's own code would not run.
     settings: { hasRepair: true },
@@ -87,7 +88,7 @@ async function loadCode(wanted: Running): Promise<void> {
   worker.cancel();
   try {
     author = await worker.call('loadPlayground', files, stepToRun(open).number);
-    playground!.describeCode({ ...codeOf(stepToRun(open)), id: wanted.fingerprint, isStandIn: author === 'stand-in' });
+    playground!.describeCode({ ...codeOf(stepToRun(open)), id: wanted.codeId, isStandIn: author === 'stand-in' });
   } finally {
     if (wanted === running) setText(byId('playground-code'), describeCode(open, author, caughtUp));
   }

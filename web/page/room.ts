@@ -15,9 +15,10 @@ import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { isServedByRoom } from './route.ts';
 import { savePage } from './saved-page.ts';
-import { isCaughtUp, isStarter, load, save, workOn } from './store.ts';
+import { isCaughtUp, isStarter, workOn } from './store.ts';
 import { hasPassed, standingOfStep } from './testing.ts';
-import { download } from './transfer.ts';
+import { download } from './download.ts';
+import { load, save } from './storage.ts';
 
 const FAILURES_UNTIL_LOST = 3;
 

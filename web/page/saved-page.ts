@@ -1,42 +1,44 @@
 /** Saves the page with the learner's work inside it, and restores that work when the file is opened. */
-import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
-import type { Lesson } from '../protocol.ts';
-import { closeDialog, saveFile, showDialog, showOutdatedDialog, table } from './dom.ts';
-import { emit } from './events.ts';
+import * as v from 'valibot';
+import { el } from '../../src/canvas/draw/controls.ts';
+import { readSentActivity, serializeActivity } from '../../src/learner/model/record/activity-file.ts';
+import { mergeActivity } from '../../src/learner/model/record/activity.ts';
+import { Code, Work } from '../../src/learner/model/record/record.ts';
+import { sortIncoming } from '../../src/learner/model/record/transfer.ts';
+import { readJson, readValue, validEntries, type Shape } from '../../src/platform/schema.ts';
+import { activityStore, addActivity } from '../record-storage.ts';
+import { saveFile, showDialog } from './dom.ts';
 import { isPageWhole, LATE_WORKERS } from './late-parts.ts';
+import { earlierActivity } from './migrate-storage.ts';
+import { original } from './original-document.ts';
+import { COURSE, receive, type Incoming } from './receive.ts';
+import { allItems, load, save } from './storage.ts';
 import {
-  allItems,
-  currentFiles,
-  editTimeKey,
+  addBackups,
+  allWork,
+  BACKUPS,
+  Backups,
   isStarter,
-  keepDeclinedWork,
   lessonAt,
-  load,
+  OTHER_FILES,
   otherFiles,
-  replaceWork,
-  save,
-  saveWork,
+  putCode,
   workOn,
 } from './store.ts';
-import { SavedWork, Work, type Snapshot } from './stored-items.ts';
-import { readJson, readValue } from '../../src/platform/schema.ts';
 
 const FILE_NAME = 'rumor-has-it.html';
 const DATA_ID = 'saved-work';
-/** The seat and the invitation belong to the classroom. */
-const LEFT_BEHIND = /^(room-|restored:)/;
+/** The seat and the invitation belong to the classroom, and the rest to the device. */
+const LEFT_BEHIND = /^(room-|restored:|size:|scroll:)|^(device|dark|patient)$/;
 
-/** A step whose code differs between the file and the browser, with the time of each version's last edit. */
-interface Conflict {
-  readonly lesson: Lesson;
-  readonly work: Work;
-  readonly fileTime: number;
-  readonly browserTime: number | undefined;
-}
-
-/** Copied before any module changes the document. Fetching the page again would fail once the room has closed. */
-const original = document.documentElement.cloneNode(true) as HTMLElement;
+/** `items` has the code and the backups as storage has them. Up to 0.6.0, it also had the activity. */
+const SavedWork = v.object({
+  time: v.number(),
+  items: v.record(v.string(), v.unknown()),
+  others: Code,
+  activity: v.optional(v.string()),
+});
+type SavedWork = Shape<typeof SavedWork>;
 
 export function savePage(): void {
   if (!isPageWhole()) {
@@ -50,7 +52,12 @@ export function savePage(): void {
     original.querySelector('body')!.append(document.getElementById(id)!.cloneNode(true), '\n');
   }
   const items = Object.fromEntries(Object.entries(allItems()).filter(([key]) => !LEFT_BEHIND.test(key)));
-  const saved: SavedWork = { time: Date.now(), items, others: otherFiles() };
+  const saved: SavedWork = {
+    time: Date.now(),
+    items,
+    others: otherFiles(),
+    activity: serializeActivity(activityStore.read()),
+  };
   // The learner's code may contain a closing script tag.
   const json = JSON.stringify(saved).replaceAll('<', '\\u003c');
   original.querySelector(`#${DATA_ID}`)?.remove();
@@ -63,87 +70,47 @@ export function savePage(): void {
   );
 }
 
-/** Restores each saved copy once, so that opening it again keeps the work done since. */
+/** Merges each saved copy once, so that opening it again does not undo a reset. */
 export function restoreSavedWork(): void {
   const saved = readJson(SavedWork, document.getElementById(DATA_ID)?.textContent);
-  if (saved === undefined) return;
-  const { time, items, others } = saved;
-  const restoredKey = `restored:${time}`;
-  if (load(restoredKey, false)) return;
-
+  const restoredKey = `restored:${saved?.time}`;
+  if (saved === undefined || load(restoredKey, false)) return;
   const stored = allItems();
-  const conflicts: Conflict[] = [];
-  for (const [key, value] of Object.entries(items)) {
-    const lesson = lessonAt(key);
-    if (lesson === undefined) {
-      if (!(key in stored) && !lessons.some((each) => editTimeKey(each) === key)) save(key, value);
-      continue;
-    }
-    const work = readValue(Work, value);
-    if (work === undefined) continue;
-    const { source } = workOn(lesson);
-    const fileTime = Number(items[editTimeKey(lesson)] ?? time);
-    if (isStarter(lesson, source)) {
-      saveWork(lesson, work, fileTime);
-    } else if (source !== work.source && !isStarter(lesson, work.source)) {
-      conflicts.push({ lesson, work, fileTime, browserTime: load(editTimeKey(lesson), 0) || undefined });
-    }
+  // Such as the learner's place, their test results, and the starters that their code began with.
+  for (const [key, value] of Object.entries(saved.items)) {
+    if (!(key in stored) && lessonAt(key) === undefined && key !== OTHER_FILES) save(key, value);
   }
-  if (conflicts.length === 0) return save(restoredKey, true);
-  // Opening the first lesson closes any dialog, so this one waits for that.
-  queueMicrotask(() => askAboutConflicts(conflicts, others, restoredKey));
-}
-
-/** Local files may share one storage, and either version may be the newer one. */
-function askAboutConflicts(conflicts: readonly Conflict[], others: Snapshot, restoredKey: string): void {
-  const basis = currentFiles();
-  function takeFromFile(chosen: readonly Conflict[]): void {
-    const declined = conflicts.filter((conflict) => !chosen.includes(conflict));
-    if (declined.length > 0) keepDeclinedWork(stepsInFile(declined));
-    if (chosen.length > 0) {
-      if (!replaceWork('import', basis, stepsInFile(chosen), { ...otherFiles(), ...others }))
-        return showOutdatedDialog();
-      // The work keeps its date, or it would look newer than a later copy of the page.
-      for (const { lesson, fileTime } of chosen) save(editTimeKey(lesson), fileTime);
-      emit('workReplaced');
-    }
-    save(restoredKey, true);
-    closeDialog();
+  const incoming = recordIn(saved);
+  const { taken, declined } = sortIncoming(allWork(), incoming.code, COURSE);
+  const displaces = (path: string): boolean => {
+    const lesson = lessonAt(path);
+    return lesson !== undefined && !isStarter(lesson, workOn(lesson).source);
+  };
+  if (Object.keys(declined).length > 0 || Object.keys(taken).some(displaces)) {
+    // Opening the first lesson closes any dialog, so this one waits for that.
+    const text = "Comparing this file's work with this browser's…";
+    return queueMicrotask(
+      () =>
+        void receive(
+          text,
+          async () => incoming,
+          () => save(restoredKey, true),
+        ),
+    );
   }
-  const newerInFile = conflicts.filter(isNewerInFile);
-  const useFile = button("Use the file's", () => takeFromFile(conflicts));
-  const keepBrowser = button("Keep the browser's", () => takeFromFile([]));
-  let offered = button('Use the newer of each', () => takeFromFile(newerInFile));
-  if (newerInFile.length === conflicts.length) offered = useFile;
-  if (newerInFile.length === 0) offered = keepBrowser;
-  offered.className = 'primary';
-  showDialog(
-    'Which version do you want to continue with?',
-    'This file and this browser have different versions of your work.',
-    table(['Step', 'In this file', 'In this browser'], conflicts.toSorted(byStep).map(conflictRow)),
-    'Whichever you choose, Undo can restore the other version.',
-    el('p', { class: 'row wrap' }, ...new Set([offered, useFile, keepBrowser])),
-  );
-  offered.focus();
+  putCode(taken);
+  addBackups(incoming.backups);
+  addActivity(incoming.activity);
+  save(restoredKey, true);
 }
 
-function stepsInFile(conflicts: readonly Conflict[]): Snapshot {
-  return Object.fromEntries(conflicts.map(({ lesson, work }) => [lesson.path, work]));
-}
-
-function byStep(a: Conflict, b: Conflict): number {
-  return a.lesson.number - b.lesson.number;
-}
-
-function isNewerInFile({ fileTime, browserTime = 0 }: Conflict): boolean {
-  return fileTime > browserTime;
-}
-
-function conflictRow({ lesson, fileTime, browserTime }: Conflict): (string | HTMLElement)[] {
-  function date(time: number, other = Infinity): string | HTMLElement {
-    const text = new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
-    return time > other ? el('b', {}, `${text} (newer)`) : text;
-  }
-  const inBrowser = browserTime === undefined ? 'date unknown' : date(browserTime, fileTime);
-  return [lesson.file, date(fileTime, browserTime), inBrowser];
+function recordIn({ items, others, activity: text }: SavedWork): Incoming {
+  const steps = Object.entries(v.parse(validEntries(Work), items)).filter(([path]) => lessonAt(path) !== undefined);
+  const { activity, note } = readSentActivity(text);
+  return {
+    code: { ...others, ...Object.fromEntries(steps) },
+    backups: readValue(Backups, items[BACKUPS]) ?? [],
+    activity: mergeActivity(activity, earlierActivity(items)),
+    notes: note === undefined ? [] : [note],
+  };
 }

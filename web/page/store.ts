@@ -1,104 +1,65 @@
-/** Saved work. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
+/** The code and the backups of the learner's record, as this browser stores them. */
 import * as v from 'valibot';
-import { restoreComments } from '../../src/course/source/withheld-comments.ts';
-import { resemblesAttempt } from '../../src/course/source/resembles-attempt.ts';
 import { lessons } from 'generated:page';
 import type { Step } from '../../src/course/content/steps.ts';
+import { restoreComments } from '../../src/course/source/withheld-comments.ts';
+import { RETRY_MS } from '../../src/learner/model/record/activity-store.ts';
+import { Backup, Code, isStillCaughtUp, mergeBackups, Work } from '../../src/learner/model/record/record.ts';
+import { listOf } from '../../src/platform/schema.ts';
 import type { Files, Lesson } from '../protocol.ts';
-import { byId } from './dom.ts';
-import { decodeItem, encodeItem, sameTypeAs, STORAGE_PREFIX } from '../../src/platform/storage-item.ts';
-import { Backups, Snapshot, Work } from './stored-items.ts';
+import { activityStore, onActivity } from '../record-storage.ts';
+import { isUnreadable, keepInMemory, load, loadStored, save, unsavedItems, updateWarning } from './storage.ts';
 
 export const OTHER_FILES = 'other-files';
+export const BACKUPS = 'backups';
+export const Backups = listOf(Backup);
 
-const unsaved = new Map<string, unknown>();
-/** Damaged items, and items from a newer format, are never overwritten. */
-const unreadable = new Set<string>();
-/** Items that were replaced without a stored backup. What is stored for them is the only durable copy. */
+/** Items that were replaced before their backup could be stored. What is stored for them is the only durable copy. */
 const withoutBackup = new Set<string>();
 
-export function load<T>(key: string, fallback: T, schema: v.GenericSchema<unknown, T> = sameTypeAs(fallback)): T {
-  if (unsaved.has(key)) return unsaved.get(key) as T;
-  try {
-    const text = localStorage.getItem(STORAGE_PREFIX + key);
-    if (text === null) return fallback;
-    const value = decodeItem(schema, text);
-    if (value !== undefined) return value;
-    unreadable.add(key);
-  } catch {
-    // Storage is blocked, which the first save reports.
-  }
+/** Code matters more than results, which make room for it. */
+export function saveCode(key: string, value: unknown): void {
+  if (!unsavedItems().has(BACKUPS)) withoutBackup.clear();
+  if (withoutBackup.has(key)) return keepInMemory(key, value);
+  if (save(key, value) || isUnreadable(key)) return;
+  activityStore.dropResults();
+  save(key, value);
+}
+
+export function keepSaving(): void {
+  onActivity(updateWarning);
+  setInterval(saveAgain, RETRY_MS);
+  addEventListener('pagehide', saveAgain);
+}
+
+function saveAgain(): void {
+  if (unsavedItems().has(BACKUPS)) saveCode(BACKUPS, backups());
+  for (const [key, value] of new Map(unsavedItems())) if (key !== BACKUPS) saveCode(key, value);
+  activityStore.save();
   updateWarning();
-  return fallback;
-}
-
-export function remove(key: string): void {
-  unsaved.delete(key);
-  try {
-    localStorage.removeItem(STORAGE_PREFIX + key);
-  } catch {
-    // Storage is blocked, so it holds no such item.
-  }
-}
-
-export function save(key: string, value: unknown): void {
-  unsaved.set(key, value);
-  try {
-    if (!unreadable.has(key) && !withoutBackup.has(key)) {
-      localStorage.setItem(STORAGE_PREFIX + key, encodeItem(value));
-      unsaved.delete(key);
-    }
-  } catch {
-    // The value stays in memory, and the warning says so.
-  }
-  updateWarning();
-}
-
-/** Every readable item, by key. */
-export function allItems(): Record<string, unknown> {
-  const keys = [...unsaved.keys()];
-  try {
-    const ours = Object.keys(localStorage).filter((key) => key.startsWith(STORAGE_PREFIX));
-    keys.push(...ours.map((key) => key.slice(STORAGE_PREFIX.length)));
-  } catch {
-    // Without storage, every item is among the unsaved ones.
-  }
-  const items = keys.map((key) => [key, load<unknown>(key, undefined, v.unknown())] as const);
-  return Object.fromEntries(items.filter(([key]) => unsaved.has(key) || !unreadable.has(key)));
-}
-
-function updateWarning(): void {
-  const cause =
-    unreadable.size > 0
-      ? 'Some saved work is damaged or from a newer version, and was left untouched.'
-      : 'Browser storage is unavailable or full.';
-  const warning = `${cause} Changes may not be saved: use Download before you close this tab.`;
-  byId('warning').textContent = unsaved.size + unreadable.size > 0 ? warning : '';
 }
 
 export function hasUnsavedWork(): boolean {
-  return lessons.some(({ path }) => unsaved.has(path));
+  return [BACKUPS, OTHER_FILES, ...lessons.map(({ path }) => path)].some((key) => unsavedItems().has(key));
 }
 
 export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, Work);
 }
 
-/** A catch-up ends if the learner puts their own attempt back, which the grader recognizes too. */
+export function solutionsOf({ solution, references }: Lesson): string[] {
+  return solution === undefined ? [] : [solution, ...references];
+}
+
 export function isCaughtUp(lesson: Lesson): boolean {
-  const { source, caughtUp, attempt } = workOn(lesson);
-  if (!caughtUp || attempt === undefined || lesson.solution === undefined) return caughtUp;
-  return !resemblesAttempt(lesson.number, source, attempt, [lesson.solution, ...lesson.references]);
+  return isStillCaughtUp(lesson, workOn(lesson), solutionsOf(lesson));
 }
 
-/** Saves a step, and notes when its code last changed. */
-export function saveWork(lesson: Lesson, work: Work, time = Date.now()): void {
-  if (work.source !== workOn(lesson).source) save(editTimeKey(lesson), time);
-  save(lesson.path, work);
-}
-
-export function editTimeKey({ number }: Lesson): string {
-  return `edited:${number}`;
+/** An edit keeps the step's origin, unless it puts the starter or the learner's own attempt back. */
+export function saveEdit(lesson: Lesson, source: string): void {
+  const work = workOn(lesson);
+  const endsCatchUp = work.caughtUp && (source === work.attempt || isStarter(lesson, source));
+  saveCode(lesson.path, endsCatchUp ? { source, caughtUp: false } : { ...work, source });
 }
 
 function seenStarters({ number }: Lesson): string[] {
@@ -135,47 +96,79 @@ export function isPreviewed(lesson: Lesson): boolean {
 }
 
 export function unreadableSteps(): Lesson[] {
-  return lessons.filter(({ path }) => unreadable.has(path));
+  return lessons.filter(({ path }) => isUnreadable(path));
 }
 
 /** Imported helper files, which the page keeps but cannot edit. */
-export function otherFiles(): Snapshot {
-  return load<Snapshot>(OTHER_FILES, {}, Snapshot);
+export function otherFiles(): Code {
+  return load<Code>(OTHER_FILES, {}, Code);
 }
 
-export function allWork(): Snapshot {
+export function allWork(): Code {
   return { ...otherFiles(), ...Object.fromEntries(lessons.map((lesson) => [lesson.path, workOn(lesson)])) };
 }
 
+export function sourcesOf(code: Code): Files {
+  return Object.fromEntries(Object.entries(code).map(([path, { source }]) => [path, source]));
+}
+
 export function currentFiles(): Files {
-  return Object.fromEntries(Object.entries(allWork()).map(([path, { source }]) => [path, source]));
+  return sourcesOf(allWork());
 }
 
-export function backups(): Backups {
-  return load('backups', [], Backups);
+/** The latest comes first. Another tab may have stored some while this one could not. */
+export function backups(): Backup[] {
+  return mergeBackups(load(BACKUPS, [], Backups), loadStored(BACKUPS, [], Backups));
 }
 
-/** A saved page offers its work only once, so Undo keeps whatever the learner declines. */
-export function keepDeclinedWork(steps: Snapshot): void {
-  save('backups', [{ reason: 'import', time: Date.now(), steps, isDeclined: true }, ...backups()]);
+export function addBackups(added: readonly Backup[]): void {
+  if (added.length > 0) saveCode(BACKUPS, mergeBackups(added, backups()));
+}
+
+function addBackup(backup: Omit<Backup, 'time'>): void {
+  // The list is in the order of these times, and a clock may be set back.
+  addBackups([{ ...backup, time: Math.max(Date.now(), (backups()[0]?.time ?? 0) + 1) }]);
+}
+
+export function keepDeclined(steps: Code): void {
+  const text = (code: Code): string => JSON.stringify(v.parse(Code, code));
+  const isKnown = backups().some((backup) => backup.isDeclined === true && text(backup.steps) === text(steps));
+  if (Object.keys(steps).length > 0 && !isKnown) addBackup({ reason: 'import', steps, isDeclined: true });
+}
+
+export function eraseBackups(): void {
+  saveCode(BACKUPS, []);
+  saveAgain();
 }
 
 /**
- * Replaces steps, and the set of other files if given, after backing them up. `basis` is the code that the decision was
- * based on. If that has changed since, nothing is replaced, and the result is false.
+ * Replaces steps and helpers after backing them up. `others` replaces the whole set of helpers. `basis` is the code
+ * that the decision was based on. If that has changed since, nothing is replaced, and the result is false.
  */
-export function replaceWork(reason: string, basis: Files, changes: Snapshot, others?: Snapshot): boolean {
+export function replaceWork(reason: string, basis: Files, changes: Code, others?: Code): boolean {
   if (JSON.stringify(basis) !== JSON.stringify(currentFiles())) return false;
   const affected = lessons.filter(({ path }) => path in changes);
   const steps = Object.fromEntries(affected.map((lesson) => [lesson.path, workOn(lesson)]));
-  save('backups', [{ reason, time: Date.now(), steps, others: others && otherFiles() }, ...backups()]);
-  const items = others ? { ...changes, [OTHER_FILES]: others } : changes;
-  for (const [key, value] of Object.entries(items)) {
-    if (unsaved.has('backups')) withoutBackup.add(key);
-    else withoutBackup.delete(key);
-    const lesson = lessonAt(key);
-    if (lesson === undefined) save(key, value);
-    else saveWork(lesson, value as Work);
-  }
+  const hasHelpers = others !== undefined || affected.length < Object.keys(changes).length;
+  addBackup({ reason, steps, others: hasHelpers ? otherFiles() : undefined });
+  const keys = [...Object.keys(steps), ...(hasHelpers ? [OTHER_FILES] : [])];
+  if (unsavedItems().has(BACKUPS)) for (const key of keys) withoutBackup.add(key);
+  putCode(changes, others);
   return true;
+}
+
+/** Makes no backup. */
+export function putCode(changes: Code, others?: Code): void {
+  const { steps, helpers } = separateSteps(changes);
+  for (const [path, work] of Object.entries(steps)) saveCode(path, work);
+  if (others === undefined && Object.keys(helpers).length === 0) return;
+  saveCode(OTHER_FILES, { ...(others ?? otherFiles()), ...helpers });
+}
+
+export function separateSteps(code: Code): { steps: Code; helpers: Code } {
+  const entries = Object.entries(code);
+  return {
+    steps: Object.fromEntries(entries.filter(([path]) => lessonAt(path))),
+    helpers: Object.fromEntries(entries.filter(([path]) => !lessonAt(path))),
+  };
 }

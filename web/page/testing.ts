@@ -13,11 +13,15 @@ import {
 } from '../../src/learner/model/standing.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import { line } from '../../src/platform/text/line.ts';
-import { checksum } from '../checksum.ts';
+import { fnvHash } from '../../src/platform/text/fnv-hash.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import { currentFiles, isCaughtUp, lessonAt, lessonOf, load, save, startersOf, workOn } from './store.ts';
-import { Work } from './stored-items.ts';
+import { load, save, storedId } from './storage.ts';
+import { allWork, currentFiles, isCaughtUp, lessonAt, sourcesOf, startersOf } from './store.ts';
+import { codeIdOf } from '../../src/learner/model/record/code-id.ts';
+import type { Work } from '../../src/learner/model/record/record.ts';
+import { notePasses, passingVersions } from '../../src/learner/model/record/step-activity.ts';
+import { activityStore, addActivity } from '../record-storage.ts';
 import { CancelledError, TimeoutError, WorkerClient } from './worker-client.ts';
 import { syntaxErrorIn } from './syntax-error.ts';
 
@@ -34,14 +38,13 @@ export function isPatient(): boolean {
 
 /** Tests a step and records whether it passed. */
 export async function testStep(lesson: Lesson, runner = background): Promise<TestReport> {
-  const { fingerprint, file } = writtenSteps()[lesson.number - 1]!;
+  const { fingerprint } = writtenSteps()[lesson.number - 1]!;
   const report = await tryStep(lesson, currentFiles(), runner);
   const passed = isDone(report.outcome);
   // A slow result must not replace one about newer code.
   if (fingerprint !== writtenSteps()[lesson.number - 1]!.fingerprint) return report;
   save(`tested:${lesson.number}`, { of: fingerprint, passed } satisfies Tested);
-  const work: Work = { source: workOn(lesson).source, caughtUp: false };
-  if (passed && file === 'own' && !isCaughtUp(lesson)) save(`last-pass:${lesson.number}`, work);
+  addActivity(notePasses(activityStore.read(), storedId('device').slice(0, 12), writtenSteps(), testResults()));
   emit('resultsChanged', lesson, report.outcome, report.gap);
   return report;
 }
@@ -65,9 +68,9 @@ export async function tryStep({ number }: Step, files: Files, runner = backgroun
   }
 }
 
-/** Lessons ask learners to break working code, so the last version of their own that passed is kept. */
-export function lastPassing(lesson: Lesson): Work {
-  return load(`last-pass:${lesson.number}`, workOn(lesson), Work);
+/** The learner's own versions that last passed, here or in a copy that was imported. The latest comes first. */
+export function passingWork(lesson: Lesson): Work[] {
+  return passingVersions(activityStore.read(), lesson).map(({ source }) => ({ source, caughtUp: false }));
 }
 
 /** Tests the steps whose results are out of date, until `stopSurvey` or the next survey. */
@@ -89,8 +92,7 @@ export function standingOfStep({ number }: Step): Standing {
 }
 
 export function shownStanding(step: Step): Standing {
-  const standing = lastKnownStanding(writtenSteps()[step.number - 1]!, testResults()[step.number]);
-  return standing === 'done' && isCaughtUp(lessonOf(step)) ? 'caught up' : standing;
+  return lastKnownStanding(writtenSteps()[step.number - 1]!, testResults()[step.number]);
 }
 
 export function hasPassed(step: Step): boolean {
@@ -99,17 +101,20 @@ export function hasPassed(step: Step): boolean {
 
 /** Describes the saved files, as `lookAt` does in the terminal. */
 export function writtenSteps(): readonly Written[] {
-  const files = currentFiles();
-  const key = JSON.stringify(files);
+  const code = allWork();
+  const files = sourcesOf(code);
+  const key = JSON.stringify(code);
   if (described?.key === key) return described.steps;
-  let chain = checksum(JSON.stringify(Object.entries(files).filter(([path]) => lessonAt(path) === undefined)));
+  let chain = fnvHash(JSON.stringify(Object.entries(files).filter(([path]) => lessonAt(path) === undefined)));
   let allReference = true;
   const steps = lessons.map((lesson) => {
     const source = files[lesson.path]!.replaceAll('\r\n', '\n');
-    chain = checksum(chain + source);
+    chain = fnvHash(chain + source);
     allReference &&= lesson.references.includes(source);
     const file = classifyFile(source, lesson.references, startersOf(lesson, source));
-    return { fingerprint: `${chain} ${lesson.testsChecksum}`, file, allReference };
+    const codeId = (): string => codeIdOf(lesson, files);
+    const fingerprint = `${chain} ${lesson.testsChecksum}`;
+    return { fingerprint, file, allReference, isCaughtUp: isCaughtUp(lesson), source, codeId };
   });
   described = { key, steps };
   return steps;

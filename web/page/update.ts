@@ -10,7 +10,7 @@ import { language } from './editor/language.ts';
 import { on } from './events.ts';
 import { bestRun } from './score-preview.ts';
 import { currentFiles, isStarter, rememberStarter, startersOf, workOn } from './store.ts';
-import type { Work } from './stored-items.ts';
+import type { Work } from '../../src/learner/model/record/record.ts';
 
 const TITLE = 'Update the provided code';
 const banner = el('div', { id: 'update', class: 'notice', role: 'status' });

@@ -9,7 +9,7 @@ import type { Dare } from '../../src/canvas/playground/state.ts';
 import type { Playground } from '../../src/canvas/playground/playground.ts';
 import { standInFor } from '../../src/canvas/playground/stand-in.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
-import { recall, remember } from './storage.ts';
+import { storageOfPlayground } from '../record-storage.ts';
 
 interface Opened {
   readonly element: HTMLElement;
@@ -31,7 +31,7 @@ export function playgroundFor(attributes: Attributes): Opened {
     controls: controls?.split(' ').filter(Boolean) as Control[] | undefined,
     dares: (dares?.split(' ').filter(Boolean) as Dare[] | undefined) ?? ALL_DARES,
     rumors: Number(rumors),
-    storage: { load: () => recall(`playground:${id}`), save: (progress) => remember(`playground:${id}`, progress) },
+    storage: storageOfPlayground(String(id)),
   });
   opened.set(id, { element, playground });
   return { element, playground };

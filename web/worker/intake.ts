@@ -3,6 +3,7 @@ import type { Entry } from '../../src/grade/archives/entry.ts';
 import { looksLikeArchive } from '../../src/grade/submissions/detect-archive.ts';
 import { archiveEntries, type Source } from '../../src/grade/submissions/people.ts';
 import { findPeople, type Submission } from '../../src/grade/submissions/take-in.ts';
+import { activityInArchive } from '../../src/learner/model/record/activity-file.ts';
 import type { Intake, IntakeApi, Upload } from '../protocol.ts';
 import { serve } from './serve.ts';
 
@@ -11,13 +12,15 @@ const IN_STEPS = /(?:^|\/)(steps(?:\/[^./][^/]*)+\.(?:[cm]?[jt]s|json))$/;
 
 serve<IntakeApi>({
   read(uploads) {
-    const all = [...findPeople(sourceOf(uploads))].map(({ read }) => read());
+    const source = sourceOf(uploads);
+    const all = [...findPeople(source)].map(({ read }) => read());
     const [submission, another] = all.filter(({ files }) => files.size > 0);
     if (another !== undefined) {
       throw new Error(`it has the work of several people, such as ${submission!.name} and ${another.name}`);
     }
     if (submission === undefined) throw new Error(all[0]?.problem ?? unreadIn(all[0])[0] ?? 'it has no step files');
-    return intakeOf(submission);
+    const { isFolder, entries } = source.open();
+    return { ...intakeOf(submission), isArchive: !isFolder, activity: activityInArchive(entries) };
   },
 });
 
@@ -38,7 +41,7 @@ function sourceOf(uploads: readonly Upload[]): Source {
   };
 }
 
-function intakeOf(submission: Submission): Intake {
+function intakeOf(submission: Submission): Pick<Intake, 'files' | 'notes'> {
   const { record, note, others = [] } = submission;
   const files: Record<string, Intake['files'][string]> = {};
   const skipped: string[] = [];

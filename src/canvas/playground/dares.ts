@@ -4,7 +4,7 @@ import { counted } from '../../recording/story/moment.ts';
 import { believedBy, mistakenNodes } from './beliefs.ts';
 import { NODE_IDS } from './cluster.ts';
 import { defeatIn, diedWithHolders } from './outcome.ts';
-import type { Row } from './spread.ts';
+import type { Row } from './row.ts';
 import { currentDare, type Dare, type PlaygroundState } from './state.ts';
 
 export const CONTROLS = ['fanout', 'crash', 'look', 'cut', 'repair', 'loss'] as const;

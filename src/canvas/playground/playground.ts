@@ -2,7 +2,8 @@
 import { isEstranged, mistakenNodes, sidesOf } from './beliefs.ts';
 import { NODE_IDS, type ClientWrite, type Round, type RoundInput } from './cluster.ts';
 import { DARES, withDareMet } from './dares.ts';
-import { followSpread, missedBy, rowOf, type Row, type Spread } from './spread.ts';
+import type { Row } from './row.ts';
+import { followSpread, missedBy, rowOf, type Spread } from './spread.ts';
 import {
   changesFor,
   INITIAL_STATE,
@@ -267,7 +268,9 @@ export class Playground {
   #update(changes: Partial<PlaygroundState>, result?: Row): void {
     const next = withSides({ ...this.state, ...changes });
     if (!next.isTouched) this.#baseline ??= result;
-    const rows = result !== undefined && next.isTouched ? [...next.rows, result] : next.rows;
+    // Every tab has an opening rumor, and one row is enough for them.
+    const isRepeat = result?.isOpening === true && next.rows.some(({ isOpening }) => isOpening === true);
+    const rows = result !== undefined && next.isTouched && !isRepeat ? [...next.rows, result] : next.rows;
     this.state = withDareMet({ ...next, rows, verdict: verdictOf(next) ?? next.verdict }, result);
     this.#options.onChange(this.state);
   }

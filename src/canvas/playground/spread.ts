@@ -1,35 +1,10 @@
 /** Follows one spread, from a write until gossip has nothing left to do. Each finished spread is a row of results. */
-import * as v from 'valibot';
 import type { NodeId, Update } from '../../gossip/types.ts';
 import { isSameWrite, type NodeState, type Round, type RoundInput } from './cluster.ts';
-import { Finite, type Shape } from '../../platform/schema.ts';
+import type { Row } from './row.ts';
 
 /** Without a change for this many rounds, repair is not going to find anything, and endless gossip is stuck. */
 const ROUNDS_TO_GIVE_UP = { repair: 6, gossip: 10 };
-
-/** The faults are the worst that applied while some node still lacked the news. */
-export const Row = v.object({
-  fanout: Finite,
-  loss: Finite,
-  hasRepair: v.fallback(v.boolean(), false),
-  wasCut: v.fallback(v.boolean(), false),
-  crashed: Finite,
-  /** How many writes it had. With none, it continues a spread that had stopped. */
-  writes: Finite,
-  /** Until the last node was reached. */
-  rounds: Finite,
-  /** Those that spread the news, with their replies, and those of repair. */
-  messages: Finite,
-  missed: Finite,
-  /** The nodes that got the news from repair, and not from a rumor. */
-  repaired: Finite,
-  isOpening: v.optional(v.boolean()),
-  /** Identifies the code that ran, where a learner can change it. */
-  code: v.optional(v.string()),
-  /** The step of that code. */
-  step: v.optional(Finite),
-});
-export type Row = Shape<typeof Row>;
 
 export interface Spread extends Row {
   readonly age: number;

@@ -4,7 +4,8 @@ import type { Feature } from '../../recording/recording.ts';
 import { sides } from '../model/place.ts';
 import type { Across } from '../model/run-state.ts';
 import { NODE_IDS, PLACES, type ClientWrite, type Conditions, type NodeState, type Round } from './cluster.ts';
-import type { Row, Spread } from './spread.ts';
+import type { Row } from './row.ts';
+import type { Spread } from './spread.ts';
 
 export const VALUES = ['pizza', 'sushi', 'tacos'] as const;
 export const MAX_FANOUT = 8;

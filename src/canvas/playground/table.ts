@@ -1,6 +1,6 @@
 /** The playground's results as a table. A column appears only once it has something to say. */
 import { percent } from '../../platform/text/brief.ts';
-import type { Row } from './spread.ts';
+import type { Row } from './row.ts';
 import type { Code, PlaygroundState } from './state.ts';
 import { listText } from '../../platform/text/list.ts';
 
@@ -22,7 +22,7 @@ export interface Table {
 export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Table {
   const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
   const all = [...(running ? [running] : []), ...rows.toReversed()];
-  const [latest, ...earlier] = rows.toReversed();
+  const [latest, ...earlier] = rows.filter(({ isUnfinished }) => isUnfinished !== true).toReversed();
   const partner = earlier.find((row) => row.step === latest!.step && differencesOf(latest!, row).length === 1);
   const withOf = (row: Row): string => circumstancesOf(row, row !== running && otherCodeOf(row, code));
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
@@ -87,10 +87,12 @@ function otherCodeOf(row: Row, { id, step }: Code): string | false {
   return row.code !== id && 'earlier code';
 }
 
-function circumstancesOf({ writes, loss, wasCut, crashed, isOpening }: Row, otherCode: string | false): string {
+function circumstancesOf(row: Row, otherCode: string | false): string {
+  const { writes, loss, wasCut, crashed, isOpening, isUnfinished } = row;
   const circumstances = [
     otherCode,
     isOpening === true && 'the opening rumor',
+    isUnfinished === true && 'an interruption',
     writes === 0 && 'an earlier rumor',
     writes > 1 && `${writes} rumors`,
     loss > 0 && `${percent(loss)} loss`,

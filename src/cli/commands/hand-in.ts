@@ -1,11 +1,13 @@
 import { join, resolve } from 'node:path';
 import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { archiveFor, packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
+import { archiveFor, type HandIn } from '../../grade/hand-in/pack.ts';
 import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Submission } from '../../grade/submissions/take-in.ts';
 import { takeIn } from '../../grade/submissions/on-disk.ts';
+import { ACTIVITY_IN_ZIP } from '../../learner/model/record/activity-file.ts';
+import { packRecord } from '../../learner/progress/pack-record.ts';
 import { copyId } from '../../learner/progress/copy-id.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
@@ -16,7 +18,7 @@ import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { userName } from '../arguments/user-name.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
-import { catchUpHistory, syncHistory } from '../../learner/progress/catch-up-history.ts';
+import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { checkRepository } from '../../update/git/repository-state.ts';
@@ -42,7 +44,7 @@ export const handIn: Command = {
     announceRenumbering(ROOT);
     syncHistory(ROOT);
     const learner = { name: file.slice(0, -'.zip'.length), copy: copyId(ROOT), time: new Date().toISOString() };
-    const packed = packSteps(ROOT, catchUpHistory(ROOT), learner);
+    const packed = packRecord(ROOT, learner);
     const earlier = saveArchive(resolve(file), packed);
     // The preview reads the zip, as the instructor's grader will.
     const [submission] = takeIn(resolve(file));
@@ -51,7 +53,7 @@ export const handIn: Command = {
     await tellHowFar(submission!, args.on('tests'), due).catch((error: Error) => {
       process.stdout.write(`Your points cannot be previewed: ${error.message}\n`);
     });
-    const lines = [...told(packed, submission!), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
+    const lines = [...told(packed, submission!, packed.hasActivity), '', `Submit this file: ${resolve(file)}`, ...(earlier === undefined ? [] : [`The previous file was renamed to ${earlier}.`]), ...(name === undefined ? ['It is named after your username. To change that, run node rumor hand-in <your name>.'] : [])];
     process.stdout.write(`${lines.join('\n')}\n`);
     process.stderr.write(warning);
     return 0;
@@ -80,12 +82,13 @@ async function tellHowFar(submission: Submission, showTests: boolean, due?: read
 
 const MOST_NAMES = 8;
 
-function told({ bytes, files, left, missing }: HandIn, submission: Submission): string[] {
+function told({ bytes, files, left, missing }: HandIn, submission: Submission, hasActivity: boolean): string[] {
   return [
     '',
     `Archive contents (${Math.ceil(bytes.length / 1024)} kB):`,
     ...files.map((name) => `  steps/${printableName(name)}`),
     `  steps/${RECORD_FILE} (your name, a random ID, the time, and your attempts before any catch-up)`,
+    ...(hasActivity ? [`  ${ACTIVITY_IN_ZIP} (your last passing versions, decisions and results, which earn no points)`] : []),
     ...(submission.note === undefined ? [] : [`Warning: ${submission.note}.`]),
     ...[...(submission.unread ?? [])].map(([name, why]) => `Included, but the grader cannot score it: steps/${printableName(name)} ${why}`),
     ...missing.map((name) => `Not included: steps/${name} is missing`),

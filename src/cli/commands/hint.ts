@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import { hintsOf, whyOf } from '../../course/content/hints.ts';
-import { focusHints, loadProgress, orCurrentStep, saveProgress } from '../../learner/progress/store.ts';
+import { hintsSeen, noteHints } from '../../learner/model/record/step-activity.ts';
+import { activityIn } from '../../learner/progress/folder-activity.ts';
+import { loadProgress, orCurrentStep, saveProgress } from '../../learner/progress/store.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { standingOf, type Written } from '../../learner/model/standing.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
@@ -55,15 +57,15 @@ export const hint: Command = {
     const ordered = tested === undefined ? [...all, ...lastHint(gap, shuffled)] : orderHints(all, shuffled, gap, true, kindOf(step).hasLevels);
     const hints = hintsForFile(ordered, readIfThere(join(ROOT, 'steps', fileOf(step))) ?? '');
     if (hints.length === 0) throw new UsageError(`step ${step.number} has no hints`);
-    const progress = focusHints(saved, step.number, gap);
-    const seen = progress.hints[step.number] ?? 0;
+    const store = activityIn(ROOT);
+    const seen = hintsSeen(store.read(), step, gap);
     const shown = Math.min(hints.length, args.on('again') ? seen : seen + 1);
     for (const [i, { title, text }] of hints.slice(0, shown).entries()) {
       process.stdout.write(`Hint ${i + 1} of ${hints.length}: ${title}\n\n${wrapped(text)}\n\n`);
     }
     process.stdout.write(shown < hints.length ? `Next hint: ${hints[shown]!.title}\n` : 'That was the last hint.\n');
-    const current = found ? progress.current : step.number;
-    if (writable) saveProgress(file, { ...progress, current, hints: { ...progress.hints, [step.number]: shown } });
+    store.add(noteHints(store.read(), step, gap, shown));
+    if (writable && !found) saveProgress(file, { ...saved, current: step.number });
     return 0;
   },
 };

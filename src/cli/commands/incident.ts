@@ -11,7 +11,6 @@ import {
   type RemedyResult,
 } from '../../course/incidents/investigation.ts';
 import { evidencePage, HEADINGS, hintPage, VIEWS, type IncidentPage } from '../../course/incidents/pages.ts';
-import { loadProgress } from '../../course/incidents/progress.ts';
 import {
   checkSizing,
   isEstimate,
@@ -26,7 +25,8 @@ import type { NodeId } from '../../gossip/types.ts';
 import { IncidentFault, observerOf, sharingRuns } from '../../learner/incidents/observe.ts';
 import { pageLines } from '../../learner/incidents/pages.ts';
 import { pictureOf } from '../../learner/incidents/picture.ts';
-import { incidentStoreIn } from '../../learner/incidents/progress-file.ts';
+import { incidentStorage } from '../../learner/model/record/incident-activity.ts';
+import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { recordAndShow } from '../../runner/playback/show-run.ts';
@@ -88,7 +88,7 @@ export const incident: Command = {
     if (chosen === undefined) throw new UsageError(`expected an incident number from 1 to ${incidents.length}`);
     try {
       const given = args.wholeNumber('variant', 1, MAX_VARIANT);
-      const variant = given ?? loadProgress(incidentStoreIn(ROOT), chosen.number)?.variant ?? 1;
+      const variant = given ?? incidentStorage(activityIn(ROOT)).load(chosen.id)?.variant ?? 1;
       if (isViewer) {
         const code = codeOf(args);
         return await openViewer(

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
 import { undo as walkBack, undoTo, wayBack } from '../../learner/progress/undo.ts';
+import { restorablePasses } from '../../learner/progress/passing-versions.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf } from '../../course/content/steps.ts';
@@ -12,8 +13,8 @@ export const undo: Command = {
   name: 'undo',
   summary: 'Restore the latest backup. Repeat to go further back.',
   usage: '[<backup>] [flags]',
-  flags: { list: { type: 'boolean', help: 'list each backup with its time, cause and files' } },
-  examples: ['node rumor undo', 'node rumor undo --list', 'node rumor undo 0003_2026-01-02_03-04-05.678     restores that backup; can also revert an undo'],
+  flags: { list: { type: 'boolean', help: 'list each backup with its time, cause and files, and your last passing versions' } },
+  examples: ['node rumor undo', 'node rumor undo --list', 'node rumor undo 0003_2026-01-02_03-04-05.678     restores that backup; can also revert an undo', 'node rumor undo passed-02                         restores your last version of step 02 that passed'],
   async run(args) {
     const [named, ...more] = args.positionals;
     if (more.length > 0) throw new UsageError(`undo takes one backup at a time, but also got ${more.join(' ')}`);
@@ -36,17 +37,23 @@ function nameOf(folder: string): string {
 /** The backups, the newest first. */
 export function listed(root: string): string[] {
   const backups = backupsIn(root);
-  if (backups.length === 0) return ['No backups yet. They are created by catch-up, reset, update and undo.'];
+  const passes = restorablePasses(root).flatMap(({ name, step, time }) => [`${name}  ${describeTime(new Date(time || NaN))}, your last version that passed`, `    steps/${fileOf(step)}`]);
+  if (backups.length + passes.length === 0) return ['No backups yet. They are created by catch-up, reset, update and undo.'];
   const way = wayBack(backups);
-  return backups.toReversed().flatMap((backup) => {
-    const note = backup === way[0] ? '   <- next undo' : way.includes(backup) || backup.undid !== undefined ? '' : '   (already restored)';
-    return [`${backup.name}  ${whenOf(backup.name)}, before ${backup.why}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`), ...backup.others.map((name) => `    ${name}`)];
+  const rows = backups.toReversed().flatMap((backup) => {
+    const cause = backup.declined === undefined ? `before ${backup.why}` : 'imported, but not taken';
+    const note = backup === way[0] ? '   <- next undo' : way.includes(backup) || (backup.undid ?? backup.declined) !== undefined ? '' : '   (already restored)';
+    return [`${backup.name}  ${whenOf(backup.name)}, ${cause}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`), ...backup.others.map((name) => `    ${name}`)];
   });
+  return [...rows, ...passes];
 }
 
 /** Names are in universal time; people read the time of their own clock. */
 function whenOf(name: string): string {
   const [, day, time] = /(\d{4}-\d\d-\d\d)_(\d\d-\d\d-\d\d\.\d{3})/.exec(name) ?? [];
-  const when = new Date(`${day}T${time?.replaceAll('-', ':')}Z`);
+  return describeTime(new Date(`${day}T${time?.replaceAll('-', ':')}Z`));
+}
+
+function describeTime(when: Date): string {
   return Number.isNaN(when.getTime()) ? 'unknown time' : `${when.toDateString().slice(4, 10)} ${when.toTimeString().slice(0, 8)}`;
 }

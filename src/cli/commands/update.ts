@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { knownStarters, readManifest, MANIFEST_FILE } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -11,11 +11,10 @@ import { removeFolder } from '../../platform/fs/remove.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
-import { importWork } from '../../update/import/import-work.ts';
+import { importWork, type Imported } from '../../update/import/import-work.ts';
 import { redoUndoneUpdates } from '../../update/git/redo-update.ts';
-import { readBasis } from '../../learner/progress/replace-files.ts';
+import { withCourse } from '../../learner/progress/folder-course.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
-import { stepsToKeep } from '../../update/import/steps-to-keep.ts';
 import { lookThrough, type Far } from '../../learner/progress/test-steps.ts';
 import { BEFORE_UTF8, tellLeft, tellSpared, update as putGivenCode } from '../../update/starters/update.ts';
 import { backUpReplaced } from '../../learner/progress/backup-folders.js';
@@ -76,7 +75,7 @@ export const update: Command = {
     const backUp = (names: readonly string[]): string[] => backUpReplaced(ROOT, names);
     // Helpers come first, because the merged steps are tested with them.
     report([...deliverHelpers(ROOT, backUp), ...followRenumbering(ROOT)]);
-    const kept = from === undefined ? 0 : await importFrom(from);
+    const imported = from === undefined ? undefined : await importFrom(from);
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
     report(addMissingStarters(ROOT).map((file) => describeDelivery(ROOT, file)));
     report(removeWithdrawn(ROOT, backUp));
@@ -87,7 +86,7 @@ export const update: Command = {
     if (!hasStarters) report(['This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.']);
     report([...spared.map(tellSpared), ...left.map(tellLeft)]);
     if (from !== undefined) {
-      await tellFailing(from, kept);
+      await tellFailing(from, imported!);
       return 0;
     }
     report(takeTestChanges(ROOT));
@@ -132,7 +131,7 @@ function print(sentences: readonly string[]): void {
   for (const sentence of sentences) process.stdout.write(`${sentence}\n`);
 }
 
-async function importFrom(from: string): Promise<number> {
+async function importFrom(from: string): Promise<Imported> {
   if (WEB_PAGE.test(from) && isFile(from)) throw new UsageError(`--from ${from}: ${IS_WEB_PAGE}`);
   if (!/\.zip$/i.test(from) || !isFile(from)) return copyFrom(workshopIn(from));
   const folder = mkdtempSync(join(tmpdir(), 'rumor-import-'));
@@ -149,30 +148,32 @@ function workshopIn(folder: string): string {
   return [folder, join(folder, 'rumor-has-it')].find((each) => existsSync(join(each, 'steps'))) ?? folder;
 }
 
-/** Returns how many steps stay as they are here. */
-async function copyFrom(folder: string, from = folder): Promise<number> {
+async function copyFrom(folder: string, from = folder): Promise<Imported> {
   // This comes first, so that solutions stay withheld even if importing the steps fails.
   const course = importCourse(ROOT, folder);
   if (course !== undefined) {
     const handouts = `your handouts have ${describeRelease(course.released)}`;
     process.stdout.write(`Carried over ${COURSE_FILE}: ${handouts}. Run node rumor publish to upgrade your students.\n`);
   }
-  const basis = readBasis(ROOT, ALL_STEPS);
-  const kept = await stepsToKeep(ROOT, folder);
   const [isSuperseded, renumbered] = [supersededIn(ROOT, folder), formerFolders(ROOT)];
   const isSkipped = (name: string): boolean => isSuperseded(name) || renumbered.has(name.split('/')[1]!);
-  const backup = importWork(ROOT, folder, new Date(), kept, isSkipped, isShipped, basis);
-  const what = kept === 0 ? 'Copied your steps and progress' : `Kept your work here up to step ${kept}, and copied any other steps`;
-  process.stdout.write(`${what} from ${from}.\n`);
+  const imported = await withCourse(ROOT, (steps) => importWork(ROOT, folder, new Date(), steps, { isSkipped, isShipped }));
+  print([`Merged your work and results from ${from}.`, ...imported.notes]);
   print(followRenumbering(ROOT, folder));
   if (importSession(ROOT, folder)) print(['Carried over the saved room, so its addresses stay the same.']);
   print(describeChangedTests(folder, ROOT));
   tellChangesLeft(folder);
-  if (kept > 0) process.stdout.write('To import every step instead, run node rumor reset all first.\n');
-  if (backup !== undefined) {
-    process.stdout.write(`The replaced steps are backed up in ${backup}.\n`);
-  }
-  return kept;
+  print(describeChoices(imported));
+  return imported;
+}
+
+function describeChoices({ taken, declined, backup, offer }: Imported): string[] {
+  const names = (code: Imported['taken']): string => Object.keys(code).map((path) => printableName(basename(path))).join(', ');
+  return [
+    ...(names(taken) === '' ? [] : [`Imported ${names(taken)}.`]),
+    ...(backup === undefined ? [] : [`The replaced steps are backed up in ${backup}.`]),
+    ...(offer === undefined ? [] : [`Kept ${names(declined)}, because the imported code is not clearly ahead.`, `To use that instead, run node rumor undo ${offer}`]),
+  ];
 }
 
 function tellChangesLeft(folder: string): void {
@@ -187,23 +188,23 @@ function tellChangesLeft(folder: string): void {
 }
 
 /** Names the first step that is fully written and does not pass. */
-async function tellFailing(from: string, kept: number): Promise<void> {
+async function tellFailing(from: string, imported: Imported): Promise<void> {
   const tested = (await testAll()).filter(({ status }) => status !== 'blocked');
   // A TODO may be left below the learner's code, so a step that does not even run counts too.
   const counts = ({ step, status }: Far): boolean => isWritten(step) || status === 'broken';
   const failing = tested.find((row) => row.outcome && counts(row) && !isDone(row.outcome));
   if (failing === undefined) return;
   const { number } = failing.step;
-  const cause = likelyCause(failing, kept);
+  const cause = likelyCause(failing, imported);
   process.stdout.write(
     `Step ${number} fails here; run node rumor step ${number} for details. If it passes in ${from}, ${cause}.\n`,
   );
 }
 
-function likelyCause({ step, outcome }: Far, kept: number): string {
+function likelyCause({ step, outcome }: Far, { taken, offer }: Imported): string {
   if (outcome?.trouble?.inGrader) return 'that is because this version also checks that a step can be graded';
-  if (kept === 0 || step.number <= kept) return 'the tests may be stricter now, or a package or helper was not copied';
-  return 'it probably depends on the earlier steps in that folder: run node rumor reset all, then update --from again';
+  if (offer === undefined || !(`steps/${fileOf(step)}` in taken)) return 'the tests may be stricter now, or a package or helper was not copied';
+  return `it probably depends on the earlier steps in that folder: run node rumor undo ${offer}`;
 }
 
 function isWritten(step: Step): boolean {

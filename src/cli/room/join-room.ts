@@ -20,7 +20,6 @@ import { UsageError } from '../../platform/refusal.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 import { askName, defaultName } from './prompts.ts';
 import { NewsRelay } from './news-relay.ts';
-import { isCaughtUp } from '../../learner/progress/catch-up-history.ts';
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { shareProgress, WHAT_IS_SHARED } from './share-progress.ts';
 
@@ -52,7 +51,8 @@ export async function joinRoom(args: Arguments): Promise<number> {
     host: projector.host.startsWith('127.') ? '127.0.0.1' : '0.0.0.0',
     projector,
     onNews: (news) => relay.show(news),
-    isOwnWork: (step) => lookAt(ROOT, code)[step - 1]?.file === 'own' && !isCaughtUp(ROOT, STEPS[step - 1]!),
+    isOwnWork: (step) =>
+      lookAt(ROOT, code).some(({ file, isCaughtUp }, index) => index === step - 1 && file === 'own' && !isCaughtUp),
     onPeerCounts: (beliefs) => reporter.reportPeers(beliefs, relay.hasNews),
     onChanged: (sentence) => reporter.say(sentence),
   });

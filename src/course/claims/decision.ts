@@ -36,6 +36,8 @@ const NOUNS: Partial<Record<Measure, string>> = {
 const UNKNOWN = 'n/a';
 
 export interface Decision {
+  /** Results are stored under it. No other decision of the course has it. */
+  readonly id: string;
   readonly title: string;
   readonly prompt: string;
   /** The arguments of its `play` command, without `flag`. */

@@ -4,6 +4,8 @@ import { isMet, type Condition, type Reading } from './claims.ts';
 import type { Figure } from './measures.ts';
 
 export interface Prediction {
+  /** Unique in its lesson. */
+  readonly id: string;
   /** What it does, such as `drop packets`. */
   readonly title: string;
   readonly question: Question;

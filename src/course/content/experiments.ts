@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseCondition, parseReading, type Reading } from '../claims/claims.ts';
 import { isDecision, SEEDS, type Decision, type Goal } from '../claims/decision.ts';
+import { experimentIdFor } from './experiment-id.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
 import { PLACES } from './questions.ts';
@@ -21,6 +22,12 @@ export type Experiment = Prediction | Decision;
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
 const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.+?); otherwise: (.+) -->`, 'gm');
 const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
+const ID = /^<!-- id: ([\p{L}\p{N}-]+) -->/mu;
+
+/** The titles of the experiments that would lose the learners' results if they were reworded. */
+export function experimentsWithoutId(markdown: string): string[] {
+  return [...markdown.matchAll(EXPERIMENT)].filter(([, , , details]) => !ID.test(details!)).map(([, title]) => title!);
+}
 
 /** The first decision of each lesson that has one, by step number. The tour and the deck show these. */
 export function decisionsOf(root: string): Record<number, Decision> {
@@ -57,7 +64,8 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   const words = /^(?:\$ )?node rumor play (.+)$/m.exec(details)?.[1]?.match(/\S+/g);
   if (!words) throw missing('a play command');
   const run = words.filter((word) => word !== '--plain');
-  if (OPTIONS.test(details)) return { title, ...parseDecision(prompt, details, run, missing) };
+  const id = ID.exec(details)?.[1] ?? experimentIdFor(title);
+  if (OPTIONS.test(details)) return { id, title, ...parseDecision(prompt, details, run, missing) };
   const question = parseQuestion(prompt.split('\n'), /^\*\*[abc]\)\*\* .+/m.exec(details)?.[0] ?? '');
   if (question === undefined) throw missing('the options a) to c), and an answer that starts like "**c)**"');
   const caption = /^<!-- caption: (.+) -->/m.exec(details)?.[1] ?? '';
@@ -77,7 +85,7 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
     .filter(({ seeds }) => seeds === 'every');
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
   const measurements = [{ run, readings: [...conditions, ...figures] }, ...others];
-  return { title, question, run, caption, round: figures[0]!.round, conditions, measurements };
+  return { id, title, question, run, caption, round: figures[0]!.round, conditions, measurements };
 }
 
 function parseDecision(
@@ -85,7 +93,7 @@ function parseDecision(
   details: string,
   words: readonly string[],
   missing: (part: string) => UsageError,
-): Omit<Decision, 'title'> {
+): Omit<Decision, 'id' | 'title'> {
   const goals = [...prompt.matchAll(GOAL)].map(([, label, needed, condition, advice]): Goal => ({
     label: label!,
     needed: Number(needed),

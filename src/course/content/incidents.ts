@@ -1,10 +1,9 @@
 /** Reads the pages in `incidents/`. The Markdown is the only source of an incident's text and of its runs. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { NodeId } from '../../gossip/types.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
-import { filesIn, readText } from './material.ts';
+import { incidentIdOf, incidentPages } from './incident-pages.ts';
+import { readText } from './material.ts';
 import { blocksOf, sectionsOf } from './markdown.ts';
 
 /** A run that shows the symptom or a remedy. */
@@ -41,6 +40,8 @@ export interface Choice {
 
 /** Each piece of prose is an array of paragraphs in Markdown. */
 export interface Incident extends IncidentRun {
+  /** Its folder's name without the number. Progress is stored under it. */
+  readonly id: string;
   readonly number: number;
   readonly title: string;
   /** The symptom, and what to look for. */
@@ -59,13 +60,6 @@ export interface Incident extends IncidentRun {
 }
 
 export const INCIDENT_INDEX = 'incidents/README.md';
-
-/** The path of each incident's page, in order. */
-export function incidentPages(root: string): string[] {
-  return filesIn(root, 'incidents')
-    .map((folder) => `incidents/${folder}/README.md`)
-    .filter((page) => existsSync(join(root, page)));
-}
 
 export function readIncidents(root: string): Incident[] {
   const pages = incidentPages(root);
@@ -94,6 +88,7 @@ export function parseIncident(page: string, markdown: string, number: number): I
   };
   const [title = '', ...headings] = sections.keys();
   return {
+    id: incidentIdOf(page),
     number,
     title: title.replace(/^Incident \d+: /, ''),
     briefing: ['The symptom', 'Investigate'].map(section).flatMap(paragraphsOf),

@@ -340,6 +340,11 @@ export function isSameName(folder: string, other: string): boolean {
   return folder.replace(/^\d+-/, '') === other.replace(/^\d+-/, '');
 }
 
+/** The folder's name without its number, which an instructor may change. A learner's activity is stored under it. */
+export function idOf({ folder }: Pick<Step, 'folder'>): string {
+  return folder.replace(/^\d+-/, '');
+}
+
 function idsBelow(count: number): NodeId[] {
   return Array.from({ length: count }, (_, id) => id);
 }

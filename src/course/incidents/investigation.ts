@@ -7,14 +7,7 @@ import type { Figure } from '../claims/measures.ts';
 import type { Incident, IncidentRun, Remedy } from '../content/incidents.ts';
 import { compareDashboards } from './dashboard.ts';
 import { HEADINGS, hintPage, type IncidentPage } from './pages.ts';
-import {
-  loadProgress,
-  mergeProgress,
-  saveProgress,
-  type IncidentProgress,
-  type IncidentStorage,
-  type Stage,
-} from './progress.ts';
+import type { IncidentProgress, IncidentStorage, RemedyFigures, Stage } from './progress.ts';
 import { fillIn, type Evidence, type Table } from './tables.ts';
 import { remedyStart } from './timing.ts';
 import { swapFor, withSwap, type Swap } from './variants.ts';
@@ -129,27 +122,30 @@ export class Investigation {
   /** Continues from what is stored about this variant, and stores each further step. */
   resume(storage: IncidentStorage, startsOver = false): this {
     this.#storage = storage;
-    if (startsOver) saveProgress(storage, this.attempt.incident.number, this.#progress);
-    const { stage, hints, tried, estimated } = this.#noteProgress();
-    this.stage = stage === 'follow-up' && this.attempt.incident.followUp === undefined ? 'remedies' : stage;
+    const { incident, variant } = this.attempt;
+    if (startsOver) storage.startOver(incident.id, variant, this.stage);
+    this.#noteProgress();
+    const { stage, hints, tried, estimated } = storage.load(incident.id, variant) ?? this.#progress;
+    this.stage = stage === 'follow-up' && incident.followUp === undefined ? 'remedies' : stage;
     this.#hints = hints;
-    this.#tried = tried;
+    this.#tried = Object.fromEntries(Object.entries(tried).filter((entry) => this.#isComparable(...entry)));
     this.#estimated = estimated;
     return this;
   }
 
-  get #progress(): IncidentProgress {
-    const { variant, symptom } = this.attempt;
-    const answers = { tried: this.#tried, estimated: this.#estimated };
-    return { variant, stage: this.stage, hints: this.#hints, baseline: symptom.figures.join(), ...answers };
+  /** Figures from other code, or from an earlier version of the remedy, must not be compared with this attempt's. */
+  #isComparable(letter: string, { baseline, scenario }: RemedyFigures): boolean {
+    const current = this.attempt.incident.remedies.find((remedy) => remedy.letter === letter)?.run.join(' ');
+    return baseline === this.attempt.symptom.figures.join() && (scenario ?? current) === current;
   }
 
-  #noteProgress(): IncidentProgress {
-    if (this.#storage === undefined) return this.#progress;
-    const { incident, variant } = this.attempt;
-    const progress = mergeProgress(this.#progress, loadProgress(this.#storage, incident.number, variant));
-    saveProgress(this.#storage, incident.number, progress);
-    return progress;
+  get #progress(): IncidentProgress {
+    const answers = { tried: this.#tried, estimated: this.#estimated };
+    return { variant: this.attempt.variant, stage: this.stage, hints: this.#hints, ...answers };
+  }
+
+  #noteProgress(): void {
+    this.#storage?.save(this.attempt.incident.id, this.#progress);
   }
 
   noteEstimate(question: { readonly name: string }): void {
@@ -257,7 +253,8 @@ export class Investigation {
       ? []
       : ['Your code responds differently to this remedy. The rest describes the reference solution.'];
     const result = resultWith([measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== ''));
-    this.#tried = { ...this.#tried, [remedy.letter]: observation.figures.map(String) };
+    const origin = { baseline: this.attempt.symptom.figures.join(), scenario: remedy.run.join(' ') };
+    this.#tried = { ...this.#tried, [remedy.letter]: { ...origin, figures: observation.figures.map(String) } };
     this.#noteProgress();
     return result;
   }
@@ -269,7 +266,7 @@ export class Investigation {
       incident.comparison.map((_, index) => String(figures?.[index] ?? '?'));
     const rows = incident.remedies.map((remedy) => [
       `${remedy.letter}) ${this.#titleOf(remedy)}`,
-      ...cells(this.#tried[remedy.letter]),
+      ...cells(this.#tried[remedy.letter]?.figures),
     ]);
     const headings = ['Remedy', ...incident.comparison.map(({ label }) => label)];
     return { headings, rows: [['None', ...cells(symptom.figures)], ...rows] };

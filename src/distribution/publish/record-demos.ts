@@ -28,7 +28,8 @@ import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js'
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse } from '../../terminal/usage.ts';
 import type { Grammar } from '../../platform/arguments.ts';
-import { incidentPages, parseIncident } from '../../course/content/incidents.ts';
+import { incidentPages } from '../../course/content/incident-pages.ts';
+import { parseIncident } from '../../course/content/incidents.ts';
 import { observeRun } from '../../course/claims/claims.ts';
 import { queryFor, type Query } from '../../course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../course/incidents/queries.ts';

@@ -29,8 +29,8 @@ class HandInError extends Refusal {
   override readonly name = 'HandInError';
 }
 
-/** Packs the learner's files byte for byte. The grader's intake only finds them, and checks the limits. */
-export function packSteps(root: string, record: SubmissionRecord = new Map(), learner?: Learner): HandIn {
+/** Packs the learner's files byte for byte. The grader's intake only finds them, and checks the limits. `beside` has files for the top of the zip. */
+export function packSteps(root: string, record: SubmissionRecord = new Map(), learner?: Learner, beside: Readonly<Record<string, string>> = {}): HandIn {
   const steps = join(root, 'steps');
   // The grader follows no links, but a learner may keep their steps elsewhere.
   const isLink = lstatSync(steps, { throwIfNoEntry: false })?.isSymbolicLink() === true;
@@ -44,7 +44,8 @@ export function packSteps(root: string, record: SubmissionRecord = new Map(), le
   function archiveAt(time: string | undefined): Buffer {
     const options = { solutions: releasedSolutions(root), release: releaseOf(root), learner: learner && { ...learner, time: time ?? learner.time } };
     const all = [...entries, [RECORD_FILE, Buffer.from(serializeRecord(record, options))] as const];
-    return Buffer.concat([...zip(all.map(([name, bytes]) => ({ name: `steps/${name}`, bytes })))]);
+    const extras = Object.entries(beside).map(([name, text]) => ({ name, bytes: Buffer.from(text) }));
+    return Buffer.concat([...zip([...all.map(([name, bytes]) => ({ name: `steps/${name}`, bytes })), ...extras])]);
   }
   return {
     bytes: archiveAt(learner?.time),

@@ -1,8 +1,8 @@
 /** The state of a decision's page: the chosen value, its runs on the learner's code, and what to say about them. */
-import * as v from 'valibot';
 import { ruleOf, SEEDS, trialArguments, Trials, type Decision, type Option } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
-import { listOf, validEntries, type Shape } from '../../platform/schema.ts';
+import { NO_ACTIVITY, write, type Activity, type Change } from './record/activity.ts';
+import { describeRuns, haveSameOrigin, noteRuns, storedRuns, type Runs } from './record/decision-activity.ts';
 
 /** How an edition runs the learner's code. */
 export interface TrialRunner {
@@ -17,15 +17,7 @@ export interface Message {
   readonly tone: 'good' | 'bad' | 'dim';
 }
 
-/** What is stored of a decision. Each value's runs come with an ID of the code that made them. */
-export const DecisionRecord = v.object({
-  value: v.string(),
-  isTouched: v.boolean(),
-  results: validEntries(v.object({ code: v.string(), runs: listOf(listOf(v.union([v.number(), v.string()]))) })),
-});
-export type DecisionRecord = Shape<typeof DecisionRecord>;
-
-const OUTDATED = 'These runs are from your earlier code. They stay until the new ones have finished.';
+const OUTDATED = 'These runs are from earlier code or settings. They stay until the new ones have finished.';
 
 export class DecisionPage {
   readonly decision: Decision;
@@ -35,38 +27,69 @@ export class DecisionPage {
   isTouched = false;
   readonly #chosen = new Set<string>();
   #code = '';
-  /** The code behind each value whose runs are complete. */
-  readonly #codes = new Map<string, string>();
+  /** The complete runs that the table shows, by value. */
+  readonly #results = new Map<string, Runs>();
+  /** What `takeChange` has yet to return. */
+  #unsaved = { hasChoice: false, runs: new Map<string, Runs>() };
+  #activity = NO_ACTIVITY;
   #fault: { readonly seed: number; readonly text: string } | undefined;
   #replays = 0;
 
-  constructor(decision: Decision, record?: DecisionRecord) {
+  constructor(decision: Decision, activity: Activity = NO_ACTIVITY) {
     this.decision = decision;
     this.trials = new Trials(decision);
-    this.index = Math.max(
-      0,
-      decision.options.findIndex(({ value }) => value === record?.value),
-    );
+    this.useActivity(activity);
     this.#chosen.add(this.option.value);
-    this.addResults(record);
   }
 
-  get record(): DecisionRecord {
-    const results = [...this.#codes].map(([value, code]) => [value, { code, runs: this.trials.runsOf(value) }]);
-    return { value: this.option.value, isTouched: this.isTouched, results: Object.fromEntries(results) };
+  /** Shows the runs that are stored, which another tab or a transfer may have added to. */
+  useActivity(activity: Activity): void {
+    if (activity === this.#activity) return;
+    this.#activity = activity;
+    const choice = activity.choices[this.decision.id]?.value;
+    const index = this.decision.options.findIndex(({ value }) => value === choice);
+    if (!this.isTouched && index !== -1) this.select(index);
+    this.#unsaved.hasChoice &&= this.option.value !== choice;
+    this.#showStoredRuns();
   }
 
-  /** Takes the stored values that have no runs here. A later version of the lesson may have other values or goals. */
-  addResults(record: DecisionRecord | undefined): void {
-    this.isTouched ||= record?.isTouched === true;
+  /** Runs that measured other goals cannot be shown. Among the rest, those of the current code come first. */
+  #showStoredRuns(): void {
     for (const { value } of this.decision.options) {
-      const { code = '', runs = [] } = record?.results[value] ?? {};
-      const fits = runs.length === SEEDS.length && runs.every(({ length }) => length === this.decision.goals.length);
-      if (!fits || this.trials.runsOf(value).length > 0) continue;
-      this.trials.replace(value, runs);
-      this.#codes.set(value, code);
+      if (this.hasRuns(value)) continue;
+      const wanted = this.#currentRuns(value);
+      const fitting = storedRuns(this.#activity, this.decision, value).filter(
+        ({ runs, measures = wanted.measures }) =>
+          measures === wanted.measures &&
+          runs.length === SEEDS.length &&
+          runs.every(({ length }) => length === this.decision.goals.length),
+      );
+      const fallback = this.trials.runsOf(value).length === 0 ? fitting[0] : undefined;
+      const result = fitting.find((each) => haveSameOrigin(each, wanted)) ?? fallback;
+      if (result === undefined) continue;
+      this.trials.replace(value, result.runs);
+      this.#results.set(value, result);
       this.#chosen.add(value);
     }
+  }
+
+  #currentRuns(value: string, runs: Runs['runs'] = []): Runs {
+    return describeRuns(this.decision, value, this.#code, runs);
+  }
+
+  /** The choice and the runs that were made on this page since the last call. */
+  takeChange(activity: Activity): Change {
+    const { hasChoice, runs } = this.#unsaved;
+    this.#unsaved = { hasChoice: false, runs: new Map() };
+    const choice = hasChoice ? write(activity, 'choices', { [this.decision.id]: { value: this.option.value } }) : {};
+    return { ...choice, ...noteRuns(activity, this.decision, runs) };
+  }
+
+  /** Some of the learner's runs are from other code, or from an earlier version of the decision. */
+  get hasOutdatedRuns(): boolean {
+    const hasAny = (value: string): boolean =>
+      this.#results.has(value) || storedRuns(this.#activity, this.decision, value).length > 0;
+    return this.decision.options.some(({ value }) => hasAny(value) && !this.hasRuns(value));
   }
 
   get option(): Option {
@@ -106,6 +129,7 @@ export class DecisionPage {
     if (this.decision.options[index] === undefined) return false;
     this.index = index;
     this.isTouched = true;
+    this.#unsaved.hasChoice = true;
     this.#chosen.add(this.option.value);
     this.#replays = 0;
     this.#fault = undefined;
@@ -117,7 +141,8 @@ export class DecisionPage {
     if (code === this.#code) return;
     this.#code = code;
     this.#fault = undefined;
-    for (const value of this.#chosen) if (!this.#codes.has(value)) this.trials.replace(value, []);
+    for (const value of this.#chosen) if (!this.#results.has(value)) this.trials.replace(value, []);
+    this.#showStoredRuns();
   }
 
   /** Whether a value that has been chosen still lacks runs of the current code. */
@@ -126,11 +151,12 @@ export class DecisionPage {
   }
 
   hasRuns(value: string): boolean {
-    return this.#codes.get(value) === this.#code;
+    const result = this.#results.get(value);
+    return result !== undefined && haveSameOrigin(result, this.#currentRuns(value));
   }
 
   #isOutdated(value: string): boolean {
-    return this.#codes.has(value) && !this.hasRuns(value);
+    return this.#results.has(value) && !this.hasRuns(value);
   }
 
   /**
@@ -145,11 +171,13 @@ export class DecisionPage {
       const trials = this.#isOutdated(value) ? new Trials(this.decision) : this.trials;
       try {
         await runner.measure(value, trials.pendingSeeds(value), (figures) => {
-          if (signal.aborted) return;
+          // Another tab may have finished the same runs meanwhile.
+          if (signal.aborted || this.hasRuns(value)) return;
           trials.add(value, figures);
           if (trials.pendingSeeds(value).length === 0) {
             this.trials.replace(value, trials.runsOf(value));
-            this.#codes.set(value, this.#code);
+            this.#results.set(value, this.#currentRuns(value, trials.runsOf(value)));
+            this.#unsaved.runs.set(value, this.#results.get(value)!);
           }
           onChange();
         });

@@ -2,7 +2,9 @@
 import { nounOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
 import { labelOf } from '../../course/content/steps.ts';
 import { capitalized } from '../../recording/story/moment.ts';
-import type { DecisionPage } from './decision.ts';
+import { DecisionPage } from './decision.ts';
+import type { Activity } from './record/activity.ts';
+import type { Written } from './standing.ts';
 
 export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
 export const FINDINGS_METHOD =
@@ -18,16 +20,28 @@ export interface Finding {
   readonly choice: Option | undefined;
   /** The rest of the heading: the choice, or what is missing. */
   readonly outcome: string;
+  /** Its runs are from other code, or from an earlier version of the decision. */
+  readonly isOutdated: boolean;
   readonly points: readonly { readonly label: string; readonly text: string }[];
 }
 
-export function findingOf({ decision, trials, isTouched }: DecisionPage): Finding {
+export function findingsOf(decisions: readonly Decision[], activity: Activity, files: readonly Written[]): Finding[] {
+  return decisions.map((decision) => {
+    const page = new DecisionPage(decision, activity);
+    page.useCode(files[Number(decision.run[0]) - 1]?.codeId() ?? '');
+    return findingOf(page);
+  });
+}
+
+export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutdated }: DecisionPage): Finding {
   const step = Number(decision.run[0]);
   const setting = `${labelOf(step)} ${capitalized(decision.title.replace(/^decide /, ''))}`;
   const complete = trials.tried.filter(({ value }) => trials.verdict(value) !== undefined);
   const choice = isTouched ? complete.find(({ value }) => trials.verdict(value)!.isRight) : undefined;
   if (choice === undefined) {
-    return { step, decision, setting, choice, outcome: `not decided yet; step ${labelOf(step)} offers it`, points: [] };
+    const state = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
+    const outcome = `${state}; step ${labelOf(step)} offers it`;
+    return { step, decision, setting, choice, outcome, isOutdated, points: [] };
   }
   const others = complete.filter((option) => option !== choice);
   const bought = differences(trials, choice, others, 1);
@@ -36,7 +50,8 @@ export function findingOf({ decision, trials, isTouched }: DecisionPage): Findin
     ...(bought === '' ? [] : [{ label: 'Bought', text: bought }]),
     cost === '' ? { label: 'Why', text: decision.lesson } : { label: 'Cost', text: cost },
   ];
-  return { step, decision, setting, choice, outcome: choice.label, points };
+  const outcome = isOutdated ? `${choice.label} (out of date; repeat it in step ${labelOf(step)})` : choice.label;
+  return { step, decision, setting, choice, outcome, isOutdated, points };
 }
 
 /**

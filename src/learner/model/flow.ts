@@ -18,7 +18,7 @@ export interface Flow extends MilestoneState {
   readonly isFirstRun: boolean;
   /** The step's own decision comes first. Any other stays behind the prediction that leads to it. */
   readonly experiments: readonly Experiment[];
-  /** The titles of those that the learner has ever finished. */
+  /** The IDs of those that the learner has ever finished. */
   readonly finished: readonly string[];
   /** The one that is open, or that was open last. */
   readonly experiment?: Experiment | undefined;
@@ -62,7 +62,7 @@ export function startFlow(
 }
 
 export function leadsToDecision({ isFirstRun, experiments: [first], finished }: Flow): boolean {
-  return isFirstRun && first !== undefined && isDecision(first) && !finished.includes(first.title);
+  return isFirstRun && first !== undefined && isDecision(first) && !finished.includes(first.id);
 }
 
 export function restAfterRun(flow: Flow): number {
@@ -82,8 +82,8 @@ export function afterFailure(flow: Flow): Flow {
   return { ...flow, page: 'run' };
 }
 
-export function withFinished(flow: Flow, { title }: Experiment): Flow {
-  return flow.finished.includes(title) ? flow : { ...flow, finished: [...flow.finished, title] };
+export function withFinished(flow: Flow, { id }: Experiment): Flow {
+  return flow.finished.includes(id) ? flow : { ...flow, finished: [...flow.finished, id] };
 }
 
 /** Once all experiments are finished, they come around again. */
@@ -140,7 +140,7 @@ function stepAction(to: Step): Action {
 function experimentAction(flow: Flow): Actions['detour'] {
   const { page, experiments, finished } = flow;
   const open = page === 'decision' || page === 'prediction' ? flow.experiment : undefined;
-  const untried = experiments.filter((each) => each !== open && !finished.includes(each.title));
+  const untried = experiments.filter((each) => each !== open && !finished.includes(each.id));
   const next = untried.find((each) => page !== 'prediction' || each !== flow.decisions[0]?.decision) ?? untried[0];
   if (next === undefined) return undefined;
   const to = withExperiment(flow, next);
@@ -151,7 +151,7 @@ function experimentAction(flow: Flow): Actions['detour'] {
 
 function reviewAction(flow: Flow): Action | undefined {
   const decision = flow.decisions[0]?.decision;
-  if (decision === undefined || flow.page === 'decision' || !flow.finished.includes(decision.title)) return undefined;
+  if (decision === undefined || flow.page === 'decision' || !flow.finished.includes(decision.id)) return undefined;
   return { label: 'See your decision', name: 'decision', to: withExperiment(flow, decision) };
 }
 

@@ -14,6 +14,12 @@ export interface Written {
   readonly file: 'starter' | 'reference' | 'own' | 'missing';
   /** Every file up to this one is exactly the reference, so the tests need not run. */
   readonly allReference: boolean;
+  /** The file began as a catch-up, however much of it the learner has rewritten. */
+  readonly isCaughtUp: boolean;
+  /** The text of the step's file. */
+  readonly source: string;
+  /** Identifies the code behind a result. See `codeIdOf`. */
+  readonly codeId: () => string;
 }
 
 /** A test result, with the fingerprint of the files that were tested. */
@@ -38,7 +44,7 @@ export function standingOf(written: Written, tested: Tested | undefined): Standi
   if (written.file === 'starter' || written.file === 'missing') return 'open';
   if (tested?.of !== written.fingerprint) return 'unknown';
   if (!tested.passed) return 'open';
-  return written.file === 'reference' ? 'caught up' : 'done';
+  return written.file === 'reference' || written.isCaughtUp ? 'caught up' : 'done';
 }
 
 /** The standings of `steps`, in the same order. */

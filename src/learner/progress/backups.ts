@@ -12,6 +12,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { ABOUT, backupNames, BACKUPS, nextFolder, numberOf, pathInBackup, readAbout } from './backup-folders.js';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { pathOf } from '../model/record/record.ts';
 import { ifValid, validItems, type Shape } from '../../platform/schema.ts';
 
 /** A backup's `about.json`. The first backups have none. */
@@ -22,6 +23,8 @@ const About = v.object({
   undid: ifValid(v.string()),
   /** The step that the learner was at, if the command led to another. */
   at: ifValid(v.picklist(ALL_STEPS.map(({ number }) => number))),
+  /** Present if these files were offered by an import, and never replaced the learner's. It identifies their contents. */
+  declined: ifValid(v.string()),
   /** Present if the backup has more than step files. Paths are relative to the root. */
   files: validItems(v.string()),
 });
@@ -53,12 +56,17 @@ export function restoredBackup({ why, undid }: Reason): string | undefined {
  * there. What the backup is for is written last: one that does not say it is half-made, and no backup.
  */
 export function backUp(root: string, steps: readonly Step[], now: Date, reason: Reason, others: readonly string[] = []): string | undefined {
-  const there = [...steps.map(pathOfStep), ...others].filter((file) => existsSync(join(root, file)));
-  if (there.length === 0) return undefined;
+  const there = [...steps.map(pathOf), ...others].filter((file) => existsSync(join(root, file)));
+  return writeBackup(root, new Map(there.map((file) => [file, readFileSync(join(root, file))])), now, reason, others.length > 0);
+}
+
+/** `contents` is by path, relative to the root. `hasOthers` says whether it has more than step files. */
+export function writeBackup(root: string, contents: ReadonlyMap<string, Buffer>, now: Date, reason: Reason, hasOthers: boolean): string | undefined {
+  if (contents.size === 0) return undefined;
   const folder = newFolder(root, now);
   try {
-    for (const file of there) replaceFile(join(root, folder, pathInBackup(file)), readFileSync(join(root, file)));
-    replaceFile(join(root, folder, ABOUT), `${JSON.stringify({ ...reason, files: others.length > 0 ? there : undefined }, null, 2)}\n`);
+    for (const [file, bytes] of contents) replaceFile(join(root, folder, pathInBackup(file)), bytes);
+    replaceFile(join(root, folder, ABOUT), `${JSON.stringify({ ...reason, files: hasOthers ? [...contents.keys()] : undefined }, null, 2)}\n`);
     return folder;
   } catch (error) {
     dropBackup(root, folder);
@@ -90,14 +98,10 @@ export function backupsIn(root: string): Backup[] {
     .filter(({ steps, others }) => steps.length + others.length > 0);
 }
 
-function pathOfStep(step: Step): string {
-  return `steps/${fileOf(step)}`;
-}
-
 function othersIn(root: string, name: string): string[] {
   const files = aboutBackup(root, name).files;
   // The catch-up history is restored step by step, with the step files.
-  const managed = [...ALL_STEPS.map(pathOfStep), `steps/${RECORD_FILE}`];
+  const managed = [...ALL_STEPS.map(pathOf), `steps/${RECORD_FILE}`];
   return files
     .filter((file) => !managed.includes(file) && !file.split(/[\\/]/).includes('..'))
     .filter((file) => existsSync(join(root, BACKUPS, name, pathInBackup(file))));
@@ -113,8 +117,8 @@ export function bytesIn(root: string, { name }: Backup, step: Step): Buffer {
 }
 
 function reasonIn(root: string, name: string): Reason {
-  const { why, undid, at } = aboutBackup(root, name);
-  return { why, undid, at };
+  const { why, undid, at, declined } = aboutBackup(root, name);
+  return { why, undid, at, declined };
 }
 
 /** A folder with the next number. The time in its name is for people. */

@@ -10,17 +10,18 @@ import { parseRecord, readRecord, RECORD_FILE, serializeRecord } from '../../cou
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/text/encoding.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { finishInterruptedChange } from '../../platform/fs/change-together.ts';
 import { isDeferring, replaceFile } from '../../platform/fs/replace-file.ts';
 import {
-  backUp,
   BACKUPS,
   backupsIn,
   bytesIn,
   restoredBackup,
   aboutBackup,
+  writeBackup,
   type Backup,
   type Reason,
 } from './backups.ts';
@@ -36,7 +37,7 @@ const PREVIOUS_RECORD = 'record-before.json';
 /** The current record. It is empty in a folder that the workshop has never run in. */
 export function catchUpHistory(root: string): SubmissionRecord {
   const { steps: stored, tracked } = readRecord(readIfThere(join(root, 'steps', RECORD_FILE))) ?? {};
-  const backups = tracked ? [] : backupsIn(root);
+  const backups = tracked ? [] : backupsIn(root).filter(({ declined }) => declined === undefined);
   if (stored === undefined && backups.length === 0 && !existsSync(join(root, STATE_FILE))) return new Map();
 
   const files = lookAt(root, 'steps');
@@ -52,16 +53,10 @@ export function catchUpHistory(root: string): SubmissionRecord {
   return new Map(activeSteps(files).map((step) => [fileOf(step), recordOf(step)]));
 }
 
-export function isCaughtUp(root: string, step: Step): boolean {
-  return catchUpHistory(root).get(fileOf(step))?.caughtUp === true;
-}
-
 /** The steps whose tests last passed on the files as they are now, without catching up. */
 export function solvedSteps(root: string, code: string): number[] {
   const standings = standingsOf(lookAt(root, code), loadProgress(join(root, STATE_FILE)).progress.tested, ALL_STEPS);
-  const history = catchUpHistory(root);
-  const solved = ALL_STEPS.filter((step, i) => standings[i] === 'done' && !history.get(fileOf(step))?.caughtUp);
-  return solved.map(({ number }) => number);
+  return ALL_STEPS.filter((_, index) => standings[index] === 'done').map(({ number }) => number);
 }
 
 /** Writes the current record to `steps/`, once the learner has started. A read-only folder is not an error here. */
@@ -93,13 +88,11 @@ export function trackChange(
   }
   const after = new Map(before);
   for (const step of steps) {
-    const restored = restoredBackup(reason);
     const state = before.get(fileOf(step)) ?? OWN_WORK;
     const attempt = (): string | undefined => textOf(join(root, 'steps', fileOf(step)));
-    after.set(fileOf(step), restored === undefined ? advance(state, reason, attempt) : recordIn(root, restored, step));
+    after.set(fileOf(step), imported?.get(fileOf(step)) ?? advance(state, reason, attempt));
   }
   if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
-  for (const [file, record] of imported ?? []) after.set(file, record);
   // Git or the grader may read a change that was interrupted, so no solution is ever on disk without its record.
   saveHistory(root, new Map([...before, ...[...after].filter(([, { caughtUp }]) => caughtUp)]));
   write();
@@ -113,15 +106,6 @@ export function addRecordToGit(root: string): void {
     spawnSync('git', [...args, '--', `steps/${RECORD_FILE}`], { cwd: root, stdio: 'ignore' }).status;
   // A missing or failing Git is not an error: the learner may hand in a zip.
   if (git('ls-files', '--error-unmatch') !== 0) git('add');
-}
-
-/** The history of steps that are to be copied from another folder. */
-export function historyIn(root: string, from: string, steps: readonly Step[]): SubmissionRecord {
-  const history = catchUpHistory(from);
-  const files = lookAt(root, join(from, 'steps'));
-  const recordOf = (step: Step): StepRecord =>
-    history.get(fileOf(step)) ?? { caughtUp: files[step.number - 1]!.file === 'reference' };
-  return new Map(steps.map((step) => [fileOf(step), recordOf(step)]));
 }
 
 export function importHistory(root: string, imported: SubmissionRecord): void {
@@ -143,17 +127,25 @@ export function moveHistory(root: string, from: string, formerFile: string, step
   );
 }
 
-/** Backs up this folder's attempts that `from` is about to override, although its step files are the same. */
-export function backUpAttempts(root: string, from: string, steps: readonly Step[], now: Date): void {
-  const local = catchUpHistory(root);
-  const incoming = catchUpHistory(from);
-  const overridden = steps.filter((step) => {
-    const attempt = local.get(fileOf(step))?.attempt;
-    const isSameFile = textOf(join(root, 'steps', fileOf(step))) === textOf(join(from, 'steps', fileOf(step)));
-    return isSameFile && attempt !== undefined && attempt !== incoming.get(fileOf(step))?.attempt;
-  });
-  const backup = backUp(root, overridden, now, { why: 'update' });
-  if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(local));
+/** Keeps the files that an import did not take, with their origins, as a backup. Returns its name. */
+export function keepDeclined(
+  root: string,
+  contents: ReadonlyMap<string, Buffer>,
+  origins: SubmissionRecord,
+  now: Date,
+): string | undefined {
+  const described = JSON.stringify([[...contents].map(([path, bytes]) => [path, checksum(bytes)]), [...origins]]);
+  const declined = checksum(Buffer.from(described));
+  const earlier = backupsIn(root).find((backup) => backup.declined === declined);
+  if (earlier !== undefined) return earlier.name;
+  const folder = writeBackup(root, contents, now, { why: 'import', declined }, true);
+  if (folder !== undefined) replaceFile(join(root, folder, PREVIOUS_RECORD), serializeRecord(origins));
+  return folder?.slice(BACKUPS.length + 1);
+}
+
+/** The origins of the step files in a backup. */
+export function historyInBackup(root: string, { name, steps }: Backup): SubmissionRecord {
+  return new Map(steps.map((step) => [fileOf(step), recordIn(root, name, step)]));
 }
 
 function saveHistory(root: string, record: SubmissionRecord): void {

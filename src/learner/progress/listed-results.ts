@@ -9,6 +9,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { isFinished, standingOf, Tested, type Written } from '../model/standing.ts';
+import { keepPassingVersions } from './folder-activity.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { lookAt } from './written-files.ts';
 import { howFar } from './test-steps.ts';
@@ -99,6 +100,7 @@ export function saveResults(root: string, files: readonly Written[], runs: reado
     return [[outcome.step, { ...tested, summary, outcome: { ...outcome, tests, printed: '' }, hintGap }]];
   });
   if (results.length === 0) return;
+  keepPassingVersions(root, files, Object.fromEntries(results));
   try {
     replaceFile(join(root, RESULTS_FILE), JSON.stringify({ ...readResults(root), ...Object.fromEntries(results) }));
   } catch (error) {

@@ -13,7 +13,7 @@ import type { SubmissionRecord } from '../../course/content/submission-record.ts
 import { UsageError } from '../../platform/refusal.ts';
 import { ABOUT } from './backup-folders.js';
 import { backUp, dropBackup, type Reason } from './backups.ts';
-import { addRecordToGit, trackChange } from './catch-up-history.ts';
+import { addRecordToGit, catchUpHistory, trackChange } from './catch-up-history.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
@@ -37,7 +37,7 @@ export interface ReplaceOptions {
   readonly otherFiles?: ReadonlyMap<string, Buffer>;
   /** Required if a question or a test run came between reading the files and replacing them. */
   readonly basis?: Basis | undefined;
-  /** The catch-up history of steps that come from another folder. */
+  /** The origins of steps that come from another folder or from a backup. */
   readonly history?: SubmissionRecord;
   /** The step that the learner is at afterward. */
   readonly thenAt?: number | undefined;
@@ -97,7 +97,12 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
   refuseIfChanged(root, basis);
   for (const step of steps) refuseMisnamed(root, step);
   const files = steps.map((step) => [step, wanted(step)] as const);
-  const different = files.filter(([step, content]) => !isThere(root, step, content));
+  const origins = history && catchUpHistory(root);
+  function hasOtherAttempt(step: Step): boolean {
+    const [next, current] = [history?.get(fileOf(step)), origins?.get(fileOf(step))];
+    return next?.caughtUp === true && current !== undefined && (!current.caughtUp || current.attempt !== next.attempt);
+  }
+  const different = files.filter(([step, content]) => !isThere(root, step, content) || hasOtherAttempt(step));
   const others = [...otherFiles].filter(([name, bytes]) => bytesOf(join(root, name))?.equals(bytes) !== true).map(([name]) => name);
   if (different.length + others.length === 0) return { changed: [] };
   const changed = different.map(([step]) => step);

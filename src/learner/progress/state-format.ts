@@ -1,11 +1,11 @@
-/** The format of `.workshop/state.json`. Losing that file loses no work. */
+/** The format of `.workshop/state.json`, which has what belongs to this folder. Losing it loses no work. */
 import * as v from 'valibot';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { ifValid, Integer, listOf, validEntries, type Shape } from '../../platform/schema.ts';
+import { ifValid, validEntries, type Shape } from '../../platform/schema.ts';
 import { Tested } from '../model/standing.ts';
-import { DecisionRecord } from '../model/decision.ts';
 
-export const STATE_VERSION = 1;
+/** Version 1 also had the answers and results that `earlier-formats.ts` moves to the learner's activity. */
+export const STATE_VERSION = 2;
 
 const StepNumber = v.picklist(ALL_STEPS.map(({ number }) => number));
 const StepKey = v.picklist(ALL_STEPS.map(({ number }) => String(number)));
@@ -15,18 +15,6 @@ export const Progress = v.object({
   current: StepNumber,
   /** Each step's last test result. A step without one is tested again. */
   tested: validEntries(Tested, StepKey),
-  /** How many hints were shown, by step. */
-  hints: validEntries(Integer, StepKey),
-  /** The gap that those hints were about, by step. */
-  hintGaps: validEntries(v.string(), StepKey),
-  /** The letter of the learner's prediction, or the sentence that they typed, by step. */
-  guesses: validEntries(v.string(), StepKey),
-  /** The titles of the finished experiments, by step. */
-  experiments: validEntries(listOf(v.string()), StepKey),
-  /** The runs of each decision, by its title. */
-  decisions: validEntries(DecisionRecord),
-  /** The paragraphs of the latest estimate for a cluster. */
-  sizing: ifValid(listOf(v.string())),
   /** The step that has passed, but whose takeaway has not been shown yet. */
   dueTakeaway: ifValid(StepNumber),
   /** Open the next file in the editor when the terminal belongs to one. */
@@ -39,7 +27,7 @@ export const Progress = v.object({
 export type Progress = Shape<typeof Progress>;
 
 export const State = v.pipe(
-  v.object({ version: v.literal(STATE_VERSION), ...Progress.entries }),
+  v.object({ version: v.picklist([1, STATE_VERSION]), ...Progress.entries }),
   v.transform(({ version: _version, ...progress }) => progress),
 );
 

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { decode } from '../../platform/text/encoding.ts';
 import { FileTrouble, nameOf } from '../../platform/fs/file-errors.ts';
 import { moveFile, replaceFile } from '../../platform/fs/replace-file.ts';
+import { saveEarlierActivity } from './folder-activity.ts';
 import { lookAt } from './written-files.ts';
 import { isNewerThan, readJson, readValue } from '../../platform/schema.ts';
 import { AT_THE_START, State, STATE_VERSION, type Progress } from './state-format.ts';
@@ -15,14 +16,6 @@ export const STATE_FILE = '.workshop/state.json';
 export function choosingEditor(progress: Progress, editor: string | undefined): Progress {
   if (editor === undefined) return progress;
   return { ...progress, openEditor: true, missingEditor: undefined, editor: editor === 'auto' ? undefined : editor };
-}
-
-/** Restarts a step's hints when they move on to another gap. */
-export function focusHints(progress: Progress, step: number, gap: string | undefined): Progress {
-  const previous = progress.hintGaps[step];
-  if (gap === undefined || gap === previous) return progress;
-  const hints = previous === undefined ? progress.hints : { ...progress.hints, [step]: 0 };
-  return { ...progress, hints, hintGaps: { ...progress.hintGaps, [step]: gap } };
 }
 
 /** The remembered progress. `notice` is a sentence for the learner when something was wrong with it. */
@@ -57,6 +50,8 @@ export function loadProgress(file: string): Loaded {
 
 /** Writes the progress so that a crash leaves the old file or the new one. Answers with a notice if it cannot. */
 export function saveProgress(file: string, progress: Progress): string | undefined {
+  const unsaved = saveEarlierActivity(file);
+  if (unsaved !== undefined) return unsaved;
   try {
     replaceFile(file, `${JSON.stringify({ version: STATE_VERSION, ...progress }, null, 2)}\n`);
     return undefined;

@@ -16,7 +16,7 @@ export const DONE = 1000;
 export const PERFECT = Number.POSITIVE_INFINITY;
 
 /** How far a step is, as a number, so that two versions of it can be compared. */
-export function scoreOf(outcome: StepOutcome): number {
+function scoreOf(outcome: StepOutcome): number {
   const { tests, trouble } = outcome;
   if (isDone(outcome)) {
     return tests.every(({ passed }) => passed) ? PERFECT : DONE + tests.filter(({ passed }) => passed).length;

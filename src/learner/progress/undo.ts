@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import type { Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
+import { historyInBackup } from './catch-up-history.ts';
+import { restorablePasses, restorePass } from './passing-versions.ts';
 import { replace, type Change } from './replace-files.ts';
 import { lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
@@ -15,13 +17,13 @@ export type Undone = Change & { readonly from: string; readonly at?: number };
  */
 export function wayBack(backups: readonly Backup[]): Backup[] {
   const undone = new Set(backups.map(({ undid }) => undid));
-  return backups.filter(({ name, undid }) => undid === undefined && !undone.has(name)).reverse();
+  return backups.filter(({ name, undid, declined }) => undid === undefined && declined === undefined && !undone.has(name)).reverse();
 }
 
 /** The sentence that says how to undo a step's reset. Undefined unless a reset made the step's latest backup. */
 export function describeUndoOfReset(root: string, step: Step): string | undefined {
   const backups = backupsIn(root);
-  const latest = backups.findLast(({ steps }) => steps.includes(step));
+  const latest = backups.findLast(({ steps, declined }) => declined === undefined && steps.includes(step));
   if (latest?.why !== 'reset') return undefined;
   const command = wayBack(backups)[0] === latest ? 'node rumor undo' : `node rumor undo ${latest.name}`;
   return `Step ${step.number} was reset. To get your code back, run ${command}`;
@@ -45,6 +47,8 @@ export function undo(root: string, now: Date): Undone {
 export function undoTo(root: string, named: string, now: Date): Undone {
   // Messages name the whole folder, so that is understood too.
   const name = named.split(/[\\/]/).filter((part) => part !== '').at(-1);
+  const pass = restorablePasses(root).find((each) => each.name === name);
+  if (pass !== undefined) return { ...restorePass(root, pass, now), from: 'the version that last passed' };
   const backup = backupsIn(root).find((each) => each.name === name);
   if (backup === undefined) throw new UsageError(`there is no backup ${JSON.stringify(named)}; node rumor undo --list shows the available ones`);
   return bringBack(root, backup, now, false);
@@ -56,7 +60,7 @@ function bringBack(root: string, backup: Backup, now: Date, walking: boolean): U
   // If this undo leads to another step, taking it back leads here again.
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   const here = at !== undefined && found ? progress.current : undefined;
-  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here }, { otherFiles: otherContents(root, backup), thenAt: at });
+  const change = replace(root, backup.steps, (step) => bytesIn(root, backup, step), now, { ...reason, at: here }, { otherFiles: otherContents(root, backup), history: historyInBackup(root, backup), thenAt: at });
   return { ...change, from: `${BACKUPS}/${backup.name}`, at };
 }
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { resolve } from 'node:path';
+import { posix, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { knownStarters } from '../../course/source/edition.ts';
 import { importGraph, readSource } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
@@ -8,6 +9,9 @@ import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { currentTests } from '../../course/content/test-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import { parseRecord, RECORD_FILE, type StepRecord } from '../../course/content/submission-record.ts';
+import { codeIdOf } from '../model/record/code-id.ts';
+import { isStillCaughtUp } from '../model/record/record.ts';
 import { classifyFile, type Written } from '../model/standing.ts';
 
 /** The required steps, plus each optional step that the learner has started. Steps beyond the end of `files` are left out. */
@@ -31,19 +35,24 @@ export function describeOffer({ number, title }: Step): string {
 export function lookAt(root: string, code: string): Written[] {
   // Code that needs a newer Node passes only there.
   const hash = createHash('sha256').update(process.versions.node.split('.')[0]!);
-  const hashed = new Set<string>();
+  const hashed = new Map<string, string | undefined>();
+  const origins = parseRecord(readIfThere(resolve(root, code, RECORD_FILE)));
+  const inSteps = (name: string): string => `steps/${posix.relative(slashed(resolve(root, code)), name)}`;
+  const textsByPath = (): Record<string, string | undefined> => Object.fromEntries([...hashed].map(([name, text]) => [inSteps(name), text]));
   const { sources } = currentTests(root);
   let allReference = true;
   return ALL_STEPS.map((step) => {
     const path = resolve(root, code, fileOf(step));
-    const { file, isReference } = classify(root, step, read(path));
+    const { text: source = '', file, isReference, isCaughtUp } = classify(root, step, read(path), origins?.get(fileOf(step)));
     allReference &&= isReference;
     const { files, isComplete } = importGraph([slashed(path)], readUnlessLocked, (name) => !hashed.has(name));
     const others = isComplete ? [] : filesBelow(resolve(root, code)).map((name) => read(resolve(root, code, name)));
-    for (const name of files.keys()) hashed.add(name);
+    for (const [name, text] of files) hashed.set(name, text);
     hash.update(joinTexts([...files.values(), ...others]));
     const tests = [...sources.get(step.number)!.values()].map(checksumOfTestSource).join();
-    return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference };
+    let id: string | undefined;
+    const codeId = (): string => (id ??= codeIdOf(step, textsByPath()));
+    return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference, isCaughtUp, source, codeId };
   });
 }
 
@@ -73,20 +82,24 @@ interface Classified {
   readonly file: Written['file'];
   /** The file is a reference solution, character for character. */
   readonly isReference: boolean;
+  readonly origin: StepRecord | undefined;
+  readonly isCaughtUp: boolean;
 }
 
 /** Comparing with every released version takes time, and a save changes only one file. */
 const classified = new Map<string, Classified>();
 
-function classify(root: string, step: Step, text: string | undefined): Classified {
+export function classify(root: string, step: Step, text: string | undefined, origin?: StepRecord): Classified {
   const path = resolve(root, 'solutions', fileOf(step));
   const reference = read(path);
   const last = classified.get(path);
-  if (last !== undefined && last.text === text && last.reference === reference) return last;
+  if (last !== undefined && isDeepStrictEqual([last.text, last.reference, last.origin], [text, reference, origin])) return last;
   const references = [reference ?? [], earlierSolutionsOf(root, step)].flat();
   // Deriving the starters takes time, and every starter has a TODO.
   const starters = text?.includes('TODO') === true ? knownStarters(root, step, text) : [];
-  const result = { text, reference, file: classifyFile(text, references, starters), isReference: references.includes(text ?? '') };
+  const file = classifyFile(text, references, starters);
+  const isCaughtUp = file !== 'starter' && origin !== undefined && isStillCaughtUp(step, { source: text ?? '', ...origin }, references);
+  const result = { text, reference, file, isReference: references.includes(text ?? ''), origin, isCaughtUp };
   classified.set(path, result);
   return result;
 }

@@ -50,7 +50,7 @@ export function fileTrouble(error: unknown, target?: string): FileTrouble | unde
   const { code, syscall, path } = error as NodeJS.ErrnoException;
   if (code === undefined || syscall === undefined || !OF_FILES.has(syscall)) return undefined;
   const reason = REASONS[code] ?? 'file system error';
-  if (target !== undefined) return new FileTrouble(`${nameOf(target)} cannot be written: ${reason} (${code})`);
+  if (target !== undefined) return new FileTrouble(`${nameOf(target)} cannot be written: ${reason} (${code})`, { cause: code });
   const misnamed = code === 'ENOENT' && syscall === 'open' && path !== undefined && describeMisnamed(ROOT, path);
   if (misnamed) return new FileTrouble(misnamed);
   if (code === 'ENOENT' && path !== undefined && SOLUTION.test(nameOf(path))) {

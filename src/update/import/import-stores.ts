@@ -1,7 +1,6 @@
 /** Carries everything that an older copy stores in `.workshop` over to this one, for `update --from`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import * as v from 'valibot';
 import { isFile } from '../../course/source/imported-files.ts';
 import { JOURNAL } from '../../platform/fs/change-together.ts';
 import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
@@ -10,7 +9,11 @@ import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ABOUT, readAbout } from '../../learner/progress/backup-folders.js';
 import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
-import { STATE_FILE } from '../../learner/progress/store.ts';
+import { ACTIVITY_IN_ZIP, readSentActivity } from '../../learner/model/record/activity-file.ts';
+import { mergeActivity } from '../../learner/model/record/activity.ts';
+import { ACTIVITY_FILE, activityIn, describeSaveProblem } from '../../learner/progress/folder-activity.ts';
+import { State } from '../../learner/progress/state-format.ts';
+import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { readJson } from '../../platform/schema.ts';
 
 const STORES = '.workshop';
@@ -22,14 +25,12 @@ const NOT_COPIED = [
   // These describe that copy's release.
   /^(course-tests|test-checksums\.json)$/,
   // These have their own rules.
-  /^(backups|room\.json)$/,
+  /^(backups|room\.json|record\.json|incidents\.json)$/,
 ];
-/** Progress by step or by incident, of which both copies may have some. */
-const MERGED = [STATE_FILE, `${STORES}/incidents.json`];
 const IMPORTED_PREFIX = 'imported_';
 
-/** Where both copies have a file, this one's stays. With `takesProgress`, the older copy's progress wins. */
-export function importStores(root: string, from: string, takesProgress: boolean): void {
+/** Where both copies have a file, this one's stays. */
+export function importStores(root: string, from: string): void {
   if (!existsSync(join(from, STORES))) return;
   const files = readdirSync(join(from, STORES), { withFileTypes: true })
     .filter(({ name }) => ![...NOT_COPIED, JUNK_FILES].some((pattern) => pattern.test(name)))
@@ -40,25 +41,17 @@ export function importStores(root: string, from: string, takesProgress: boolean)
   for (const file of files.filter((each) => each !== JOURNAL && isFile(join(from, each)))) {
     const [source, target] = [join(from, file), join(root, file)];
     if (!existsSync(target)) replaceFile(target, readFileSync(source));
-    else if (MERGED.includes(file))
-      replaceFile(target, takesProgress ? mergeJson(source, target) : mergeJson(target, source));
   }
 }
 
-/** The first file wins where both have a value, and is returned unchanged if they cannot be merged. */
-function mergeJson(first: string, second: string): string | Buffer {
-  const [winner, other] = [first, second].map((file) => readJson(v.unknown(), readIfThere(file)));
-  const canMerge = isObject(winner) && isObject(other) && winner['version'] === other['version'];
-  if (!canMerge) return readFileSync(first);
-  // An entry for one step or incident is taken whole.
-  const merge = (key: string, value: unknown): unknown =>
-    isObject(value) && isObject(other[key]) ? { ...other[key], ...value } : value;
-  const merged = Object.fromEntries(Object.entries(winner).map(([key, value]) => [key, merge(key, value)]));
-  return `${JSON.stringify({ ...other, ...merged }, null, 2)}\n`;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+/** Returns notes on what could not be merged. With `takesPlace`, the learner continues at the other copy's step. */
+export function importActivity(root: string, from: string, takesPlace: boolean): string[] {
+  const sent = [ACTIVITY_FILE, ACTIVITY_IN_ZIP].map((name) => readSentActivity(readIfThere(join(from, name))));
+  const store = activityIn(root);
+  store.add([activityIn(from).read(), ...sent.map(({ activity }) => activity)].reduce(mergeActivity));
+  const other = readJson(State, readIfThere(join(from, STATE_FILE)));
+  if (takesPlace && other !== undefined) moveTo(join(root, STATE_FILE), other.current);
+  return [...sent.map(({ note }) => note), describeSaveProblem(store)].filter((note) => note !== undefined);
 }
 
 /** If this copy has backups of its own, the imported ones get names that sort before them. */

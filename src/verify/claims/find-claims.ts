@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { readSettings, scenarioOf } from '../../canvas/model/settings.ts';
 import { TOUR_FILE } from '../../canvas/model/tour.ts';
 import { parseClaim } from '../../course/claims/claims.ts';
-import { incidentPages } from '../../course/content/incidents.ts';
+import { incidentPages } from '../../course/content/incident-pages.ts';
 import { filesIn, readText } from '../../course/content/material.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';

@@ -10,8 +10,7 @@ import { truePath } from '../../platform/fs/true-path.js';
 import { isRunning } from '../../platform/process/is-running.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../runner/tests/status-tracker.ts';
-import { isCaughtUp } from '../../learner/progress/catch-up-history.ts';
-import { hintGap, stepOf, type WatchState } from '../session/state.ts';
+import { hintGap, type WatchState } from '../session/state.ts';
 import { readValue } from '../../platform/schema.ts';
 
 const STATUS_FILE = '.workshop/status.json';
@@ -39,7 +38,7 @@ export class StatusWriter {
         gap: hintGap(state),
         revision: written?.fingerprint ?? '',
         isStarter: written?.file === 'starter',
-        isCaughtUp: isDone(outcome) && (written?.file === 'reference' || isCaughtUp(this.#root, stepOf(state))),
+        isCaughtUp: isDone(outcome) && (written?.file === 'reference' || written?.isCaughtUp === true),
       };
       const code = truePath(resolve(this.#root, state.code));
       const saved: SavedStatus = { pid: process.pid, code, ...this.#tracker.track(tested, now) };

@@ -1,5 +1,4 @@
 /** Draws a decision: one row for each value, with a mark for each run of the learner's code. */
-import { isDeepStrictEqual } from 'node:util';
 import { conditionsOf, describeRow, SEEDS, trialArguments, type GoalRow } from '../../course/claims/decision.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
@@ -21,15 +20,13 @@ const BACKWARD = ['up', 'left', '-'];
 
 /** Each value gets a new page, which cancels the runs of the one before. */
 export function showDecision(session: Session): void {
+  session.host.readActivity();
   const model = session.state.flow.decision!;
   const page = pageOf(model, session);
   const redraw = (): void => {
     session.show(page);
-    const { decisions } = session.state.progress;
-    const { decision, record } = model;
-    if (!isDeepStrictEqual(decisions[decision.title], record)) {
-      session.dispatch({ type: 'progress', changes: { decisions: { ...decisions, [decision.title]: record } } });
-    }
+    const change = model.takeChange(session.state.activity);
+    if (Object.keys(change).length > 0) session.dispatch({ type: 'activity', change });
     if (model.isWon) session.dispatch({ type: 'flow', flow: withFinished(session.state.flow, model.decision) });
   };
   redraw();

@@ -12,15 +12,15 @@ import {
   sizingRuns,
   type ClusterSize,
 } from '../../learner/model/cluster-size.ts';
-import { DecisionPage } from '../../learner/model/decision.ts';
 import {
-  findingOf,
   FINDINGS_FILE,
   FINDINGS_METHOD,
   FINDINGS_TITLE,
   findingsMarkdown,
+  findingsOf,
   type Finding,
 } from '../../learner/model/findings.ts';
+import { estimateIn, noteEstimate } from '../../learner/model/record/estimate-activity.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { line, type Line } from '../../platform/text/line.ts';
@@ -38,12 +38,12 @@ export interface Ending {
 }
 
 export function showFindings(session: Session, ending: Ending): void {
-  const { progress } = session.state;
-  const findings = ALL_STEPS.flatMap((step) => experimentsOf(ROOT, step).filter(isDecision)).map((decision) =>
-    findingOf(new DecisionPage(decision, progress.decisions[decision.title])),
-  );
+  session.host.readActivity();
+  const { activity, saved: code } = session.state;
+  const decisions = ALL_STEPS.flatMap((step) => experimentsOf(ROOT, step).filter(isDecision));
+  const findings = findingsOf(decisions, activity, code.files);
   const size = pageKey(['return'], 'size a cluster', () => askForSize(session, findings, ending, {}));
-  const saved = line(` ${FINDINGS_METHOD} ${keep(findings, progress.sizing)}`, 'dim');
+  const saved = line(` ${FINDINGS_METHOD} ${keep(findings, estimateIn(activity, code.files))}`, 'dim');
   session.show(
     ending.page(FINDINGS_TITLE, [{ ...size, isHighlighted: true }], (_, { columns, plain }) => [
       textBlock([
@@ -61,7 +61,7 @@ export function showFindings(session: Session, ending: Ending): void {
 }
 
 /** Writes the page to its file, and says where that is. */
-function keep(findings: readonly Finding[], sizing: readonly string[] | undefined): string {
+function keep(findings: readonly Finding[], sizing: readonly string[]): string {
   try {
     replaceFile(joinPath(ROOT, FILE), findingsMarkdown(findings, sizing));
     return `This page is saved in ${FILE}.`;
@@ -95,7 +95,8 @@ function showSize(session: Session, findings: readonly Finding[], ending: Ending
       if (failed !== undefined) return session.notify(failed.fault);
       const bytes = measurements.filter((each) => 'figures' in each).map(({ figures }) => Number(figures[0]));
       const sizing = describeSize(findings, bytes, size);
-      session.dispatch({ type: 'progress', changes: { sizing } });
+      const { activity, saved } = session.state;
+      session.dispatch({ type: 'activity', change: noteEstimate(activity, saved.files, size, sizing) });
       const lines = sizing.map((text, index) => line(` ${text}`, (['bold', 'plain', 'dim'] as const)[index]));
       keep(findings, sizing);
       const bindings = [

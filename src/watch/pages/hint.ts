@@ -2,7 +2,7 @@
 import type { Hint } from '../../course/content/hints.ts';
 import { hintsForFile, orderHints } from '../../course/source/shuffled-hints.ts';
 import { line, type Line } from '../../platform/text/line.ts';
-import { focusHints } from '../../learner/progress/store.ts';
+import { hintsSeen, noteHints } from '../../learner/model/record/step-activity.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../session/state.ts';
@@ -69,16 +69,17 @@ function withSeries(session: Session, use: (series: Series) => void): void {
 
 /** Shows the last hint that the learner has seen for this gap, or the one after it. */
 function reveal(session: Session, series: Series, wantsNext: boolean): void {
-  const { current } = session.state.progress;
-  const progress = focusHints(session.state.progress, current, series.gap);
-  const seen = progress.hints[current] ?? 0;
+  session.host.readActivity();
+  const { activity } = session.state;
+  const step = stepOf(session.state);
+  const seen = hintsSeen(activity, step, series.gap);
   const { length } = series.hints;
   if (length === 0) return session.notify('This step has no hints.');
   if (wantsNext && seen >= length) {
     return session.notify('That was the last hint. Press d to compare your code with the solution.');
   }
   const number = Math.min(length, wantsNext || seen === 0 ? seen + 1 : seen);
-  session.dispatch({ type: 'progress', changes: { ...progress, hints: { ...progress.hints, [current]: number } } });
+  session.dispatch({ type: 'activity', change: noteHints(activity, step, series.gap, number) });
   session.show(hintPage(series, number, session.state));
 }
 

@@ -2,7 +2,6 @@
 import { readIncidents, type Incident } from '../../course/content/incidents.ts';
 import { investigate, type Investigation } from '../../course/incidents/investigation.ts';
 import { evidencePage, HEADINGS, type IncidentPage, type View } from '../../course/incidents/pages.ts';
-import { loadProgress } from '../../course/incidents/progress.ts';
 import { activeCounters, BY_NODE, type Order } from '../../course/incidents/tables.ts';
 import { MAX_VARIANT } from '../../course/incidents/variants.ts';
 import type { NodeId } from '../../gossip/types.ts';
@@ -47,8 +46,8 @@ export class IncidentList {
   show(): void {
     const { incidents } = this.#session.host;
     const keys = this.#all.map(({ number }) => String(number));
-    const choices = this.#all.map(({ number, title, diagnosis }) =>
-      diagnosis !== undefined && loadProgress(incidents, number)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
+    const choices = this.#all.map(({ id, title, diagnosis }) =>
+      diagnosis !== undefined && incidents.load(id)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
     );
     showIncidentPage(this.#session, { title: HEADINGS.list, choices }, [
       pageKey(keys, 'open an incident', (_, key) => this.#open(this.#all[keys.indexOf(key)]!)),
@@ -59,7 +58,7 @@ export class IncidentList {
   /** Without a variant, it continues the one that was open last. */
   #open(incident: Incident, variant?: number, startsOver = false): void {
     const { state, host } = this.#session;
-    const wanted = variant ?? loadProgress(host.incidents, incident.number)?.variant ?? 1;
+    const wanted = variant ?? host.incidents.load(incident.id)?.variant ?? 1;
     simulate(
       this.#session,
       () => investigate(incident, wanted, state.code !== 'solutions', host.observe),

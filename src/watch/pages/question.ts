@@ -1,10 +1,11 @@
 /** The lesson's questions: a guess that is revealed once the step passes, and a review of the previous step. */
+import { answerTo, noteAnswer } from '../../learner/model/record/step-activity.ts';
 import { labeledAnswer, LETTERS, type Question } from '../../course/content/questions.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { isPassing, isUntouched, type WatchState } from '../session/state.ts';
+import { isPassing, isUntouched, stepOf, type WatchState } from '../session/state.ts';
 
 const KEY = 'p';
 
@@ -27,14 +28,18 @@ export const guessShortcut: Shortcut = {
   },
 };
 
-function storedGuess({ progress }: WatchState): string | undefined {
-  return progress.guesses[progress.current];
+function storedGuess(state: WatchState): string | undefined {
+  return answerTo(state.activity, stepOf(state), 'guess');
+}
+
+export function noteGuess(session: Session, letter: string): void {
+  const { state } = session;
+  session.dispatch({ type: 'activity', change: noteAnswer(state.activity, stepOf(state), 'guess', letter) });
 }
 
 function storeGuess(session: Session, letter: string): void {
-  const { guesses, current } = session.state.progress;
   session.show(undefined);
-  session.dispatch({ type: 'progress', changes: { guesses: { ...guesses, [current]: letter } } });
+  noteGuess(session, letter);
   session.notify(`You guessed ${letter}. Once this step passes, press ${KEY} for the answer.`);
 }
 

@@ -12,7 +12,7 @@ import { withLesson } from '../screen/header.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pictureBlock } from '../screen/picture.ts';
 import { pageKey, type Page, type Session, type Viewport } from '../session/page.ts';
-import { answerLines, questionPage } from './question.ts';
+import { answerLines, noteGuess, questionPage } from './question.ts';
 
 type Show = (page: Page | undefined) => void;
 
@@ -89,8 +89,8 @@ function framePage(sequence: Sequence, index: number): Page {
 
 function guessPage(question: Question, show: Show): Page {
   const page = questionPage('Guess first', question, (session, letter) => {
-    const { code, progress } = session.state;
-    session.dispatch({ type: 'progress', changes: { guesses: { ...progress.guesses, [progress.current]: letter } } });
+    const { code } = session.state;
+    noteGuess(session, letter);
     const play = (recording: Recording | undefined): void =>
       session.dispatch({ type: 'recorded', run: 'experiment', recording });
     const answer = answerLines(question, letter).slice(1);

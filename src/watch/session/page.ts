@@ -160,6 +160,8 @@ export interface Host {
   /** Simulates a run of an incident. */
   readonly observe: Observe;
   readonly incidents: IncidentStorage;
+  /** Adds what other commands and watch modes have stored to the session's activity. */
+  readActivity(): void;
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */

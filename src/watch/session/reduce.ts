@@ -13,6 +13,7 @@ import type { Progress } from '../../learner/progress/state-format.ts';
 import {
   hintedTest,
   isRewarded,
+  stepOf,
   type RunName,
   type Findings,
   type Lesson,
@@ -23,6 +24,9 @@ import {
 import type { Recording } from '../../recording/recording.ts';
 import { openPlayer, seek, withRecording, type Player } from '../../view/playing/player.ts';
 import { DecisionPage } from '../../learner/model/decision.ts';
+import { mergeActivity, NO_ACTIVITY, type Change } from '../../learner/model/record/activity.ts';
+import { finishedExperiments, noteFinished } from '../../learner/model/record/step-activity.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
 
 export type WatchEvent =
   | {
@@ -52,12 +56,15 @@ export type WatchEvent =
   /** The standard run has stayed on its last frame for some more time. */
   | { readonly type: 'rested'; readonly milliseconds: number }
   | { readonly type: 'flow'; readonly flow: Flow }
-  | { readonly type: 'progress'; readonly changes: Partial<Progress> };
+  | { readonly type: 'progress'; readonly changes: Partial<Progress> }
+  /** Adds to the learner's activity. */
+  | { readonly type: 'activity'; readonly change: Change };
 
 export function initialState(progress: Progress, code: string, hasMotion = true): WatchState {
   const lesson = { hints: [], shuffled: {} };
   return {
     progress,
+    activity: NO_ACTIVITY,
     code,
     lesson,
     saved: { files: [], source: '' },
@@ -74,6 +81,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
     case 'entered':
       return {
         ...initialState({ ...progress, current: event.step, tested: event.tested ?? progress.tested }, state.code),
+        activity: state.activity,
         isPatient: state.isPatient,
         room: state.room,
         news: state.news,
@@ -82,10 +90,10 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         saved: event.saved,
         flow: startFlow(
           event.lesson.experiments ?? [],
-          progress.experiments?.[event.step] ?? [],
+          finishedExperiments(state.activity, ALL_STEPS[event.step - 1]!),
           (progress.tested[event.step]?.passed !== true || progress.dueTakeaway === event.step) &&
             event.saved.files[event.step - 1]?.file !== 'reference',
-          (decision) => new DecisionPage(decision, progress.decisions[decision.title]),
+          (decision) => new DecisionPage(decision, state.activity),
         ),
       };
     case 'testing':
@@ -133,6 +141,8 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return withFlow(state, event.flow);
     case 'progress':
       return { ...state, progress: { ...progress, ...event.changes } };
+    case 'activity':
+      return { ...state, activity: mergeActivity(state.activity, event.change) };
   }
 }
 
@@ -144,13 +154,9 @@ function withResult(state: WatchState, tests: TestRun): WatchState {
 }
 
 function withFlow(state: WatchState, flow: Flow): WatchState {
-  const { current, experiments, dueTakeaway } = state.progress;
-  const progress = {
-    ...state.progress,
-    ...(flow.finished !== state.flow.finished && { experiments: { ...experiments, [current]: flow.finished } }),
-    dueTakeaway: flow.isFirstRun ? dueTakeaway : undefined,
-  };
-  const next = { ...state, flow, progress };
+  const progress = { ...state.progress, dueTakeaway: flow.isFirstRun ? state.progress.dueTakeaway : undefined };
+  const activity = mergeActivity(state.activity, noteFinished(state.activity, stepOf(state), flow.finished));
+  const next = { ...state, flow, progress, activity };
   // The learner has moved on from a milestone, and the next one has a run of its own.
   if (flow.isFirstRun) return { ...withPlayer(next, 'standard', undefined), hasSeenStory: false };
   if (flow.page === 'run') return next;

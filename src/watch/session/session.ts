@@ -68,7 +68,8 @@ export class WatchSession implements Session {
   dispatch(event: WatchEvent): void {
     const before = this.state;
     const state = reduce(before, event);
-    state.flow.decision?.useCode(state.saved.files[state.progress.current - 1]?.fingerprint ?? '');
+    state.flow.decision?.useActivity(state.activity);
+    state.flow.decision?.useCode(state.saved.files[state.progress.current - 1]?.codeId() ?? '');
     const isFirstPass = event.type === 'tested' && isPassing(state) && !this.#hasPassed;
     if (isFirstPass || event.type === 'entered') this.#hasPassed = isFirstPass;
     this.#update({ state, ...this.#pagesAfter(event, state) }, reasonToCancel(event));

@@ -16,6 +16,7 @@ import { ranOutOfTime, type StepOutcome, type TestOutcome } from '../../runner/t
 import { ownFailures, type OwnResults, type OwnTest } from '../../runner/tests/own-tests.ts';
 import { problemLines, type ProblemLines } from '../../learner/language/problem-lines.ts';
 import { lastKnownStanding, standingsOf, type Standing, type Written } from '../../learner/model/standing.ts';
+import type { Activity } from '../../learner/model/record/activity.ts';
 import type { Progress } from '../../learner/progress/state-format.ts';
 import type { RoomNews } from '../room/news-file.ts';
 import type { RoomLink } from '../room/help-request.ts';
@@ -27,6 +28,7 @@ import { applicationOf, isPass, phaseOf, type Phase, type Visit } from '../../le
 
 export interface WatchState {
   readonly progress: Progress;
+  readonly activity: Activity;
   /** The folder of the code, usually `steps`. */
   readonly code: string;
   readonly lesson: Lesson;

@@ -1,5 +1,6 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { STEPS } from '../../../src/course/content/steps.ts';
@@ -31,7 +32,7 @@ test('update --from names a step that fails here, and does not replace it once i
   const [old, fresh] = [workshopWith(`import 'only-installed-there';\n${OWN}${OLD_TODO}`), workshopWith('')];
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Step 1 fails here');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept select-peers.ts,');
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
 });
 
@@ -46,7 +47,7 @@ test('update --from brings a step together with what it imports from the step be
 test('update --from replaces a step that was caught up only with one that passes', async () => {
   const solution = readFileSync(join(ROOT, 'solutions', FILE), 'utf8');
   const [old, fresh] = [workshopWith(OWN.replace('return mine;', 'return [];')), workshopWith(solution)];
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept select-peers.ts,');
   writeFileSync(join(old, 'steps', FILE), OWN);
   await rumor(['update', '--from', old], {}, fresh);
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
@@ -57,7 +58,7 @@ test("update --from checks steps in the grader's sandbox, as list does", async (
   expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toMatch(/Step 1 fails here.*be graded/);
   expect((await rumor(['list'], {}, fresh)).stdout).toContain('fails in the grader');
   writeFileSync(join(fresh, 'steps', FILE), OWN);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 1,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept select-peers.ts,');
 });
 
 test('update --from does not mix two folders so that a finished step fails', async () => {
@@ -68,7 +69,7 @@ test('update --from does not mix two folders so that a finished step fails', asy
   writeFileSync(join(old, 'steps', push), `import { help } from '../${FILE}';\n${solution(push)}help();\n`);
   writeFileSync(join(old, 'steps', merge), `${solution(merge)}export const mine = 1;\n`);
   writeFileSync(join(fresh, 'steps', push), `${solution(push)}export const mine = 1;\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 2,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept select-peers.ts, push.ts,');
 });
 
 test('update --from reports an imported step that depends on an earlier step in the old folder', async () => {
@@ -85,7 +86,7 @@ test('update --from imports a step that is not started here, even if a later one
   await rumor(['reset', 'all'], {}, fresh);
   const merge = readFileSync(join(ROOT, 'solutions/03-merge/merge.ts'), 'utf8');
   writeFileSync(join(fresh, 'steps/03-merge/merge.ts'), `${merge}export const mine = 1;\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 3,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Imported select-peers.ts.');
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(OWN);
 });
 
@@ -136,7 +137,7 @@ test('update --from keeps a finished step although the one before it is open aga
   const [old, fresh] = [workshopWith(OWN), workshopWith(starterOf(OWN, 1), 2)];
   writeFileSync(join(old, 'steps/02-push/push.ts'), starterOf(push, 2, 0));
   writeFileSync(join(fresh, 'steps/02-push/push.ts'), `${push}// mine\n`);
-  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Kept your work here up to step 2,');
+  expect((await rumor(['update', '--from', old], {}, fresh)).stdout).toContain('Imported select-peers.ts.');
   expect(readFileSync(join(fresh, 'steps/02-push/push.ts'), 'utf8')).toContain('// mine');
 });
 
@@ -154,4 +155,14 @@ test('update --from a folder without solutions keeps a step that was caught up h
   rmSync(join(old, 'solutions'), { recursive: true });
   await rumor(['update', '--from', old], {}, fresh);
   expect(readFileSync(join(fresh, 'steps', FILE), 'utf8')).toBe(solution);
+});
+
+test('update --from reads a zip with backslashes, and the offered code can be restored', async () => {
+  const root = workshopWith(OWN);
+  const theirs = `${OWN}export const theirs = 1;\n`;
+  writeFileSync(join(root, 'old.zip'), zipSync({ [`steps/${FILE}`.replaceAll('/', '\\')]: Buffer.from(theirs) }));
+  const { stdout } = await rumor(['update', '--from', 'old.zip'], {}, root);
+  expect(readFileSync(join(root, 'steps', FILE), 'utf8')).toBe(OWN);
+  await rumor(['undo', /run node rumor undo (\S+)/.exec(stdout)![1]!], {}, root);
+  expect(readFileSync(join(root, 'steps', FILE), 'utf8')).toBe(theirs);
 });

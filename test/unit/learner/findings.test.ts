@@ -7,6 +7,8 @@ import { CLUSTER_STEP } from '../../../src/course/content/steps.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { describeSize, estimateTraffic, SIZING_READING, sizingRuns } from '../../../src/learner/model/cluster-size.ts';
+import { parseActivity, serializeActivity } from '../../../src/learner/model/record/activity-file.ts';
+import { mergeActivity, NO_ACTIVITY, type Activity } from '../../../src/learner/model/record/activity.ts';
 import { DecisionPage, type TrialRunner } from '../../../src/learner/model/decision.ts';
 import { findingOf, findingsMarkdown } from '../../../src/learner/model/findings.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -29,9 +31,26 @@ async function afterTrying(...indexes: number[]): Promise<DecisionPage> {
   return page;
 }
 
-function reloaded({ record }: DecisionPage): DecisionPage {
-  return new DecisionPage(DECISION, JSON.parse(JSON.stringify(record)));
+function reloaded(page: DecisionPage, decision = DECISION, code = 'first'): DecisionPage {
+  const stored = serializeActivity(mergeActivity(NO_ACTIVITY, page.takeChange(NO_ACTIVITY)));
+  const next = new DecisionPage(decision, parseActivity(stored) as Activity);
+  next.useCode(code);
+  return next;
 }
+
+test.each([
+  ['the title', { title: 'decide when to forget' }, 'first', '30 rounds'],
+  ['the code', {}, 'second', '30 rounds (out of date; repeat it in step 08)'],
+  [
+    'the scenario',
+    { run: [...DECISION.run, '--loss', '0.1'] },
+    'first',
+    '30 rounds (out of date; repeat it in step 08)',
+  ],
+  ['what is measured', { goals: DECISION.goals.toReversed() }, 'first', 'out of date; step 08 offers it'],
+])('a finding says whether a change to %s has outdated it', async (_, change, code, outcome) => {
+  expect(findingOf(reloaded(await afterTrying(2), { ...DECISION, ...change }, code)).outcome).toBe(outcome);
+});
 
 test('a finding compares the winner with the values on both sides, after a reload', async () => {
   expect(findingOf(reloaded(await afterTrying(2, 3)))).toMatchObject({
@@ -64,7 +83,7 @@ test('after an edit, the runs stay until they have been repeated', async () => {
 
   page.useCode('second');
   expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([true, false, '350']);
-  expect(page.message.text).toContain('your earlier code');
+  expect(page.message.text).toContain('earlier code');
 
   await page.run(runnerOf({ ...FIGURES, 30: [360, 70] }), new AbortController().signal, () => {});
   expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([false, true, '360']);

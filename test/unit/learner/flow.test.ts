@@ -70,7 +70,7 @@ describe('after the first run', () => {
 
   test.each([
     ['no decision', startFlow([PREDICTION], [], true)],
-    ['a decision that was won before', startFlow(EXPERIMENTS, ['decide on k'], true)],
+    ['a decision that was won before', startFlow(EXPERIMENTS, ['decide-on-k'], true)],
   ])('comes the takeaway in a step with %s', (_, flow) => {
     expect(afterRun(flow).page).toBe('takeaway');
     expect(restAfterRun(flow)).toBe(7000);
@@ -97,13 +97,13 @@ describe('the detour', () => {
   });
 
   test('from a prediction is the next prediction, before a decision that was skipped', () => {
-    const flow = afterRun(startFlow([...EXPERIMENTS, { ...PREDICTION, title: 'crash' }], [], true));
+    const flow = afterRun(startFlow([...EXPERIMENTS, { ...PREDICTION, id: 'crash', title: 'crash' }], [], true));
     expect(actionsIn(actionsIn(flow, 4).detour!.to, 4).detour?.label).toBe('Break it: crash');
   });
 
   test('ends with the last experiment, and they then come around in turn', () => {
     const flow = withFinished(withFinished(withFinished(deciding(), DECISION), PREDICTION), DECISION);
-    expect(flow.finished).toEqual(['decide on k', 'drop packets']);
+    expect(flow.finished).toEqual(['decide-on-k', 'drop-packets']);
     expect(actionsIn(flow, 4).detour).toBeUndefined();
     expect(repeatExperiment(flow)?.page).toBe('prediction');
     expect(repeatExperiment(repeatExperiment(flow)!)?.page).toBe('decision');

@@ -59,7 +59,14 @@ test.each([
 });
 
 test('a catch-up also replaces passing steps on which a solution fails', async () => {
-  const files = ALL_STEPS.map(() => ({ fingerprint: '', file: 'own' as const, allReference: false }));
+  const files = ALL_STEPS.map(() => ({
+    fingerprint: '',
+    file: 'own' as const,
+    allReference: false,
+    isCaughtUp: false,
+    source: '',
+    codeId: () => '',
+  }));
   const replaced = new Set<number>();
   const trial = {
     passes: async ({ number }: { number: number }) => number !== 2 || (replaced.has(1) && replaced.has(2)),

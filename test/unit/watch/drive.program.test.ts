@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { activityIn } from '../../../src/learner/progress/folder-activity.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
 import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../support/cli.ts';
@@ -79,7 +80,28 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
 
     expect(await loop.ended).toBe(0);
     expect(loop.raw()).toMatch(/\x1b\[\?1049lRun npm start to resume\.\r\n$/);
-    expect(JSON.parse(readFileSync(join(root, '.workshop', 'state.json'), 'utf8'))).toMatchObject({ current: 2, tested: { 1: { passed: true } }, hints: { 2: 2 } });
+    expect(JSON.parse(readFileSync(join(root, '.workshop', 'state.json'), 'utf8'))).toMatchObject({ current: 2, tested: { 1: { passed: true } } });
+    const activity = activityIn(root).read();
+    expect(Object.values(activity.hints)).toMatchObject([{ count: 2 }]);
+  });
+
+  test("a second watch mode keeps the first one's results, and a passing version outlasts a breaking save", async () => {
+    const root = workshopCopy();
+    const step = join(root, 'steps/01-peer-selection/select-peers.ts');
+    const own = readFileSync(join(ROOT, 'solutions/01-peer-selection/select-peers.ts'), 'utf8').replaceAll('chosen', 'mine');
+    writeFileSync(step, own);
+    const [first, second] = [drive(root, ['start', '1', '--no-open']), drive(root, ['start', '1', '--no-open'])];
+    for (const watch of [first, second]) await watch.shows(/all \d+ pass/);
+    writeFileSync(step, own.replace('return mine;', 'return [];'));
+    await first.shows('h hint');
+    first.press('h');
+    await first.shows('Hint 1 of');
+    for (const watch of [first, second]) {
+      watch.signal('SIGHUP');
+      await watch.ended;
+    }
+    const activity = activityIn(root).read();
+    expect([Object.values(activity.hints), Object.values(activity.passes)]).toMatchObject([[{ count: 1 }], [{ source: own }]]);
   });
 
   test('catches up, plays full screen, follows what another terminal does, and lets undo bring the files back', async () => {

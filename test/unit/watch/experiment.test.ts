@@ -1,4 +1,7 @@
 import { join } from 'node:path';
+import { NO_ACTIVITY } from '../../../src/learner/model/record/activity.ts';
+import { finishedExperiments, noteFinished } from '../../../src/learner/model/record/step-activity.ts';
+import { stepOf } from '../../../src/watch/session/state.ts';
 import { setImmediate as settled } from 'node:timers/promises';
 import { describe, expect, test } from 'vitest';
 import { measureRun } from '../../../src/course/claims/claims.ts';
@@ -20,14 +23,22 @@ const simulation = { recording: recording() };
 function passingStep(number: number, setup: Setup = {}) {
   const step = ALL_STEPS[number - 1]!;
   const lesson = { experiments: experimentsOf(ROOT, step), questions: questionsOf(ROOT, step) };
-  const experiments = { [number]: lesson.experiments.filter(isDecision).map(({ title }) => title) };
-  const progress = { tested: { [number]: { of: '', passed: true } }, experiments, ...setup.progress };
+  const activity = {
+    ...noteFinished(
+      NO_ACTIVITY,
+      step,
+      lesson.experiments.filter(isDecision).map(({ id }) => id),
+    ),
+    ...setup.activity,
+  };
+  const progress = { tested: { [number]: { of: '', passed: true } }, ...setup.progress };
   const watch = openSession({
     step: number,
     files: ALL_STEPS.map(() => 'own'),
     ...setup,
     lesson: { ...lesson, ...setup.lesson },
     progress,
+    activity,
   });
   watch.resize(81, 10);
   watch.host.record.mockResolvedValue({ printed: '', film: simulation.recording });
@@ -69,14 +80,14 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
     expect(watch.screen()).not.toContain('more line');
   }
   expect(watch.after('q').screen()).toContain('This step is done');
-  expect(watch.session.state.progress.experiments?.[number]).toEqual(
-    watch.session.state.flow.experiments.map(({ title }) => title),
+  expect(finishedExperiments(watch.session.state.activity, stepOf(watch.session.state))).toEqual(
+    watch.session.state.flow.experiments.map(({ id }) => id),
   );
   expect(watch.after('b').session.state.flow.experiment).toBe(watch.session.state.flow.experiments[0]);
 });
 
 test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
-  const watch = passingStep(4, { progress: { guesses: { 4: 'b' } } });
+  const watch = passingStep(4, { activity: { guesses: { 'rumor-decay/guess': { answer: 'b', time: 1 } } } });
   watch.session.play('standard', 60_000);
   expect(watch.screen()).toMatch(/break it[^]*each node was picked[^]*g compare with paper/);
   expect(watch.screen()).not.toMatch(/You guessed|more line/);
@@ -156,7 +167,7 @@ describe('an experiment', () => {
 
 describe('a decision', () => {
   function openDecision(step: number, setup?: Setup) {
-    const watch = passingStep(step, { ...setup, progress: { experiments: {} } });
+    const watch = passingStep(step, { ...setup, activity: { finished: {} } });
     watch.after('b');
     return watch;
   }
@@ -180,7 +191,7 @@ describe('a decision', () => {
     const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
     expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3, 5]);
     expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 ◉{20} [\d.]+ ✘{20}/);
-    expect(watch.session.state.progress.experiments).toEqual({ 4: ['decide when to stop'] });
+    expect(Object.keys(watch.session.state.activity.finished)).toEqual(['rumor-decay/decide-when-to-stop']);
     watch.after('v');
     await settled();
     expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ nodes: 200, k: 4 });

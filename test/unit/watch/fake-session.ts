@@ -1,6 +1,7 @@
 import { vi } from 'vitest';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { callerNode } from '../../../src/host/node/caller-node.ts';
+import type { Change } from '../../../src/learner/model/record/activity.ts';
 import { AT_THE_START } from '../../../src/learner/progress/state-format.ts';
 import { drawScreen } from '../../../src/watch/screen/draw.ts';
 import { initialState } from '../../../src/watch/session/reduce.ts';
@@ -69,6 +70,7 @@ export interface Setup {
   readonly source?: string;
   readonly lesson?: Partial<Lesson>;
   readonly progress?: Partial<WatchState['progress']>;
+  readonly activity?: Change;
   readonly plain?: boolean;
 }
 
@@ -80,6 +82,7 @@ export function openSession({
   source = '',
   lesson,
   progress,
+  activity = {},
   plain = false,
 }: Setup = {}) {
   const host = {
@@ -96,7 +99,8 @@ export function openSession({
     record: vi.fn<Host['record']>(async () => ({ printed: '' })),
     measure: vi.fn<Host['measure']>(async () => [{ figures: [] }]),
     observe: vi.fn<Host['observe']>(() => new Promise(() => undefined)),
-    incidents: { load: vi.fn<Host['incidents']['load']>(), save: vi.fn() },
+    incidents: { load: vi.fn<Host['incidents']['load']>(), save: vi.fn(), startOver: vi.fn() },
+    readActivity: vi.fn(),
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),
@@ -109,9 +113,17 @@ export function openSession({
   const session = new WatchSession(initialState({ ...AT_THE_START, ...progress }, code), host, () => undefined);
   const written = ALL_STEPS.map(({ number }): Written => {
     const file = files[number - 1] ?? 'starter';
-    return { fingerprint: `step ${number}`, file, allReference: false };
+    return {
+      fingerprint: `step ${number}`,
+      file,
+      allReference: false,
+      isCaughtUp: false,
+      source,
+      codeId: () => `code ${number}`,
+    };
   });
   const saved = { files: written, source, todoLine: 11 };
+  session.dispatch({ type: 'activity', change: activity });
   session.dispatch({ type: 'entered', step, lesson: { hints: HINTS, shuffled: {}, ...lesson }, saved });
   const size = { columns: 80, rows: 40 };
   const driver = {

@@ -1,4 +1,6 @@
 import { getEventListeners } from 'node:events';
+import { incidentStorage } from '../../../src/learner/model/record/incident-activity.ts';
+import { memoryStore } from '../learner/record/support.ts';
 import { expect, test, vi } from 'vitest';
 import { readIncidents } from '../../../src/course/content/incidents.ts';
 import { investigate, type Observe } from '../../../src/course/incidents/investigation.ts';
@@ -12,25 +14,25 @@ const observation = await investigate(INCIDENTS[0]!, 1, false, observerOf('solut
 const observe: Observe = async () => observation.attempt.symptom;
 
 /** Opens an incident whose diagnosis is stored. Every run has the evidence of incident 1, which is quick. */
-async function openDiagnosed(number: number, stored = new Map<string, unknown>()) {
+async function openDiagnosed(number: number, store = memoryStore()) {
   const watch = openSession({ step: 7, code: 'solutions' });
-  if (stored.size === 0) stored.set(`${number}/1`, { variant: 1, stage: 'remedies' });
-  watch.host.incidents.load.mockImplementation((key) => stored.get(key));
-  watch.host.incidents.save.mockImplementation((key, progress) => stored.set(key, progress));
+  const storage = incidentStorage(store);
+  storage.save(INCIDENTS[number - 1]!.id, { variant: 1, stage: 'remedies', hints: 0, tried: {}, estimated: [] });
+  Object.assign(watch.host.incidents, storage);
   watch.host.observe.mockImplementation(observe);
   new IncidentList(watch.session, INCIDENTS, () => {}).resume(
     await investigate(INCIDENTS[number - 1]!, 1, false, observe),
   );
-  return { watch, stored };
+  return { watch, store, storage };
 }
 
 test('starting over needs a yes', async () => {
-  const { watch, stored } = await openDiagnosed(1);
+  const { watch, storage } = await openDiagnosed(1);
   expect(watch.after('x').words()).toContain('erase your diagnosis');
   watch.after('n');
-  expect(stored.get('1/1')).toMatchObject({ stage: 'remedies' });
+  expect(storage.load('bad-routes')).toMatchObject({ stage: 'remedies' });
   watch.after('x', 'y');
-  await vi.waitFor(() => expect(stored.get('1/1')).toMatchObject({ stage: 'diagnosis' }));
+  await vi.waitFor(() => expect(storage.load('bad-routes')).toMatchObject({ stage: 'diagnosis' }));
 });
 
 test('one incident leads to the next', async () => {
@@ -41,12 +43,12 @@ test('one incident leads to the next', async () => {
 });
 
 test('the sizing questions continue after a restart', async () => {
-  const { watch, stored } = await openDiagnosed(6);
+  const { watch, store } = await openDiagnosed(6);
   watch.after('r', 's');
   await vi.waitFor(() => expect(watch.words()).toContain('question 1 of 6'));
   watch.after('3', 'return');
   await vi.waitFor(() => expect(watch.words()).toContain('next question'));
-  const restarted = (await openDiagnosed(6, stored)).watch.after('r', 's');
+  const restarted = (await openDiagnosed(6, store)).watch.after('r', 's');
   await vi.waitFor(() => expect(restarted.words()).toContain('question 2 of 6'));
 });
 

@@ -187,7 +187,7 @@ test('no hint is spent on a failure that the running tests turn into a pass', as
   const watch = slowSession();
   watch.save().after('h', tested(GREEN));
   await watch.answerAll();
-  expect(watch.session.state.progress.hints).toEqual({});
+  expect(watch.session.state.activity.hints).toEqual({});
 });
 
 test('a late "no" to a canceled question does not open the next step', () => {

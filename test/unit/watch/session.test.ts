@@ -135,7 +135,7 @@ describe('hints', () => {
     expect(watch.after('escape', 'h').screen()).toContain('Hint 1 of 2');
     expect(watch.after('h').screen()).toContain('Hint 2 of 2');
     expect(watch.after('h').screen()).toContain('That was the last hint');
-    expect(watch.session.state.progress.hints).toEqual({ 1: 2 });
+    expect(watch.session.state.activity.hints).toMatchObject({ 'peer-selection/': { count: 2 } });
     expect(
       openSession({ lesson: { hints: [] } })
         .after('h')
@@ -147,7 +147,7 @@ describe('hints', () => {
     const watch = openSession({ lesson: { notes: 'Because.' } }).after(tested(GREEN), 'h');
     expect(watch.screen()).toContain('Because.');
     expect(watch.after('h').screen()).not.toContain('Because.');
-    expect(watch.session.state.progress.hints).toEqual({});
+    expect(watch.session.state.activity.hints).toEqual({});
   });
 
   test('the first h searches for the faulty gap, and later ones do not', async () => {
@@ -162,7 +162,7 @@ describe('hints', () => {
   test('q cancels the search for a hint, without quitting or spending the hint', async () => {
     const watch = openSession({ step: 5, lesson, source: solution }).after(failureIn('answer'), 'h', 'q');
     await new Promise(setImmediate);
-    expect([watch.host.quit.mock.calls, watch.session.state.progress.hints]).toEqual([[], {}]);
+    expect([watch.host.quit.mock.calls, watch.session.state.activity.hints]).toEqual([[], {}]);
   });
 
   test('an open hint is unchanged by half-typed code, and shows the latest result below it', async () => {
@@ -297,7 +297,7 @@ describe('the questions of a lesson', () => {
   } as const;
   const guess = { text: 'And now?', answers: ['at once', 'later', 'never'], right: 'b', because: 'So it is.' } as const;
   const lesson = { questions: { last, guess } };
-  const untouched = (progress = {}) => openSession({ files: ['starter'], lesson, progress });
+  const untouched = (activity = {}) => openSession({ files: ['starter'], lesson, activity });
 
   test('wait behind p: a review, and a guess that is saved', () => {
     const watch = untouched();
@@ -306,12 +306,12 @@ describe('the questions of a lesson', () => {
     expect(watch.after('a').words()).toMatch(/When did it stop\?.*The answer is b\).*It took long\./);
     expect(watch.after('q', 'p').screen()).toContain('Guess first: And now?');
     expect(watch.after('c').screen()).not.toContain('And now?');
-    expect(watch.session.state.progress.guesses).toEqual({ 1: 'c' });
+    expect(watch.session.state.activity.guesses).toMatchObject({ 'peer-selection/guess': { answer: 'c' } });
   });
 
   test('are not asked again once the learner has started or guessed, except with p', () => {
     expect(openSession({ lesson }).screen()).not.toContain('When did it stop?');
-    const guessed = untouched({ guesses: { 1: 'a' } });
+    const guessed = untouched({ guesses: { 'peer-selection/guess': { answer: 'a', time: 1 } } });
     expect(guessed.screen()).not.toMatch(/When did it stop|p guess/);
     expect(guessed.after('p').screen()).toContain('And now?');
     expect(guessed.after('escape', 'c').screen()).toContain('Catch up to which step');
@@ -323,7 +323,10 @@ describe('the questions of a lesson', () => {
     ['About 12', 'You guessed "About 12". The answer is b) later.'],
     [undefined, 'The answer is b) later. So it is.'],
   ])('the guess %j is judged once the step passes', (letter, sentence) => {
-    const watch = openSession({ lesson, progress: { guesses: letter === undefined ? {} : { 1: letter } } });
+    const watch = openSession({
+      lesson,
+      activity: { guesses: letter === undefined ? {} : { 'peer-selection/guess': { answer: letter, time: 1 } } },
+    });
     expect(watch.after(tested(RED)).words()).not.toContain('So it is');
     expect(watch.after(tested(GREEN)).words()).not.toContain('So it is');
     expect(watch.after('p').words()).toContain(`And now? ${sentence}`);
@@ -336,7 +339,7 @@ describe('a key that was typed ahead', () => {
     session.press(second!, undefined, true);
     expect(screen()).toContain('it was ignored');
     expect([host.reset, host.catchUp, host.quit].flatMap(({ mock }) => mock.calls)).toEqual([]);
-    expect(session.state.progress.hints).toEqual({});
+    expect(session.state.activity.hints).toEqual({});
   });
 
   test('may jump to a step', () => {

@@ -93,9 +93,9 @@ describe('a takeaway', () => {
 test('an experiment that was finished before a restart is not offered again', () => {
   const progress = {
     tested: { 2: { of: '', passed: true } },
-    experiments: { 2: ['drop packets', 'decide the fanout'] },
   };
-  expect(justPassed(2, { progress }).screen()).toContain('This step is done');
+  const activity = { finished: { 'push/drop-packets': { time: 1 }, 'push/decide-the-fanout': { time: 1 } } };
+  expect(justPassed(2, { progress, activity }).screen()).toContain('This step is done');
 });
 
 describe('a decision', () => {

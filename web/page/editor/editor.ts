@@ -10,7 +10,7 @@ import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { emit, on } from '../events.ts';
 import { showPane } from '../layout.ts';
-import { saveWork, workOn } from '../store.ts';
+import { saveEdit, workOn } from '../store.ts';
 import { languageSupport } from './language.ts';
 import { proseComments } from './comments.ts';
 import { executedLines, setExecutedLines } from './executed-lines.ts';
@@ -80,7 +80,7 @@ export function openEditor(lesson: Lesson): void {
       }
       states.set(lesson, state);
       if (!docChanged) return;
-      saveWork(lesson, { ...workOn(lesson), source: state.doc.toString() });
+      saveEdit(lesson, state.doc.toString());
       emit('edited');
     }),
   ];

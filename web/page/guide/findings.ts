@@ -1,6 +1,5 @@
 /** The end of the course: the learner's findings, and a cluster of their own size. */
 import { lessons } from 'generated:page';
-import * as v from 'valibot';
 import { button, el } from '../../../src/canvas/draw/controls.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import {
@@ -12,35 +11,32 @@ import {
   type ClusterSize,
 } from '../../../src/learner/model/cluster-size.ts';
 import {
-  findingOf,
   FINDINGS_FILE,
   FINDINGS_METHOD,
   FINDINGS_TITLE,
   findingsMarkdown,
+  findingsOf,
   type Finding,
 } from '../../../src/learner/model/findings.ts';
+import { estimateIn, noteEstimate } from '../../../src/learner/model/record/estimate-activity.ts';
 import { saveFile } from '../dom.ts';
-import { storedRecord } from '../lesson/decision-store.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { currentFiles, load, save } from '../store.ts';
+import { currentFiles } from '../store.ts';
+import { writtenSteps } from '../testing.ts';
 import { describeError } from '../syntax-error.ts';
 import { currentVisit, moveOn } from './visit.ts';
 import { withPage } from '../../../src/learner/model/flow.ts';
-import { DecisionPage } from '../../../src/learner/model/decision.ts';
 
-const Sizing = v.object({
-  size: v.object({ nodes: v.number(), writes: v.number(), bandwidth: v.number() }),
-  answer: v.array(v.string()),
-});
-const EXAMPLE = { size: { nodes: 100, writes: 5, bandwidth: 100 }, answer: [] };
+const EXAMPLE: ClusterSize = { nodes: 100, writes: 5, bandwidth: 100 };
 
 const recorder = createRecorder();
 
 export function renderFindings(): HTMLElement {
   const decisions = lessons.flatMap(({ experiments }) => experiments.filter(isDecision));
-  const findings = decisions.map((decision) => findingOf(new DecisionPage(decision, storedRecord(decision))));
+  const findings = findingsOf(decisions, activityStore.read(), writtenSteps());
   const download = (): void => {
-    const text = findingsMarkdown(findings, load('sizing', EXAMPLE, Sizing).answer);
+    const text = findingsMarkdown(findings, estimateIn(activityStore.read(), writtenSteps()));
     saveFile(FINDINGS_FILE, new Blob([text], { type: 'text/markdown' }));
   };
   return el(
@@ -54,19 +50,19 @@ export function renderFindings(): HTMLElement {
   );
 }
 
-function renderFinding({ step, setting, choice, outcome, points }: Finding): HTMLElement[] {
+function renderFinding({ step, setting, choice, outcome, isOutdated, points }: Finding): HTMLElement[] {
   const link = el('a', { href: `#${step}` }, outcome);
   // The link may lead to the step that is already open.
   link.onclick = (): void => moveOn({ flow: withPage(currentVisit().flow, 'takeaway') });
-  const result = choice === undefined ? link : outcome;
+  const result = choice === undefined || isOutdated ? link : outcome;
   const items = points.flatMap(({ label, text }) => [el('dt', {}, label), el('dd', {}, text)]);
   return [el('h3', {}, `${setting}: `, result), el('dl', {}, ...items)];
 }
 
 function renderSizing(findings: readonly Finding[]): HTMLElement {
-  const stored = load('sizing', EXAMPLE, Sizing);
+  const lastSize = activityStore.read().estimates['cluster']?.size ?? EXAMPLE;
   const inputs = SIZE_FIELDS.map(({ name, quantity }) =>
-    el('input', { type: 'number', step: quantity.isWhole === true ? '1' : 'any', value: String(stored.size[name]) }),
+    el('input', { type: 'number', step: quantity.isWhole === true ? '1' : 'any', value: String(lastSize[name]) }),
   );
   const answer = el('div', { role: 'status' });
   const show = (paragraphs: readonly string[]): void =>
@@ -80,12 +76,13 @@ function renderSizing(findings: readonly Finding[]): HTMLElement {
     const [nodes = 0, writes = 0, bandwidth = 0] = values;
     const size: ClusterSize = { nodes, writes, bandwidth };
     const bytes: number[] = [];
+    const files = writtenSteps();
     show(['Measuring your code …']);
     for (const args of sizingRuns(findings)) {
       bytes.push(Number((await recorder.call('measure', currentFiles(), args.join(' '), [SIZING_READING]))[0]));
     }
     const paragraphs = describeSize(findings, bytes, size);
-    save('sizing', { size, answer: paragraphs });
+    addActivity(noteEstimate(activityStore.read(), files, size, paragraphs));
     return paragraphs;
   }
 
@@ -97,6 +94,6 @@ function renderSizing(findings: readonly Finding[]): HTMLElement {
       .then(show, async (error) => show([await describeError(error)]))
       .then(() => answer.scrollIntoView({ block: 'nearest' }));
   };
-  show(stored.answer);
+  show(estimateIn(activityStore.read(), writtenSteps()));
   return form;
 }

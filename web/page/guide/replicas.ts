@@ -10,7 +10,6 @@ import {
   TOO_MANY_MOVES,
   type Application,
 } from '../../../src/course/content/applications.ts';
-import type { Question } from '../../../src/course/content/questions.ts';
 import { faultFrame, type ReplicaFrame } from '../../../src/recording/replicas/frame.ts';
 import type { Move } from '../../../src/sim/histories/history.ts';
 import type { Lesson } from '../../protocol.ts';
@@ -18,7 +17,9 @@ import { on } from '../events.ts';
 import { ConcludedRun } from '../lesson/concluded-run.ts';
 import { explainAnswer } from '../lesson/lesson.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { currentFiles, save } from '../store.ts';
+import { currentFiles } from '../store.ts';
+import { noteAnswer } from '../../../src/learner/model/record/step-activity.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 import { describeError } from '../syntax-error.ts';
 import { CancelledError } from '../worker-client.ts';
 
@@ -74,7 +75,7 @@ export function renderFrames(frames: readonly ReplicaFrame[], onward?: () => voi
 
 export function renderApplicationOpening(application: Application, lesson: Lesson, goToTask: () => void): HTMLElement {
   function askGuess(): void {
-    const guess = renderGuess(lesson.questions.guess, `guess:${lesson.number}`, goToTask);
+    const guess = renderGuess(lesson, goToTask);
     frames.replaceWith(guess);
     guess.focus();
   }
@@ -83,9 +84,10 @@ export function renderApplicationOpening(application: Application, lesson: Lesso
   return frames;
 }
 
-function renderGuess(question: Question, key: string, goToTask: () => void): HTMLElement {
+function renderGuess(lesson: Lesson, goToTask: () => void): HTMLElement {
+  const question = lesson.questions.guess;
   function answer(letter: string): void {
-    save(key, letter);
+    addActivity(noteAnswer(activityStore.read(), lesson, 'guess', letter));
     const run = new ConcludedRun(
       { args: runOf(COUNTER, 'obvious') },
       {

@@ -1,12 +1,13 @@
 /** What has happened since the learner opened the step, as input for the shared model. */
 import { lessons } from 'generated:page';
-import * as v from 'valibot';
 import type { Application } from '../../../src/course/content/applications.ts';
 import { actionsOf, startFlow, type Actions, type Flow } from '../../../src/learner/model/flow.ts';
 import { awaitedStep, isPass, phaseOf, type Phase, type Visit } from '../../../src/learner/model/phase.ts';
 import type { Lesson } from '../../protocol.ts';
-import { emit } from '../events.ts';
-import { isStarter, load, save, workOn } from '../store.ts';
+import { emit, on } from '../events.ts';
+import { isStarter, workOn } from '../store.ts';
+import { finishedExperiments, noteFinished } from '../../../src/learner/model/record/step-activity.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 import { hasPassed, shownStanding, writtenSteps } from '../testing.ts';
 import { decisionPageOf } from '../lesson/decision-store.ts';
 
@@ -22,7 +23,7 @@ let visit: PageVisit = { flow: startFlow([], [], false) };
 let step: Lesson;
 
 export function beginVisit(lesson: Lesson): void {
-  const finished = load(`experiments:${lesson.number}`, [], v.array(v.string()));
+  const finished = finishedExperiments(activityStore.read(), lesson);
   step = lesson;
   visit = {
     isOpening: isStarter(lesson, workOn(lesson).source),
@@ -30,6 +31,12 @@ export function beginVisit(lesson: Lesson): void {
     flow: startFlow(lesson.experiments, finished, !hasPassed(lesson), decisionPageOf),
   };
 }
+
+on('activityImported', () => {
+  if (step === undefined) return;
+  for (const page of visit.flow.decisions) page.useActivity(activityStore.read());
+  noteInVisit({ flow: { ...visit.flow, finished: finishedExperiments(activityStore.read(), step) } });
+});
 
 export function currentVisit(): PageVisit {
   return visit;
@@ -54,7 +61,7 @@ export function noteInVisit(change: Partial<PageVisit>): void {
 export function advanceFlow(change: (flow: Flow) => Flow): void {
   if (!isPass(currentPhase())) return;
   const flow = change(visit.flow);
-  if (flow.finished !== visit.flow.finished) save(`experiments:${step.number}`, flow.finished);
+  addActivity(noteFinished(activityStore.read(), step, flow.finished));
   noteInVisit({ flow });
   emit('runEnded');
 }

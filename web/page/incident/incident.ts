@@ -10,14 +10,15 @@ import {
   type Verdict,
 } from '../../../src/course/incidents/investigation.ts';
 import { HEADINGS, type IncidentPage } from '../../../src/course/incidents/pages.ts';
-import { loadProgress, type IncidentStorage } from '../../../src/course/incidents/progress.ts';
+import { incidentStorage } from '../../../src/learner/model/record/incident-activity.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 import { MAX_VARIANT } from '../../../src/course/incidents/variants.ts';
 import type { Lesson } from '../../protocol.ts';
 import { byId, closeDialog, showDialog } from '../dom.ts';
 import { revealPanel } from '../layout.ts';
 import { createRecorder } from '../simulation/recorder.ts';
 import { discardRun } from '../simulation/simulation.ts';
-import { currentFiles, load, save } from '../store.ts';
+import { currentFiles } from '../store.ts';
 import { hasPassed } from '../testing.ts';
 import { renderDebrief } from './debrief.ts';
 import { nodeList, renderEvidence } from './evidence.ts';
@@ -27,15 +28,12 @@ import { currentRoute, updateHistory } from '../route.ts';
 const recorder = createRecorder();
 recorder.onProgress = showProgress;
 const observe: Observe = (query, isReference) => recorder.call('observe', currentFiles(), query, isReference);
-const storage: IncidentStorage = {
-  load: (key) => load<object>(`incident:${key}`, {}),
-  save: (key, progress) => save(`incident:${key}`, progress),
-};
+const storage = incidentStorage({ read: () => activityStore.read(), add: addActivity });
 
 export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement {
   const root = el('div', { class: 'prose investigation' });
   /** Without a variant, it continues the one that was open last. */
-  function open(variant = loadProgress(storage, incident.number)?.variant ?? 1, startsOver = false): void {
+  function open(variant = storage.load(incident.id)?.variant ?? 1, startsOver = false): void {
     recorder.cancel();
     showEvidence(true);
     byId('evidence').replaceChildren(el('p', { class: 'dim simulating' }, 'Simulating…'));

@@ -9,8 +9,8 @@ import { currentFiles, isStarter, workOn } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { CancelledError } from '../worker-client.ts';
 import { recorder, renderFigure } from './figure.ts';
-import { writtenSteps } from '../testing.ts';
-import { storeDecision } from './decision-store.ts';
+import { standingOfStep, writtenSteps } from '../testing.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 
 const refreshes = new Map<HTMLElement, () => void>();
 
@@ -52,7 +52,8 @@ export function renderDecision(model: DecisionPage, onResult?: () => void): HTML
     const files = currentFiles();
     running.abort();
     running = new AbortController();
-    model.useCode(writtenSteps()[lesson.number - 1]!.fingerprint);
+    model.useActivity(activityStore.read());
+    model.useCode(writtenSteps()[lesson.number - 1]!.codeId());
     draw();
     if (isVisible) void model.run(runnerOf(model, files, running.signal), running.signal, draw);
   }
@@ -74,8 +75,9 @@ export function renderDecision(model: DecisionPage, onResult?: () => void): HTML
     replay.textContent = `Watch ${model.replayLabel}`;
     // A withheld solution has published results, but no code to replay.
     replay.hidden = isReference && lesson.solution === undefined;
-    // The reference solution's runs are not the learner's findings.
-    if (!isReference && model.hasRuns(option.value)) storeDecision(model);
+    // Runs of the reference solution, or of code that is broken for an experiment, are not the learner's findings.
+    const change = model.takeChange(activityStore.read());
+    addActivity(standingOfStep(lesson) === 'open' ? { choices: change.choices } : change);
     if (model.hasRuns(option.value)) queueMicrotask(() => onResult?.());
   }
 

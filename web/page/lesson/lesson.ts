@@ -1,7 +1,8 @@
 import { el } from '../../../src/canvas/draw/controls.ts';
 import type { Question } from '../../../src/course/content/questions.ts';
 import type { Article, Lesson } from '../../protocol.ts';
-import { load, save } from '../store.ts';
+import { answerTo, noteAnswer, type QuestionKind } from '../../../src/learner/model/record/step-activity.ts';
+import { activityStore, addActivity } from '../../record-storage.ts';
 import { adaptCode } from './commands.ts';
 import { renderExperiment } from './experiment.ts';
 import { renderMarkdown } from './markdown.ts';
@@ -21,8 +22,8 @@ export function renderExcerpt(markdown: string, lesson: Lesson): HTMLElement {
 export function renderLesson(lesson: Lesson): HTMLElement {
   const root = renderExcerpt(lesson.markdown, lesson);
   const { last, guess } = lesson.questions;
-  if (last) optionsUnder(root, 'From last time')?.replaceWith(renderChoices(last, `review:${lesson.number}`, true));
-  optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, `guess:${lesson.number}`, false));
+  if (last) optionsUnder(root, 'From last time')?.replaceWith(renderChoices(last, lesson, 'review'));
+  optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, lesson, 'guess'));
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
     place.append(...renderExperiment(lesson.experiments[index]!));
   }
@@ -41,15 +42,15 @@ export function explainAnswer({ right, because }: Question, chosen: string): str
   return `${chosen === right ? 'Correct.' : `The answer is ${right}).`} ${because}`;
 }
 
-function renderChoices(question: Question, key: string, revealsAnswer: boolean): HTMLElement {
+function renderChoices(question: Question, lesson: Lesson, kind: QuestionKind): HTMLElement {
   const feedback = el('p', { class: 'dim', role: 'status' });
   const options = question.answers.map((answer, index) => {
     const letter = 'abc'[index]!;
-    const input = el('input', { type: 'radio', name: key });
-    input.checked = load<string>(key, '') === letter;
+    const input = el('input', { type: 'radio', name: kind });
+    input.checked = answerTo(activityStore.read(), lesson, kind) === letter;
     input.onchange = () => {
-      save(key, letter);
-      feedback.textContent = revealsAnswer ? explainAnswer(question, letter) : 'Saved. The answer is further down.';
+      addActivity(noteAnswer(activityStore.read(), lesson, kind, letter));
+      feedback.textContent = kind === 'review' ? explainAnswer(question, letter) : 'Saved. The answer is further down.';
     };
     return el('label', {}, input, `${letter}) ${answer}`);
   });

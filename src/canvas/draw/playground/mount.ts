@@ -1,15 +1,14 @@
 /** Puts a running playground on a page. */
 import type { Control } from '../../playground/dares.ts';
 import { Playground, type PlaygroundOptions } from '../../playground/playground.ts';
-import { mergeProgress, parseProgress, progressOf } from '../../playground/progress.ts';
-import type { Progress } from '../../playground/state.ts';
+import { StoredProgress, type PlaygroundStorage } from '../../playground/progress.ts';
 import { PlaygroundView } from './view.ts';
 
 export interface MountOptions extends Omit<PlaygroundOptions, 'onChange'> {
   /** Without them, each dare brings its controls. */
   readonly controls?: readonly Control[] | undefined;
   /** Keeps the visitor's progress across a reload. */
-  readonly storage?: { load(): unknown; save(progress: Progress): void } | undefined;
+  readonly storage?: PlaygroundStorage | undefined;
 }
 
 /** It replaces the content of `parent`, and runs only while some of it is on screen. */
@@ -17,22 +16,24 @@ export function mountPlayground(parent: HTMLElement, options: MountOptions): Pla
   const { controls, storage, rumors = 0 } = options;
   const view = new PlaygroundView((action) => playground.act(action), controls);
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-  let saved = parseProgress(storage?.load());
+  const stored = storage && new StoredProgress(storage);
   const playground: Playground = new Playground({
     ...options,
     rumors: isStill ? Math.min(1, rumors) : rumors,
     onChange(state) {
       view.show(state);
-      const progress = progressOf(state);
-      if (!state.isTouched || storage === undefined || JSON.stringify(progress) === JSON.stringify(saved)) return;
-      saved = mergeProgress(parseProgress(storage.load()), saved, progress);
-      storage.save(saved);
-      playground.restore(saved);
+      if (stored?.save(state) === true) playground.restore(stored.load());
     },
   });
   let isOnScreen = false;
   const update = (): void => playground.setVisible(isOnScreen && !document.hidden);
-  playground.restore(saved);
+  const showStored = (): void => playground.restore(stored?.load() ?? playground.state);
+  const saveUnfinished = (): void => stored?.saveUnfinished(playground.state);
+  showStored();
+  storage?.onChange(showStored);
+  addEventListener('pagehide', saveUnfinished);
+  // A phone may discard a hidden page without any further event.
+  document.addEventListener('visibilitychange', saveUnfinished);
   parent.replaceChildren(view.element);
   document.addEventListener('visibilitychange', update);
   new IntersectionObserver((entries) => {

@@ -1,5 +1,6 @@
 /** The playground on a page. It shows a state and reports actions. playground.css has the styles. */
-import { button, el, setText } from '../controls.ts';
+import { confirmingButton } from '../confirming-button.ts';
+import { el, setText } from '../controls.ts';
 import { Legend } from '../legend.ts';
 import { listenToPointer } from '../pointer.ts';
 import { Surface } from '../surface.ts';
@@ -34,7 +35,9 @@ export class PlaygroundView {
   readonly #sentence = el('p', { class: 'narration', role: 'status' });
   readonly #sides = el('ul', { class: 'sides' });
   readonly #results = el('table');
-  readonly #clear = button('Erase these results', () => this.#act({ type: 'clear results' }), 'quiet');
+  readonly #clear = confirmingButton('Erase these results', 'Erase all rows?', () =>
+    this.#act({ type: 'clear results' }),
+  );
   readonly #pointedAt = el('span', { class: 'unseen', role: 'status' });
   readonly #ticker = new Ticker((seconds) => this.#fly(seconds));
   #state = INITIAL_STATE;

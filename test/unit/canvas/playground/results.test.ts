@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Round, RoundInput } from '../../../../src/canvas/playground/cluster.ts';
 import { ALL_DARES, revealedControls, withDareMet } from '../../../../src/canvas/playground/dares.ts';
-import { mergeProgress, parseProgress } from '../../../../src/canvas/playground/progress.ts';
 import { followSpread, rowOf, type Spread } from '../../../../src/canvas/playground/spread.ts';
 import { DOWN_THE_MIDDLE } from '../../../../src/canvas/playground/state.ts';
 import { tableOf } from '../../../../src/canvas/playground/table.ts';
@@ -128,19 +127,6 @@ test('each dare brings its controls, and only the current one can be met', () =>
     'cut',
     'loss',
   ]);
-});
-
-test('stored progress keeps what is valid', () => {
-  const stored = { rows: [rowWith({}), null, { fanout: 2 }], met: ['fast', 'missed'], skipped: 7, showsAll: true };
-  expect(parseProgress(stored)).toEqual({ rows: [rowWith({})], met: ['fast'], skipped: [], showsAll: true });
-  expect(parseProgress(undefined)).toEqual({ rows: [], met: [], skipped: [], showsAll: false });
-});
-
-test('two tabs add to the same rows, and only erasing removes any', () => {
-  const [old, mine, theirs] = [2, 3, 4].map((fanout) => rowOf(spreadWith({ fanout })));
-  const withRows = (...rows: unknown[]) => parseProgress({ rows });
-  expect(mergeProgress(withRows(old, theirs), withRows(old), withRows(old, mine)).rows).toEqual([old, theirs, mine]);
-  expect(mergeProgress(withRows(old, theirs), withRows(old), withRows()).rows).toEqual([]);
 });
 
 test('two rows that differ in two things are called no fair pair', () => {

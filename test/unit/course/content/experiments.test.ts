@@ -20,6 +20,7 @@ c) most
 
 <details>
 <summary>What happens?</summary>
+<!-- id: packet-loss -->
 
 \`\`\`console
 $ node rumor play 2 --loss 0.3 --plain
@@ -107,4 +108,13 @@ test.each([
 ])('with %s changed in a decision, verify reports it', (before, after, problem) => {
   const lesson = readText(ROOT, 'steps/04-rumor-decay/README.md');
   expect(read(lesson.replace(before, after)).problems).toEqual([expect.stringContaining(problem)]);
+});
+
+test('an experiment keeps its ID when it is reworded, and verify asks for a missing one', () => {
+  expect(read(LESSON.replace('drop packets', 'lose messages')).experiments[0]!.id).toBe('packet-loss');
+  const { experiments, problems } = read(LESSON.replace('<!-- id: packet-loss -->', ''));
+  expect([experiments[0]!.id, problems]).toEqual([
+    'drop-packets',
+    [expect.stringContaining('<!-- id: drop-packets -->')],
+  ]);
 });

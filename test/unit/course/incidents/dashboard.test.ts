@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { compareDashboards, dashboardOf, formatValue } from '../../../../src/course/incidents/dashboard.ts';
 import { MetricsCollector, type Metric } from '../../../../src/course/incidents/metrics.ts';
-import { loadProgress } from '../../../../src/course/incidents/progress.ts';
 import { onsetOf, remedyStart } from '../../../../src/course/incidents/timing.ts';
 import { drawDashboard } from '../../../../src/learner/incidents/charts.ts';
 import { defineScenario, type Scenario } from '../../../../src/sim/scenario.ts';
@@ -153,26 +152,4 @@ test.each<[Partial<Scenario>, number]>([
 ])('the remedy %j starts at %i', (changes, start) => {
   const incident = { writes: [], faults: [crash(5)], writeRate: rates(1, 10) };
   expect(remedyStart(defineScenario(incident), defineScenario({ ...incident, ...changes }))).toBe(start);
-});
-
-test('stored progress is read, unless it makes no sense', () => {
-  const parseProgress = (stored: unknown) => loadProgress({ load: () => stored, save() {} }, 1);
-  const progress = {
-    variant: 999,
-    stage: 'remedies',
-    hints: 2,
-    estimated: ['write ceiling'],
-    baseline: '1,2',
-    tried: { a: ['3'] },
-  };
-  expect(parseProgress({ ...progress, tried: { ...progress.tried, b: 7 } })).toEqual(progress);
-  expect(parseProgress({ variant: 1, stage: 'diagnosis', hints: -1 })).toMatchObject({ hints: 0, tried: {} });
-  for (const broken of [
-    null,
-    'x',
-    { ...progress, variant: 0 },
-    { ...progress, variant: 1000 },
-    { ...progress, stage: 1 },
-  ])
-    expect(parseProgress(broken)).toBeUndefined();
 });

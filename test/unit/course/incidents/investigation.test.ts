@@ -3,7 +3,8 @@ import { parseCondition, parseReading } from '../../../../src/course/claims/clai
 import type { Incident } from '../../../../src/course/content/incidents.ts';
 import { EvidenceCollector } from '../../../../src/course/incidents/evidence.ts';
 import { investigate, type Observe } from '../../../../src/course/incidents/investigation.ts';
-import { loadProgress } from '../../../../src/course/incidents/progress.ts';
+import { incidentStorage } from '../../../../src/learner/model/record/incident-activity.ts';
+import { memoryStore } from '../../learner/record/support.ts';
 import { checkSizing, sizingQuestions } from '../../../../src/course/incidents/sizing.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
 
@@ -18,6 +19,7 @@ const RESTART = {
   conditions: [parseCondition('flaps = 0')],
 };
 const INCIDENT: Incident = {
+  id: 'flapping',
   number: 2,
   title: 'Flapping',
   briefing: [],
@@ -101,11 +103,7 @@ test.each([
 
 describe('progress', () => {
   async function solved() {
-    const entries = new Map<string, unknown>();
-    const storage = {
-      load: (key: string) => entries.get(key),
-      save: (key: string, value: unknown) => entries.set(key, value),
-    };
+    const storage = incidentStorage(memoryStore());
     const [stale, first] = [(await open()).resume(storage), (await open()).resume(storage)];
     first.nextHint();
     await first.diagnose(1, 1);
@@ -123,7 +121,7 @@ describe('progress', () => {
     const { storage, stale } = await solved();
     stale.nextHint();
     expect(stateOf((await open(2)).resume(storage))).toEqual(['diagnosis', '?', 1]);
-    expect(loadProgress(storage, 2)!.variant).toBe(2);
+    expect(storage.load('flapping')!.variant).toBe(2);
     expect(stateOf((await open()).resume(storage))).toEqual(['remedies', '0', 2]);
   });
 

@@ -12,7 +12,7 @@ import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
 import { serializeRecord } from '../../../../src/course/content/submission-record.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { backUpReplaced } from '../../../../src/learner/progress/backup-folders.js';
-import { isCaughtUp } from '../../../../src/learner/progress/catch-up-history.ts';
+import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { followRenumbering } from '../../../../src/update/starters/renumbered-steps.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
@@ -103,7 +103,7 @@ test.each([true, false])('work follows a renumbered step with its helper and his
   ]);
   expect(readText(root, CURRENT)).toBe(`mine();\n${STARTER}`);
   expect(readText(root, 'steps/03-merge/util.ts')).toBe('helper');
-  expect(isCaughtUp(root, MERGE)).toBe(true);
+  expect(catchUpHistory(root).get('03-merge/merge.ts')?.caughtUp).toBe(true);
   expect(existsSync(join(from, 'steps', '02-merge'))).toBe(!isInPlace);
 });
 

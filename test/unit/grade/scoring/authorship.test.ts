@@ -9,6 +9,7 @@ import { renderJunit } from '../../../../src/grade/report/junit.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { judge } from '../../../../src/grade/scoring/judge.ts';
 import { takeIn } from '../../../../src/grade/submissions/on-disk.ts';
+import { fakeCourse } from '../../learner/record/support.ts';
 import { importWork } from '../../../../src/update/import/import-work.ts';
 import { catchUpHistory } from '../../../../src/learner/progress/catch-up-history.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
@@ -103,15 +104,15 @@ test.each([
   [true, false],
   [false, true],
   [true, true],
-])('imported steps keep their history (caught up there: %s, here: %s)', (there, here) => {
+])('imported steps keep their history (caught up there: %s, here: %s)', async (there, here) => {
   const source = learnersRepository();
   const { root } = learnersRepository();
-  source.write(1, 'imported attempt');
+  source.write(1, there ? 'PASSES 1' : 'PASSES 1 2 3');
   if (there) catchUp(source.root, second, NOW);
   reset(root, [first], NOW);
   if (here) catchUp(root, second, NOW);
-  importWork(root, source.root, NOW);
-  const expected = there ? { caughtUp: true, attempt: 'imported attempt' } : { caughtUp: false };
+  await importWork(root, source.root, NOW, fakeCourse(root));
+  const expected = there ? { caughtUp: true, attempt: 'PASSES 1' } : { caughtUp: false };
   expect(catchUpHistory(root).get(fileOf(first))).toEqual(expected);
 });
 

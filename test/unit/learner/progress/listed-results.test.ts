@@ -20,7 +20,9 @@ test.each([
   ['now', 'done'],
   ['earlier', undefined],
 ])('a pass in watch mode for the fingerprint "%s" is listed as %s', (of, summary) => {
-  const files = [{ fingerprint: 'now', file: 'own', allReference: false }] as const;
+  const files = [
+    { fingerprint: 'now', file: 'own', allReference: false, isCaughtUp: false, source: '', codeId: () => '' },
+  ] as const;
   expect(reusableResults(temporaryFolder(), files, { 1: { of, passed: true } }).get(1)?.summary).toBe(summary);
 });
 

@@ -6,6 +6,7 @@ import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
+import { fakeCourse } from '../record/support.ts';
 import { importWork } from '../../../../src/update/import/import-work.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../../src/learner/progress/written-files.ts';
@@ -40,25 +41,25 @@ test('detects appended UTF-16 text and a doubled extension', () => {
   expect(nearMiss(['push.ts.ts'])).toBe('02-push/push.ts');
 });
 
-test('a step that is not begun in the old folder replaces no work in the new one', () => {
+test('a step that is not begun in the old folder replaces no work in the new one', async () => {
   const fresh = workshop('mine');
-  importWork(fresh, workshop(), NOW);
+  await importWork(fresh, workshop(), NOW, fakeCourse(fresh));
   expect(readText(fresh, STEP)).toBe('mine');
 });
 
-test('the undo history carries over to the new folder', () => {
+test('the undo history carries over to the new folder', async () => {
   const [old, fresh] = [workshop('first'), workshop()];
   reset(old, [STEPS[1]!], NOW);
   replaceFile(join(old, STEP), 'second');
-  importWork(fresh, old, NOW);
+  await importWork(fresh, old, NOW, fakeCourse(fresh));
   undo(fresh, NOW);
   expect(readText(fresh, STEP)).toBe('first');
 });
 
-test('reports a helper outside steps/ instead of leaving it behind', () => {
+test('reports a helper outside steps/ instead of leaving it behind', async () => {
   const old = workshop("import '../../src/util.ts';");
   replaceFile(join(old, 'src/util.ts'), '');
-  expect(() => importWork(workshop(), old, NOW)).toThrow('src/util.ts');
+  await expect(importWork(workshop(), old, NOW, fakeCourse(old))).rejects.toThrow('src/util.ts');
 });
 
 test('a row of arrows in a comment is not a conflict', () => {

@@ -6,7 +6,7 @@ import { REQUIRED_STEPS, STEPS } from '../../../../src/course/content/steps.ts';
 import { learnersRepository } from './repository.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');
-const OWN: Written = { fingerprint: 'now', file: 'own', allReference: false };
+const OWN: Written = { fingerprint: 'now', file: 'own', allReference: false, isCaughtUp: false, source: '', codeId: () => '' };
 
 test.each([
   [OWN, undefined, 'unknown'],

@@ -4,12 +4,8 @@ import { expect, test } from 'vitest';
 import { choosingEditor, loadProgress, moveTo, saveProgress } from '../../../../src/learner/progress/store.ts';
 import { AT_THE_START, type Progress } from '../../../../src/learner/progress/state-format.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
-import { loadProgress as loadIncident } from '../../../../src/course/incidents/progress.ts';
-import { incidentStoreIn } from '../../../../src/learner/incidents/progress-file.ts';
-import { unpackInto } from '../../../stored/archives.ts';
 
-const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, hints: { 3: 2 }, hintGaps: {}, guesses: { 2: 'About 12' }, experiments: { 2: ['drop packets'] }, decisions: {},
-  openEditor: false };
+const SOMEWHERE: Progress = { current: 3, tested: { 1: { of: 'abc', passed: true }, 2: { of: 'def', passed: false } }, openEditor: false };
 
 test('what is saved is there again, and nothing else is left behind', () => {
   const folder = temporaryFolder();
@@ -48,9 +44,9 @@ test('who catches up is at that step from then on, unless nothing can be remembe
   saveProgress(file, SOMEWHERE);
   expect(moveTo(file, 4)).toBe(true);
   expect(loadProgress(file).progress).toEqual({ ...SOMEWHERE, current: 4 });
-  writeFileSync(file, JSON.stringify({ version: 2 }));
+  writeFileSync(file, JSON.stringify({ version: 3 }));
   expect(moveTo(file, 5)).toBe(false);
-  expect(readFileSync(file, 'utf8')).toBe(JSON.stringify({ version: 2 }));
+  expect(readFileSync(file, 'utf8')).toBe(JSON.stringify({ version: 3 }));
 });
 
 test('a file from a newer version is left alone', () => {
@@ -87,10 +83,4 @@ test('an editor that the learner has chosen is remembered, until it is auto agai
   expect(progress).toEqual({ ...SOMEWHERE, openEditor: true, editor: 'subl -n' });
   expect(choosingEditor(progress, undefined)).toBe(progress);
   expect(choosingEditor(progress, 'auto')).toEqual({ ...SOMEWHERE, openEditor: true });
-});
-
-test('incident progress that an earlier release stored is read', () => {
-  const root = temporaryFolder();
-  unpackInto(root, 'folder', '3458ddc4');
-  expect(loadIncident(incidentStoreIn(root), 1)).toEqual({ estimated: [], variant: 1, stage: 'diagnosis', hints: 1, baseline: 'junk,junk,0', tried: {} });
 });

@@ -1,25 +1,19 @@
-/** Download and Import. */
+/** The Download dialog, with its preview of the points. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/canvas/draw/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
-import type { Files, IntakeApi, Lesson } from '../protocol.ts';
+import type { Files, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
-import { asSentence, closeDialog, isShown, saveFile, showDialog, table, waitInDialog } from './dom.ts';
-import { stepsAheadOf } from './plan-import.ts';
-import { currentFiles, isCaughtUp, isPreviewed, lessonAt, otherFiles, unreadableSteps, workOn } from './store.ts';
-import type { Snapshot, Work } from './stored-items.ts';
-import { lastPassing, testStep } from './testing.ts';
-import { WorkerClient } from './worker-client.ts';
-import { LATE_WORKERS, textOfPart } from './late-parts.ts';
+import { closeDialog, isShown, saveFile, showDialog, table } from './dom.ts';
+import { currentFiles, isCaughtUp, isPreviewed, unreadableSteps, workOn } from './store.ts';
+import type { Work } from '../../src/learner/model/record/record.ts';
+import { passingWork, testStep } from './testing.ts';
 import { savePage } from './saved-page.ts';
 import { scoreOf, type Score } from './score-preview.ts';
 import { describePoints, explainTests } from '../../src/grade/report/explain-score.ts';
 import { isDoneHere, POINTS, sum } from '../../src/grade/result.ts';
-
-const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
-const intake = new WorkerClient<IntakeApi>(() => textOfPart(LATE_WORKERS.intake), 60_000);
 
 /** Opens the Download dialog. The zip can be saved while the preview is still running. */
 export function download(): void {
@@ -96,7 +90,8 @@ function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
 
 /** The learner's own code that last passed, or else the solution of a caught-up step. */
 function passingVersion(lesson: Lesson): Work {
-  const [own, work] = [lastPassing(lesson), workOn(lesson)];
+  const work = workOn(lesson);
+  const [own = work] = passingWork(lesson);
   return own.caughtUp ? { ...work, source: lesson.solution ?? work.source } : own;
 }
 
@@ -107,78 +102,4 @@ function regression(lesson: Lesson, basis: Files, isReplaced: boolean): HTMLElem
   });
   const now = isReplaced ? 'is caught up' : 'fails';
   return el('p', { class: 'notice' }, `Step ${lesson.number} used to pass, but ${now} now. `, restore);
-}
-
-type Imported = Awaited<ReturnType<IntakeApi['read']>>;
-
-/** Takes an archive or loose step files. */
-export function importFiles(files: readonly File[]): Promise<void> {
-  const names = files.map(({ name }) => name).join(', ');
-  const basis = currentFiles();
-  return waitInDialog(
-    { name: 'Import', text: `Reading ${names}…` },
-    async () => planImport(await readUploads(files, names), basis),
-    (plan) => applyImport(plan, basis),
-  );
-}
-
-async function readUploads(files: readonly File[], names: string): Promise<Imported> {
-  try {
-    if (files.reduce((sum, { size }) => sum + size, 0) > MAX_UPLOAD_BYTES) throw new Error('the limit is 200 MB');
-    const uploads = await Promise.all(
-      files.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
-    );
-    return await intake.call('read', uploads);
-  } catch (error) {
-    throw new Error(`Cannot import ${names}: ${(error as Error).message}`, { cause: error });
-  }
-}
-
-interface ImportPlan {
-  readonly steps: Snapshot;
-  readonly others: Snapshot;
-  /** The steps that are further along in this browser. */
-  readonly kept: readonly Lesson[];
-  readonly notes: readonly string[];
-}
-
-async function planImport(found: Imported, basis: Files): Promise<ImportPlan> {
-  const steps: Record<string, Work> = {};
-  const others: Record<string, Work> = {};
-  for (const [path, file] of Object.entries(found.files)) {
-    const lesson = lessonAt(path);
-    const group = lesson ? steps : others;
-    // Without a record, the grader treats the reference solution as caught up too.
-    group[path] = { caughtUp: file.source === lesson?.solution, ...file };
-  }
-  return { steps, others, kept: await stepsAheadOf({ ...steps, ...others }, basis), notes: found.notes };
-}
-
-function applyImport(plan: ImportPlan, basis: Files): void {
-  const { others, kept } = plan;
-  const steps = Object.entries(plan.steps).filter(([path, work]) => {
-    const lesson = lessonAt(path)!;
-    return !kept.includes(lesson) && !isSameWork(work, workOn(lesson));
-  });
-  const newOthers = Object.keys(others).filter((path) => others[path]!.source !== basis[path]);
-  const imported = [...steps.map(([path]) => path), ...newOthers].map((path) => path.split('/').at(-1));
-  const allOthers = { ...otherFiles(), ...others };
-  if (imported.length > 0 && !applyChanges('import', basis, Object.fromEntries(steps), allOthers)) return;
-  const notes: (string | HTMLElement)[] = plan.notes.map(asSentence);
-  if (newOthers.length > 0) {
-    notes.push(`These files cannot be edited here, but Download includes them: ${newOthers.join(', ')}.`);
-  }
-  if (kept.length > 0) {
-    const now = currentFiles();
-    const takeAll = button('Replace with the imported code', () => applyImport({ ...plan, kept: [] }, now));
-    const names = kept.map(({ file }) => file).join(', ');
-    notes.unshift(`Kept ${names}, because your code in this browser is further along.`, el('p', {}, takeAll));
-  }
-  if (imported.length === 0 && kept.length === 0) notes.unshift('This browser already has that work.');
-  if (imported.length === 0) return showDialog('Nothing was imported', ...notes);
-  showDialog('Import complete', `Imported ${imported.join(', ')}. Undo restores your previous code.`, ...notes);
-}
-
-function isSameWork(a: Work, b: Work): boolean {
-  return a.source === b.source && a.caughtUp === b.caughtUp && a.attempt === b.attempt;
 }

@@ -1,0 +1,62 @@
+/** Stores the learner's activity in `.workshop/record.json`. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import * as v from 'valibot';
+import { incidentIdOf, incidentPages } from '../../course/content/incident-pages.ts';
+import { FileTrouble } from '../../platform/fs/file-errors.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
+import { readJson } from '../../platform/schema.ts';
+import { decode } from '../../platform/text/encoding.ts';
+import { ActivityStore, type TextStorage } from '../model/record/activity-store.ts';
+import { activityInFiles } from '../model/record/earlier-formats.ts';
+import { notePasses } from '../model/record/step-activity.ts';
+import type { Results, Written } from '../model/standing.ts';
+
+export const ACTIVITY_FILE = '.workshop/record.json';
+
+export function activityIn(root: string): ActivityStore {
+  const file = join(root, ACTIVITY_FILE);
+  const earlier = (name: string): unknown => readJson(v.unknown(), readIfThere(join(root, '.workshop', name)));
+  const incidents = earlier('incidents.json');
+  const incidentIds = incidents === undefined ? [] : incidentPages(root).map(incidentIdOf);
+  const storage: TextStorage = {
+    read: () => (existsSync(file) ? decode(readFileSync(file)) : undefined),
+    write: (text) => replaceFile(file, text),
+    putAside: (text) => replaceFile(`${file}.unreadable`, text),
+    isFull: (error) => error instanceof FileTrouble && ['ENOSPC', 'EDQUOT'].includes(String(error.cause)),
+  };
+  return new ActivityStore(storage, activityInFiles(earlier('state.json'), incidents, incidentIds));
+}
+
+/** Why the last save failed, if it did. */
+export function describeSaveProblem({ problem }: ActivityStore): string | undefined {
+  if (problem === undefined) return undefined;
+  if (problem.kind === 'newer') {
+    return `${ACTIVITY_FILE} was written by a newer version of the workshop, so your results will not be saved.`;
+  }
+  const cause = problem.error instanceof FileTrouble ? problem.error.message : `${ACTIVITY_FILE} cannot be read`;
+  return `${cause}; your results are not saved yet.`;
+}
+
+/** Call this before overwriting `state.json`, whose version 1 has part of the activity. Returns why it failed. */
+export function saveEarlierActivity(stateFile: string): string | undefined {
+  if (readJson(v.object({ version: v.literal(1) }), readIfThere(stateFile)) === undefined) return undefined;
+  const store = activityIn(join(stateFile, '..', '..'));
+  store.save();
+  return describeSaveProblem(store);
+}
+
+/** Keeps each of the learner's own steps that passes as `files` has it. */
+export function keepPassingVersions(
+  root: string,
+  files: readonly Written[],
+  tested: Results,
+  store: ActivityStore = activityIn(root),
+): void {
+  // A copied folder has the same files as its original, so only its place can tell the two apart.
+  const copy = createHash('sha256').update(`${hostname()}\0${root}`).digest('hex').slice(0, 12);
+  store.add(notePasses(store.read(), copy, files, tested));
+}

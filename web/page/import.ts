@@ -1,0 +1,42 @@
+/** Import: reads an archive or loose step files. */
+import { readSentActivity } from '../../src/learner/model/record/activity-file.ts';
+import type { Intake, IntakeApi } from '../protocol.ts';
+import { asSentence } from './dom.ts';
+import { LATE_WORKERS, textOfPart } from './late-parts.ts';
+import { receive } from './receive.ts';
+import { isCaughtUp, lessonAt, workOn } from './store.ts';
+import { WorkerClient } from './worker-client.ts';
+
+const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
+const intake = new WorkerClient<IntakeApi>(() => textOfPart(LATE_WORKERS.intake), 60_000);
+
+export function importFiles(files: readonly File[]): Promise<void> {
+  const names = files.map(({ name }) => name).join(', ');
+  return receive(`Reading ${names}…`, async () => {
+    const found = await readUploads(files, names);
+    const { activity, note } = readSentActivity(found.activity);
+    const code = found.isArchive ? found.files : asEdits(found.files);
+    return { code, backups: [], activity, notes: [...found.notes, note ?? []].flat().map(asSentence) };
+  });
+}
+
+/** A loose file has lost its origin, so it counts like the same text pasted into the editor. */
+function asEdits(files: Intake['files']): Intake['files'] {
+  const edits = Object.entries(files).map(([path, file]) => {
+    const lesson = lessonAt(path);
+    return [path, lesson !== undefined && isCaughtUp(lesson) ? { ...workOn(lesson), ...file } : file] as const;
+  });
+  return Object.fromEntries(edits);
+}
+
+async function readUploads(files: readonly File[], names: string): Promise<Intake> {
+  try {
+    if (files.reduce((sum, { size }) => sum + size, 0) > MAX_UPLOAD_BYTES) throw new Error('the limit is 200 MB');
+    const uploads = await Promise.all(
+      files.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) })),
+    );
+    return await intake.call('read', uploads);
+  } catch (error) {
+    throw new Error(`Cannot import ${names}: ${(error as Error).message}`, { cause: error });
+  }
+}

@@ -1,0 +1,40 @@
+/** Keeps the learner's activity in the browser's storage. The tour's script and the workshop's each have a store. */
+import { ActivityStore } from '../src/learner/model/record/activity-store.ts';
+import type { Change } from '../src/learner/model/record/activity.ts';
+import { playgroundStorage } from '../src/learner/model/record/playground-activity.ts';
+import type { PlaygroundStorage } from '../src/canvas/playground/progress.ts';
+import { STORAGE_PREFIX } from '../src/platform/storage-item.ts';
+
+export const ACTIVITY_KEY = 'record';
+const ITEM = STORAGE_PREFIX + ACTIVITY_KEY;
+/** The `storage` event reaches only other tabs. */
+const CHANGED = 'rumor-activity';
+
+export const activityStore = new ActivityStore({
+  read: () => localStorage.getItem(ITEM) ?? undefined,
+  write: (text) => localStorage.setItem(ITEM, text),
+  putAside: (text) => localStorage.setItem(`${ITEM}.unreadable`, text),
+  isFull: (error) => error instanceof Error && error.name === 'QuotaExceededError',
+});
+
+/** Also passes the change to the page's other store, which would not see it if storage refused it. */
+export function addActivity(change: Change): void {
+  if (Object.keys(change).length > 0) dispatchEvent(new CustomEvent(CHANGED, { detail: change }));
+}
+
+export function onActivity(listener: () => void): void {
+  addEventListener(CHANGED, () => queueMicrotask(listener));
+  addEventListener('storage', ({ key }) => {
+    if (key === ITEM) listener();
+  });
+}
+
+export function storageOfPlayground(id: string): PlaygroundStorage {
+  return playgroundStorage({ read: () => activityStore.read(), add: addActivity }, id, onActivity);
+}
+
+addEventListener(CHANGED, (event) => activityStore.add((event as CustomEvent<Change>).detail));
+addEventListener('storage', ({ key, newValue }) => {
+  // Two tabs may have saved at once. Clearing the site's data must not be undone, though.
+  if (key === ITEM && newValue !== null) activityStore.save();
+});
