@@ -6,7 +6,6 @@ import { canPreviewScore, previewScore } from '../../grade/hand-in/score-preview
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import type { Submission } from '../../grade/submissions/take-in.ts';
 import { takeIn } from '../../grade/submissions/on-disk.ts';
-import { ACTIVITY_IN_ZIP } from '../../learner/model/record/activity-file.ts';
 import { packRecord } from '../../learner/progress/pack-record.ts';
 import { copyId } from '../../learner/progress/copy-id.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
@@ -17,7 +16,7 @@ import { printableName } from '../../platform/text/printable.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { userName } from '../arguments/user-name.ts';
-import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, RECORD_FILE } from '../../course/content/submission-record.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
 import type { Step } from '../../course/content/steps.ts';

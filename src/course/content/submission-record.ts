@@ -5,6 +5,8 @@ import { ifValid, listOf, readJson, type Shape } from '../../platform/schema.ts'
 
 /** Relative to `steps/`. */
 export const RECORD_FILE = 'submission.json';
+/** At the top of a zip, beside `steps/`. It has the learner's activity, on which no score depends. */
+export const ACTIVITY_IN_ZIP = 'learner-record.json';
 const VERSION = 1;
 
 const MAX_NAME_LENGTH = 60;

@@ -1,6 +1,6 @@
-import type { Learner } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, type Learner } from '../../course/content/submission-record.ts';
 import { packSteps, type HandIn } from '../../grade/hand-in/pack.ts';
-import { ACTIVITY_IN_ZIP, activityForZip } from '../model/record/activity-file.ts';
+import { activityForZip } from '../model/record/activity-file.ts';
 import { catchUpHistory } from './catch-up-history.ts';
 import { activityIn } from './folder-activity.ts';
 

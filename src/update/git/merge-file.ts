@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { diff3Merge } from 'node-diff3';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
-import { mergeRecords, RECORD_FILE } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, mergeRecords, RECORD_FILE } from '../../course/content/submission-record.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
@@ -51,11 +51,11 @@ export function mergeGenerated(root: string, name: string, versions: Versions): 
   return isStarter(root, name, versions.theirs) ? versions.mine : undefined;
 }
 
-/** Whether this is a zip that `hand-in` wrote. It only repeats `steps/`, so a conflict in it needs no decision. */
+/** Whether this is a zip that `hand-in` wrote. It only repeats the learner's record, so a conflict in it needs no decision. */
 export function isSubmission(name: string, bytes: Buffer): boolean {
   if (!name.endsWith('.zip')) return false;
   try {
-    return zipEntries(bytes).every((entry) => entry.name.startsWith('steps/'));
+    return zipEntries(bytes).every((entry) => entry.name.startsWith('steps/') || entry.name === ACTIVITY_IN_ZIP);
   } catch (error) {
     if (error instanceof IntakeError) return false;
     throw error;

@@ -1,6 +1,7 @@
 /** Carries everything that an older copy stores in `.workshop` over to this one, for `update --from`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ACTIVITY_IN_ZIP } from '../../course/content/submission-record.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { JOURNAL } from '../../platform/fs/change-together.ts';
 import { copyFolder, filesBelow } from '../../platform/fs/copy-folder.ts';
@@ -9,7 +10,7 @@ import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ABOUT, readAbout } from '../../learner/progress/backup-folders.js';
 import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
-import { ACTIVITY_IN_ZIP, readSentActivity } from '../../learner/model/record/activity-file.ts';
+import { readSentActivity } from '../../learner/model/record/activity-file.ts';
 import { mergeActivity } from '../../learner/model/record/activity.ts';
 import { ACTIVITY_FILE, activityIn, describeSaveProblem } from '../../learner/progress/folder-activity.ts';
 import { State } from '../../learner/progress/state-format.ts';

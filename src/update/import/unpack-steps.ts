@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import { IntakeError, MOST_FILE } from '../../grade/archives/limits.ts';
 import { zipEntries } from '../../grade/archives/zip.ts';
 import { takeIn } from '../../grade/submissions/on-disk.ts';
 import { itemOf, rootOf } from '../../grade/submissions/part.ts';
-import { ACTIVITY_IN_ZIP, activityInArchive } from '../../learner/model/record/activity-file.ts';
+import { activityInArchive } from '../../learner/model/record/activity-file.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { UsageError } from '../../platform/refusal.ts';
 

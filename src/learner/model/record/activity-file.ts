@@ -1,5 +1,6 @@
 /** The text in which an activity is stored, and in which it travels in a zip. */
 import * as v from 'valibot';
+import { ACTIVITY_IN_ZIP } from '../../../course/content/submission-record.ts';
 import type { Entry } from '../../../grade/archives/entry.ts';
 import { decode } from '../../../platform/text/encoding.ts';
 import { isNewerThan, readJson, readValue } from '../../../platform/schema.ts';
@@ -8,8 +9,6 @@ import { Activity, mergeActivity, NO_ACTIVITY, withoutPrivate } from './activity
 /** Version 1 was the separate stores that `earlier-formats.ts` reads. */
 const VERSION = 2;
 
-/** At the top of a zip, beside `steps/`. No score depends on it. */
-export const ACTIVITY_IN_ZIP = 'learner-record.json';
 const MAX_BYTES = 4 * 2 ** 20;
 
 const ActivityFile = v.object({ version: v.literal(VERSION), ...Activity.entries });
