@@ -6,9 +6,7 @@ var OLDEST_NODE = 26;
 if (parseInt(process.versions.node, 10) >= OLDEST_NODE) {
   import('node:fs').then(function (fs) {
     if (fs.existsSync(new URL('src', import.meta.url))) return import('./src/cli/enter.js');
-    // The package of a course holds only its student edition.
-    if (fs.existsSync(new URL('dist/package', import.meta.url))) return import('./dist/package/src/cli/enter.js');
-    var advice = 'unpack or download the whole workshop again. In a course, run node rumor publish before npm pack.';
+    var advice = 'unpack or download the whole workshop again. For a course, run npm pack in the folder that publish wrote.';
     console.error('The src folder is missing: ' + advice);
     process.exit(2);
   }).then(function (door) {

@@ -1,3 +1,6 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { PACKED_FILE } from '../platform/fs/packed-file.js';
 import { finishInterruptedChange } from '../platform/fs/change-together.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { fileTrouble, FileTrouble } from '../platform/fs/file-errors.ts';
@@ -105,6 +108,8 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   const warning = describeUnused(command, args);
   if (warning !== undefined) print(warning);
   finishKilledCommand(print);
+  // Every command starts here, so only a newly unpacked package loads this module.
+  if (existsSync(join(ROOT, PACKED_FILE))) (await import('../update/starters/packed-steps.ts')).startOnStarters(ROOT);
   return command.run(args, COMMANDS);
 }
 

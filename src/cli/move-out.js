@@ -1,9 +1,10 @@
 // @ts-check
 // Copies the workshop out of `node_modules` when it was installed as a package. Plain JavaScript, because it runs
 // before TypeScript can be loaded.
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import { copyTree } from '../platform/fs/copy-tree.js';
+import { PACKED_FILE } from '../platform/fs/packed-file.js';
 
 const NAME = 'rumor-has-it';
 /** Files that package managers and the operating system add to an otherwise empty folder. */
@@ -40,6 +41,7 @@ export function moveOut(root, cwd) {
   try {
     copyTree(root, folder, (from, to) => shouldCopy(from) && canOverwrite(from, to));
     restoreUnpackedFiles(folder);
+    notePackedSteps(root, folder);
     if (readdirSync(cwd).every((name) => name === NAME || INSTALL_ARTIFACTS.test(name))) writeForwarders(cwd);
     // Copied last to mark the copy as complete, so that an interrupted copy is retried.
     copyFileSync(join(root, 'rumor.js'), join(folder, 'rumor.js'));
@@ -51,6 +53,19 @@ export function moveOut(root, cwd) {
   }
   process.stderr.write(`The workshop is in ${folder}. Run your next commands there: cd ${NAME}\n`);
   return folder;
+}
+
+/**
+ * The package's maker may have worked on the steps. The first command replaces those files: see `packed-steps.ts`.
+ * @param {string} root
+ * @param {string} folder
+ */
+function notePackedSteps(root, folder) {
+  const steps = join(root, 'steps');
+  const names = readdirSync(steps, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.ts'));
+  const texts = names.map((name) => [name.replaceAll(sep, '/'), readFileSync(join(steps, name), 'utf8')]);
+  mkdirSync(join(folder, '.workshop'), { recursive: true });
+  writeFileSync(join(folder, PACKED_FILE), JSON.stringify(Object.fromEntries(texts)));
 }
 
 /** @param {string} folder */

@@ -33,20 +33,24 @@ export function addedFiles(root: string): string[] {
   return repositoryFiles(root).files.filter((name) => !shipped.has(name) && !GENERATED.includes(name));
 }
 
+export interface LeftChange {
+  readonly kind: 'added' | 'edited' | 'deleted';
+  /** An added folder that Git does not track is one change. */
+  readonly name: string;
+}
+
 /** What was changed in the copy `from` and is different in `root`. Undefined if its release cannot be identified. */
-export function changesLeftIn(from: string, root: string): string[] | undefined {
+export function changesLeftIn(from: string, root: string): LeftChange[] | undefined {
   const shipped = releaseFiles(from);
   if (shipped.size === 0) return undefined;
   const { files, strangers } = repositoryFiles(from);
-  const changes: string[] = [];
+  const changes: LeftChange[] = [];
   for (const name of new Set([...shipped.keys(), ...files, ...strangers])) {
     if (GENERATED.includes(name) || STEP_FILES.has(name) || name === 'node_modules') continue;
     const old = checksumOf(from, name);
     const isFolder = old === undefined && strangers.includes(name);
     if (!isFolder && (old === shipped.get(name) || old === checksumOf(root, name))) continue;
-    if (!shipped.has(name)) changes.push(`added    ${name}`);
-    else if (old === undefined) changes.push(`deleted  ${name}`);
-    else changes.push(`edited   ${name}`);
+    changes.push({ kind: !shipped.has(name) ? 'added' : old === undefined ? 'deleted' : 'edited', name });
   }
-  return changes.sort();
+  return changes.sort((a, b) => (a.kind + a.name < b.kind + b.name ? -1 : 1));
 }

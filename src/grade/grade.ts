@@ -22,14 +22,16 @@ export interface GradeOptions {
   readonly store: Store;
   /** Grades one person in so many: the `index`th, and every `of`th after them. */
   readonly shard?: Shard;
+  /** Describes the design decisions that came with a submission. They earn no points. */
+  readonly findingsIn?: (submission: Submission) => readonly string[];
   readonly onReady?: () => void;
   readonly onProgress?: (done: number, of: number, result: SubmissionResult) => void;
 }
 
 /** Grades a class, one after the other as they are read. One submission that goes wrong, in whatever way, never stops the rest. */
-export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, store, shard = { index: 1, of: 1 }, onReady, onProgress }: GradeOptions): Promise<Report> {
+export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, store, shard = { index: 1, of: 1 }, findingsIn, onReady, onProgress }: GradeOptions): Promise<Report> {
   const opened = await openBench(steps, store, jobs);
-  const bench = { ...opened, released: released ?? opened.released };
+  const bench = { ...opened, released: released ?? opened.released, releasedInCourse: released };
   onReady?.();
   const rows: Row[] = [];
   const passedOver: string[] = [];
@@ -44,6 +46,8 @@ export async function grade({ handed, steps = REQUIRED_STEPS, released, jobs, st
       const other = await judgeAnyway(bench, alternative);
       if ((other.total ?? -1) > (result.total ?? Infinity)) result = other;
     }
+    const findings = findingsIn?.(submission) ?? [];
+    if (findings.length > 0) result = { ...result, findings };
     rows[index] = { ...result, learner: found.learner, place, graded: result };
     onProgress?.(++done, Math.ceil(of / shard.of), result);
   });

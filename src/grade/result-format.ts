@@ -123,6 +123,8 @@ const Note = v.object({
   feedback: Text,
   /** The steps that it is about. Absent if it is about the whole submission. */
   steps: v.optional(listOf(v.number())),
+  /** It explains the points, and leaves the instructor nothing to decide. */
+  isSettled: Flag,
 });
 export type Note = Shape<typeof Note>;
 
@@ -143,6 +145,8 @@ export const SubmissionResult = v.pipe(
     note: Text,
     notes: v.optional(listOf(Note)),
     steps: listOf(StepResult),
+    /** One line for each design decision that the learner made. Self-reported, and worth no points. */
+    findings: v.optional(listOf(v.string())),
     points: v.object({ own: v.number(), reference: v.number() }),
     /**
      * The score to enter: the better run of each step, so that one early mistake does not cost the later steps. Null

@@ -1,5 +1,5 @@
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
@@ -100,6 +100,23 @@ test('a package made without a course has the whole release, and nothing else th
   expect(markersIn(textsIn(installed))).toEqual(['excluded', 'hint', 'notes', 'solution', 'untracked', 'work']);
 });
 
+test('a package starts its learner on the starters, although its maker has rehearsed', async () => {
+  const maker = Workshop.fresh();
+  await maker.run('catch-up', '3');
+  const home = new Workshop(temporaryFolder());
+  const installed = join(temporaryFolder(), 'node_modules', 'rumor-has-it');
+  cpSync(pack(maker), installed, { recursive: true });
+  const list = () =>
+    execFileSync(process.execPath, [join(installed, 'rumor.js'), 'list'], {
+      cwd: home.root,
+      encoding: 'utf8',
+      stdio: 'pipe',
+    });
+  expect(list()).toMatch(/^01 .* not started .*\n02 .* not started /m);
+  home.write(`rumor-has-it/steps/${fileOf(ALL_STEPS[0]!)}`, maker.read(`steps/${fileOf(ALL_STEPS[0]!)}`));
+  expect(list()).toMatch(/^01 .* caught up /m);
+});
+
 test('every handout has what is released, and no marker that should stay', async () => {
   const instructor = plantMarkers();
   const students = temporaryFolder();
@@ -124,10 +141,9 @@ test('every handout has what is released, and no marker that should stay', async
     if (released > 0) await run('publish', students, '--solutions', String(released));
     await run('web', 'build');
     await run('slides', 'build');
-    const [page, deck, installed] = [built('workshop.html'), built('slides/index.html'), pack(instructor)];
-    const editions = [students, join(installed, 'dist', 'package')];
-    expect(filesIn(installed, '.')).toEqual(['LICENSE', 'README.md', 'dist', 'package.json', 'rumor.js']);
-    expect(filesIn(installed, 'dist')).toEqual(['package']);
+    const [page, deck, installed] = [built('workshop.html'), built('slides/index.html'), pack(new Workshop(students))];
+    const editions = [students, installed];
+    expect(filesIn(pack(instructor), '.')).toEqual(['LICENSE', 'README.md', 'package.json', 'rumor.js']);
     if (HAS_REGISTRY) {
       await run('kit');
       const stick = temporaryFolder();

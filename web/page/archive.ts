@@ -1,7 +1,12 @@
 /** Writes the zip format of `hand-in`. */
 import { strToU8, zipSync } from 'fflate';
 import { lessons, release } from 'generated:page';
-import { ACTIVITY_IN_ZIP, RECORD_FILE, serializeRecord, type StepRecord } from '../../src/course/content/submission-record.ts';
+import {
+  ACTIVITY_IN_ZIP,
+  RECORD_FILE,
+  serializeRecord,
+  type StepRecord,
+} from '../../src/course/content/submission-record.ts';
 import { activityForZip } from '../../src/learner/model/record/activity-file.ts';
 import { activityStore } from '../record-storage.ts';
 import { storedId } from './storage.ts';

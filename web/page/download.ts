@@ -79,7 +79,8 @@ async function preview(
   }
 }
 
-function statusOf(lesson: Lesson, { run, waitsFor }: Score): string {
+function statusOf(lesson: Lesson, { run, waitsFor, isSolution }: Score): string {
+  if (isSolution === true) return 'matches the reference solution: your instructor decides its points';
   if (waitsFor !== undefined) return `waiting: cannot be scored here until step ${labelOf(waitsFor.number)} passes`;
   if (isCaughtUp(lesson)) return `» caught up: ${run === undefined ? 'no points' : 'your attempt counts'}`;
   if (run === undefined) return 'not started';

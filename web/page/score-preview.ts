@@ -1,6 +1,7 @@
 /** Scores saved work by the grader's rules. */
 import { workers } from 'generated:page';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
+import { isCopyOf } from '../../src/course/source/starter-origin.ts';
 import { isDoneHere, mark } from '../../src/grade/result.ts';
 import type { Marked, TestResult } from '../../src/grade/result-format.ts';
 import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
@@ -17,6 +18,8 @@ export interface Score {
   /** Undefined if only the grader can tell. */
   readonly points: number | undefined;
   readonly run?: Marked;
+  /** The code is a released solution, but no catch-up put it there. */
+  readonly isSolution?: boolean;
   /** An unfinished earlier step that no released solution can replace. */
   readonly waitsFor?: Step;
 }
@@ -27,6 +30,7 @@ export async function scoreOf(lesson: Lesson, earlier: ReadonlyMap<number, Score
   const caughtUp = isCaughtUp(lesson);
   const graded = caughtUp ? attempt : source;
   if (graded === undefined || isStarter(lesson, graded)) return { points: 0 };
+  if (isCopyOf(graded, lesson.references)) return { points: undefined, isSolution: true };
   const run = await bestRun(lesson, caughtUp ? filesBeforeCatchUp() : currentFiles(), runAsGraded);
   const waitsFor = dependenciesOf(lesson).find((step) => {
     const other = earlier.get(step.number)?.run;

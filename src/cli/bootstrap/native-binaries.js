@@ -14,8 +14,14 @@ export function missingBinaries(root) {
 
 /** Drops the packages that are built for the other C library of Linux. @param {string[]} folders */
 export function forThisLibc(folders) {
-  const isMusl = process.platform === 'linux' && !hasGlibc();
-  return folders.filter((folder) => !folder.includes(isMusl ? '-gnu' : '-musl'));
+  const other = thisLibc() === 'musl' ? '-gnu' : '-musl';
+  return folders.filter((folder) => !folder.includes(other));
+}
+
+/** As npm names it. Only Linux has one. */
+export function thisLibc() {
+  if (process.platform !== 'linux') return undefined;
+  return hasGlibc() ? 'glibc' : 'musl';
 }
 
 function hasGlibc() {

@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { clearLine, cursorTo } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
-import { forThisLibc, isInstallIncomplete, missingBinaries } from './native-binaries.js';
+import { forThisLibc, isInstallIncomplete, missingBinaries, thisLibc } from './native-binaries.js';
 import { missingPackages, outdatedPackages, packageFolders } from './packages.js';
 
 /** The offline kit's packages. The path is relative, so that it needs no quoting in a Windows shell. */
@@ -169,7 +169,7 @@ async function tryToInstall(root, kitCache = KIT_CACHE, networkFlags = PATIENCE)
   const beats = setInterval(() => beat(root), BEAT);
   const reminder = setTimeout(() => say(TAKES_LONG), LONG);
   // Somebody may have deleted the lock file.
-  const how = [existsSync(join(root, 'package-lock.json')) ? 'ci' : 'install', ...FLAGS, ...SYSTEM, ...AS_USUAL];
+  const how = [existsSync(join(root, 'package-lock.json')) ? 'ci' : 'install', ...FLAGS, ...SYSTEM, ...(thisLibc() ? [`--libc=${thisLibc()}`] : []), ...AS_USUAL];
   // npm rewrites a yarn.lock in the format of Yarn 1, which later Yarns refuse.
   const yarnLock = join(root, 'yarn.lock');
   const ofYarn = existsSync(yarnLock) ? readFileSync(yarnLock) : undefined;

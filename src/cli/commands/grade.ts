@@ -21,6 +21,7 @@ import { renderTable } from '../../grade/report/table.ts';
 import { fill, describeFillResult, scaleGrade, type FillResult, type Grade, type GradebookRow } from '../../grade/gradebook/fill-gradebook.ts';
 import { BenchError } from '../../grade/scoring/judge.ts';
 import { openStore } from '../../grade/scoring/result-cache.ts';
+import { findingsReader } from '../../learner/progress/submitted-findings.ts';
 import { endCells, limitCellMemory } from '../../grade/sandbox/isolation.ts';
 import { formatStepRanges, parseStepRanges } from '../../grade/step-ranges.ts';
 import { writeWithBackup } from '../../platform/fs/write-with-backup.ts';
@@ -196,7 +197,7 @@ async function gradePeople(args: Arguments): Promise<Report> {
   process.once('SIGINT', stop);
   try {
     progress.say('checking the tests against the reference solutions');
-    return await gradeAll({ handed, steps, released: readCourse(ROOT)?.released, shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
+    return await gradeAll({ handed, steps, released: readCourse(ROOT)?.released, findingsIn: findingsReader(ROOT, steps), shard, jobs: args.wholeNumber('jobs', 1, 99) ?? (isUpload ? 1 : availableParallelism()), store, onProgress: (done, of, { name }) => progress.show(done, of, name) });
   } finally {
     progress.end();
     process.off('SIGINT', stop);

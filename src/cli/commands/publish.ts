@@ -1,8 +1,10 @@
 import { resolve } from 'node:path';
-import { withdrawBuilds, writePackage } from '../../distribution/handout/builds.ts';
+import { withdrawBuilds } from '../../distribution/handout/builds.ts';
 import { Handout } from '../../distribution/handout/handout.ts';
 import { limitsOf } from '../../distribution/handout/limits.ts';
 import { handoutNotes } from '../../distribution/handout/notes.ts';
+import { refuseUnmerged } from '../../distribution/unmerged-files.ts';
+import { printableName } from '../../platform/text/printable.ts';
 import { hasCourseRules, PACKAGE_RULES } from '../../distribution/handout/package-rules.ts';
 import {
   checkStaleExclusions,
@@ -54,6 +56,7 @@ export const publish: Command = {
     if (named === undefined || more.length > 0) {
       throw new UsageError('expected one folder, for example: node rumor publish ../students');
     }
+    refuseUnmerged(ROOT);
     validateCourse(ROOT);
     if (!hasSolutions(ROOT, ALL_STEPS.length)) throw new UsageError('publish needs a copy with all the solutions');
     const folder = resolve(named);
@@ -73,11 +76,10 @@ export const publish: Command = {
     process.stderr.write("Finding the baseline tests and recording the lessons' runs.\n");
     const changedTests = describeChangedTests(folder, ROOT);
     const files = await editionFiles(handout, folder);
-    const { changed, kept } = changeTogether(ROOT, () => {
+    const { changed, kept, removed } = changeTogether(ROOT, () => {
       saveCourse(ROOT, course);
       return writeEdition(folder, files);
     });
-    writePackage(ROOT, files, handout.limits);
     const withdrawn = withdrawBuilds(ROOT, handout.limits);
 
     const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
@@ -94,6 +96,7 @@ export const publish: Command = {
       lines.push(`Every other handout now has these limits too. Commit ${COURSE_FILE} and ${PACKAGE_RULES}.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     if (previous !== undefined) lines.push(...changedTests, ...describeMovedSteps(previous));
+    lines.push(...removed.map((name) => `Removed ${printableName(name)} from the edition.`));
     lines.push(...handoutNotes(handout));
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);

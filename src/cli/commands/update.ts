@@ -29,7 +29,9 @@ import { UsageError } from '../../platform/refusal.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { COURSE_FILE, describeRelease, importCourse } from '../../distribution/course.ts';
 import { enforceCourse } from '../../distribution/handout/builds.ts';
-import { changesLeftIn, isShipped } from '../../distribution/release-files.ts';
+import { isShipped } from '../../distribution/release-files.ts';
+import { refuseUnmerged } from '../../distribution/unmerged-files.ts';
+import { carryOwnFiles, type CarriedFiles } from '../../update/import/own-files.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { addMissingStarters } from '../../update/starters/refresh-starters.ts';
@@ -87,6 +89,7 @@ export const update: Command = {
     report([...spared.map(tellSpared), ...left.map(tellLeft)]);
     if (from !== undefined) {
       await tellFailing(from, imported!);
+      refuseUnmerged(ROOT);
       return 0;
     }
     report(takeTestChanges(ROOT));
@@ -161,8 +164,8 @@ async function copyFrom(folder: string, from = folder): Promise<Imported> {
   print([`Merged your work and results from ${from}.`, ...imported.notes]);
   print(followRenumbering(ROOT, folder));
   if (importSession(ROOT, folder)) print(['Carried over the saved room, so its addresses stay the same.']);
+  print(describeOwnFiles(existsSync(join(folder, MANIFEST_FILE)) ? undefined : carryOwnFiles(ROOT, folder)));
   print(describeChangedTests(folder, ROOT));
-  tellChangesLeft(folder);
   print(describeChoices(imported));
   return imported;
 }
@@ -176,15 +179,18 @@ function describeChoices({ taken, declined, backup, offer }: Imported): string[]
   ];
 }
 
-function tellChangesLeft(folder: string): void {
-  const changes = existsSync(join(folder, MANIFEST_FILE)) ? undefined : changesLeftIn(folder, ROOT);
-  if (changes === undefined) {
-    process.stdout.write('If you have slides or notes there, copy them manually.\n');
-  } else if (changes.length > 0) {
-    process.stdout.write('These changes there were not carried over. Repeat the ones that you still need:\n');
-    for (const change of changes) process.stdout.write(`  ${printableName(change)}\n`);
-    if (changes.some((change) => /\btest\/(\d\d-|checks\/)/.test(change))) print([MOVING_TESTS]);
-  }
+function describeOwnFiles(files: CarriedFiles | undefined): string[] {
+  if (files === undefined) return ['If you have slides or notes there, copy them manually.'];
+  const { carried, conflicts, left, excluded } = files;
+  const listOf = (heading: string, rows: readonly string[]): string[] => (rows.length === 0 ? [] : [heading, ...rows.map((row) => `  ${printableName(row)}`)]);
+  const rowsOf = (changes: CarriedFiles['left']): string[] => changes.map(({ kind, name }) => `${kind.padEnd(8)} ${name}`);
+  return [
+    ...listOf('Carried over your changes:', rowsOf(carried)),
+    ...listOf(`These never went out, so ${COURSE_FILE} now excludes them:`, excluded),
+    ...listOf('These changes there were not carried over. Repeat the ones that you still need:', rowsOf(left)),
+    ...(carried.some(({ name }) => name === 'package.json') ? ['To install your packages, run npm install.'] : []),
+    ...(conflicts.some((name) => /^test\/(\d\d-|checks\/)/.test(name)) ? [MOVING_TESTS] : []),
+  ];
 }
 
 /** Names the first step that is fully written and does not pass. */

@@ -70,6 +70,8 @@ export function readFaults(textsOf: (name: string) => readonly string[], size: n
   const joining = new Set(textsOf('join').flatMap((text) => readSchedule('join', text).map(({ node }) => node)));
   let nodes = size;
   while (joining.has(nodes)) nodes++;
+  const beyond = [...joining].find((node) => node > nodes);
+  if (beyond !== undefined) throw new ScenarioError(`--join: there is no node ${beyond}; expected 0 to ${nodes}, the next unused ID`);
   const replaced = textsOf(REPLACE_FLAG.name).flatMap((text) => readSchedule(REPLACE_FLAG.name, text).map((each) => ({ ...each, text })));
   const implied = replaced.flatMap(({ node, at, text }): Fault[] => [
     { type: 'leave', node: existing(node, nodes, `--${REPLACE_FLAG.name} ${text}`), at },

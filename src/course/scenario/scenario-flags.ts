@@ -4,7 +4,8 @@ import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts'
 import { defineScenario, hasSteadyWrites, withDefaultVersions, changesMembership, isJoinOrLeave, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, readFaults, REPLACE_FLAG, type FaultFlag } from './fault-flags.ts';
-import { checkSize } from './size-limits.ts';
+import { describeIdleEvents } from './idle-events.ts';
+import { checkNodeRange, checkSize } from './size-limits.ts';
 import { kindOf, labelOf, standardScenario, CLUSTER_STEP, type Step } from '../content/steps.ts';
 import type { Arguments, Flag, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -33,6 +34,7 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
   const changes: { -readonly [K in keyof Scenario]?: unknown } = {};
   for (const name of KNOB_NAMES) {
     const text = args.text(knobRow(name).flag);
+    if (text !== undefined && name === 'nodes') checkNodeRange(step, Number(knobRow(name).kind.read(text)));
     if (text !== undefined) changes[name] = knobIn(name, text);
   }
   const file = args.text('scenario');
@@ -49,6 +51,7 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
   checkMembership(step, scenario, args);
   checkSize(step, scenario);
   checkForget(step, scenario);
+  for (const warning of describeIdleEvents(scenario, (flag) => args.texts(flag).length > 0)) args.warn(warning);
   if (hasSteadyWrites(scenario) && (!hasDecay(step) || kindOf(step).hasApplications)) {
     throw new UsageError('--write-rate applies only to steps 04 to 09');
   }

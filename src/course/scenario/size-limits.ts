@@ -1,9 +1,10 @@
 import { TOO_MANY_EFFECTS } from '../../host/node/validate-effects.ts';
 import { refuse } from '../../sim/checks.ts';
+import { MOST_NODES } from '../../sim/knobs.ts';
 import { firstRoundOver, workOf } from '../../sim/membership-load.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { kindOf, type Step } from '../content/steps.ts';
+import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
 import { busiestRound } from './busiest-round.ts';
 import { checkKeys } from './key-limits.ts';
 
@@ -59,6 +60,18 @@ export function checkSize(step: Step, scenario: Scenario): void {
     refuse('proxies', scenario.proxies, `at most ${MAX_SENDS}`);
   }
   checkMemberRumors(scenario);
+}
+
+/** The simulator's own range is wider than that of any step, so its message would name a size that is refused too. */
+export function checkNodeRange(step: Step, nodes: number): void {
+  if (Number.isNaN(nodes) || (Number.isInteger(nodes) && nodes >= 2 && nodes <= MOST_NODES)) return;
+  refuse('nodes', nodes, `an integer from 2 to ${maxNodesOf(step)} in step ${labelOf(step.number)}`);
+}
+
+function maxNodesOf(step: Step): number {
+  if (kindOf(step).hasApplications) return MAX_APPLICATION_NODES;
+  if (kindOf(step).hasLevels) return MAX_ISOLATED_NODES;
+  return step.membership === true ? MAX_MEMBERS[standardScenario(step).probeOrder] : MAX_NODES;
 }
 
 function checkMemory(step: Step, { nodes, rounds, probeOrder }: Scenario): void {

@@ -3,33 +3,26 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isFile } from '../../course/source/imported-files.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { COURSE_FILE } from '../course.ts';
-import { writeEdition } from '../publish/write-edition.ts';
-import { isWithinLimits, limitsOf, stampOf, type Limits } from './limits.ts';
-import { addCourseRules, PACKAGE_FOLDER, PACKAGE_RULES } from './package-rules.ts';
+import { isWithinLimits, limitsOf, type Limits } from './limits.ts';
+import { addCourseRules, PACKAGE_RULES } from './package-rules.ts';
 
 export interface Build {
   readonly path: string;
   /** The `rumor` command that builds it. */
   readonly command: string;
-  /** For a folder: the file that has its stamp. */
-  readonly stampFile?: string;
 }
 
-const PACKAGE_STAMP = `${PACKAGE_FOLDER}.txt`;
 const BUILDS: readonly Build[] = [
   { path: 'dist/workshop.html', command: 'web build' },
   { path: 'dist/rumor-kit.zip', command: 'kit' },
   { path: 'dist/slides/index.html', command: 'slides build' },
   { path: 'dist/slides/rumor-has-it.pdf', command: 'slides pdf' },
-  { path: PACKAGE_FOLDER, command: 'publish', stampFile: PACKAGE_STAMP },
 ];
 
 /** The builds that may contain something which these limits keep back. */
 export function buildsBeyond(root: string, limits: Limits): Build[] {
-  return BUILDS.filter(({ path, stampFile = path }) => {
-    const file = join(root, stampFile);
+  return BUILDS.filter(({ path }) => {
+    const file = join(root, path);
     return existsSync(join(root, path)) && !isWithinLimits(isFile(file) ? readFileSync(file, 'latin1') : '', limits);
   });
 }
@@ -47,15 +40,7 @@ export function enforceCourse(root: string): string[] {
   const limits = limitsOf(root);
   if (!limits.isCourse) return [];
   const rules = addCourseRules(root)
-    ? [`Updated ${PACKAGE_RULES}, so that npm pack follows ${COURSE_FILE}. Commit it.`]
+    ? [`Updated ${PACKAGE_RULES}, so that npm pack packs nothing of the course here. Commit it.`]
     : [];
   return [...rules, ...withdrawBuilds(root, limits)];
-}
-
-/** Leaves the student edition where `npm pack` takes it from. */
-export function writePackage(root: string, edition: ReadonlyMap<string, Buffer>, limits: Limits): void {
-  const folder = join(root, PACKAGE_FOLDER);
-  removeFolder(folder);
-  writeEdition(folder, edition);
-  replaceFile(join(root, PACKAGE_STAMP), `${stampOf(limits)}\n`);
 }

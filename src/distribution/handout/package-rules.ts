@@ -1,24 +1,22 @@
 /**
- * Makes `npm pack` follow a course. Our .npmrc disables npm's scripts, so no code of ours runs while it packs. A course
- * therefore ignores all of its own files, and packs the copy of the student edition that `publish` leaves in `dist`.
+ * Keeps `npm pack` from packing an instructor's copy of a course. npm runs none of our code while it packs, so it could
+ * not follow `course.json`. A course is packed in its student edition instead.
  */
 import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 
 export const PACKAGE_RULES = '.npmignore';
-/** In a package that has no `src`, rumor.js starts the workshop from here. */
-export const PACKAGE_FOLDER = 'dist/package';
 
 /** The last rule that matches a file decides, so these override the release's. */
 const COURSE_RULES = `
-# Added by publish: a course packs only its student edition. Keep these lines last, for as long as course.json exists.
+# Added by publish: run npm pack in the student edition. Keep these lines last, for as long as course.json exists.
 *
-!/${PACKAGE_FOLDER}/**
 `;
 
+/** Up to 0.6.0, one more line let npm pack a copy of the edition. */
 export function withoutCourseRules(rules: string): string {
-  return rules.replace(COURSE_RULES, '');
+  return rules.replace(/\n# Added by publish: .*\n\*\n(!\/dist\/package\/\*\*\n)?/, '');
 }
 
 export function hasCourseRules(root: string): boolean {

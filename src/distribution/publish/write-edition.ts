@@ -16,6 +16,8 @@ export interface Written {
   readonly changed: readonly string[];
   /** Files that differ from the new edition, and were kept because they had been edited. */
   readonly kept: readonly string[];
+  /** Those of the changed files that were deleted, except the edition's generated data. */
+  readonly removed: readonly string[];
 }
 
 /** Returns the folder's manifest, or undefined for a new folder or an empty clone. Refuses any other folder. */
@@ -63,7 +65,8 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   }
   recordHistory(folder, files, before, changed);
   replaceFile(join(folder, CHECKSUMS_FILE), `${JSON.stringify(checksums, null, 2)}\n`);
-  return { changed, kept };
+  const removed = changed.filter((name) => !files.has(name) && !name.startsWith(`${EDITION_FOLDER}/`));
+  return { changed, kept, removed };
 }
 
 function isCodeOfRemovedStep(name: string): boolean {

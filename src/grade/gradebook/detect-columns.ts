@@ -26,7 +26,8 @@ export interface Columns {
 }
 
 /** The title of the grade column in Moodle's grading worksheet, in several languages. */
-const GRADE = /^(grade|bewertung|note|calificaci[oó]n|nota|valutazione|cijfer|ocena|betyg|karakter|arvosana)$/i;
+const GRADE =
+  /^(grade|points_awarded|bewertung|note|calificaci[oó]n|nota|valutazione|cijfer|ocena|betyg|karakter|arvosana)$/i;
 /** An assignment column in a Canvas gradebook, such as `Gossip (78)`. */
 const ASSIGNMENT = /\(\d+\)\s*$/;
 const POINTS_POSSIBLE = /points possible/i;
@@ -41,10 +42,11 @@ const FIRST_NAME = /^((first|given)[ _]?name(s|\(s\))?|forenames?|vorname|nombre
 const LAST_NAME = /^((last|family)[ _]?name|surname|nachname|apellido\(?s?\)?|nom|cognome|achternaam)$/i;
 const FULL_NAME = /^(((full|student|learner)[ _]?)?name|student|learner|vollständiger name|nom(bre|e)? completo?)$/i;
 const LEARNER_ID = /^((sis )?(user|student|login|org ?defined|moodle|canvas)[ _]?)?id( number)?$|^student number$/i;
-const ACCOUNT = /^(e-?mail([ _-]add?resse?)?|user[ _]?name|login|sid|net ?id|matrikelnummer)$/i;
+const ACCOUNT =
+  /^(e-?mail([ _-]add?resse?)?|(\w+[ _])?user[ _]?name|roster_\w+|display id|login|sid|net ?id|matrikelnummer)$/i;
 const PARTICIPANT = /^identifi(er|ant|cador|cativo)$/i;
 /** Unlike `Essay max`, these titles do not name an assignment. */
-const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points possible|bestwertung)$/i;
+const OWN_MAXIMUM = /^(max(imum|\.)?( (grade|points|score))?|out of|points[ _](possible|available)|bestwertung)$/i;
 const EDITABLE = /^grade can be changed$/i;
 const FEEDBACK =
   /^(feedback (comments|als kommentar|par commentaires)|coment[aá]rios de (retroalimentación|feedback)|commenti)$/i;
@@ -138,6 +140,10 @@ export function isPointsPossible(row: readonly Cell[], index: number): boolean {
 
 export function isScoreTitle(title: string): boolean {
   return GRADE.test(title);
+}
+
+export function isAccountOrId(title: string): boolean {
+  return LEARNER_ID.test(title) || ACCOUNT.test(title);
 }
 
 export function isIdentity(title: string): boolean {

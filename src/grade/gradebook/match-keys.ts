@@ -1,6 +1,6 @@
 import type { SubmissionResult } from '../result-format.ts';
 import type { Cell } from './csv-editor.ts';
-import type { Columns } from './detect-columns.ts';
+import { isAccountOrId, type Columns } from './detect-columns.ts';
 
 /** Normalized forms of a name, for matching submissions to gradebook rows. The most reliable comes first. */
 interface NameKeys {
@@ -43,6 +43,34 @@ export function keysOfRow(row: readonly Cell[], { identityColumns: people, name,
     ].filter(Boolean),
     ascii: spellings(`${first} ${last}`).flatMap((each) => [sortedWords(each), lettersOnly(each)]),
   };
+}
+
+/** A shorter ID would be found in `hw2` or `steps (1)`. */
+const MIN_PHRASE_LENGTH = 3;
+const MAX_PHRASE_WORDS = 8;
+
+/** A row's name and IDs, as phrases to look for in an upload's name. */
+export function phrasesOfRow(row: readonly Cell[], columns: Columns): string[] {
+  const ids = columns.titles.flatMap((title, column) =>
+    isAccountOrId(title) && column !== columns.internal?.column ? [(row[column]?.text ?? '').split('@', 1)[0]!] : [],
+  );
+  const phrases = [nameIn(row, columns), ...ids].flatMap(spellings).map(sortedWords);
+  return phrases.filter((phrase) => phrase.length >= MIN_PHRASE_LENGTH);
+}
+
+/** Every run of whole words in an upload's name, with its words sorted. */
+export function phrasesOfSubmission({ name }: SubmissionResult): string[] {
+  return spellings(name).flatMap((spelling) => {
+    const words = wordsOf(spelling);
+    return words.flatMap((_, start) =>
+      Array.from({ length: MAX_PHRASE_WORDS }, (_, more) =>
+        words
+          .slice(start, start + more + 1)
+          .sort()
+          .join(' '),
+      ),
+    );
+  });
 }
 
 const GROUP = /^(team|group|groupe|gruppe|grupo|gruppo|groep|grupa|grupp|ryhmä)$/i;
@@ -114,12 +142,14 @@ export function normalize(text: string): string {
   return text.normalize('NFKC').toLowerCase().trim();
 }
 
-function sortedWords(text: string): string {
+function wordsOf(text: string): string[] {
   return normalize(text)
     .split(/[^\p{L}\p{N}\p{M}']+/u)
-    .filter(Boolean)
-    .sort()
-    .join(' ');
+    .filter(Boolean);
+}
+
+function sortedWords(text: string): string {
+  return wordsOf(text).sort().join(' ');
 }
 
 function lettersOnly(text: string): string {

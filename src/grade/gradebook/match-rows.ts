@@ -10,6 +10,8 @@ import {
   keysOfRow,
   nameIn,
   normalize,
+  phrasesOfRow,
+  phrasesOfSubmission,
 } from './match-keys.ts';
 
 type Row = readonly Cell[];
@@ -34,14 +36,18 @@ interface Claim {
 }
 
 const BY_NAME = ['name', 'letters', 'ascii'] as const;
+const PHRASE_RANK = BY_NAME.length + 1;
 /** A member's own submission takes precedence over the group's. */
-const GROUP_RANK = BY_NAME.length + 1;
+const GROUP_RANK = PHRASE_RANK + 1;
 
 /** Assigns a row to a submission only if the match is unambiguous, and no other submission matches it equally well. */
 export function matchRows(rows: readonly Row[], columns: Columns, results: readonly SubmissionResult[]): MatchResult {
   const systems = [...new Set(results.map(({ system }) => system))];
   const byId = new Map(systems.map((system) => [system, buildLookup(rows, (row) => idsIn(row, columns, system))]));
   const byName = BY_NAME.map((kind) => ({ kind, find: buildLookup(rows, (row) => keysOfRow(row, columns)[kind]) }));
+  const byPhrase = buildLookup(rows, (row) => phrasesOfRow(row, columns));
+  // A phrase that every row has, such as the assignment's name, identifies nobody.
+  const isTelling = (phrase: string): boolean => rows.length === 1 || byPhrase([phrase]).length < rows.length;
   const byGroup = buildLookup(rows, (row) => groupsIn(row, columns));
   const candidates = new Set<Row>();
   const claims = results.map((result): Claim & { result: SubmissionResult } => {
@@ -55,7 +61,12 @@ export function matchRows(rows: readonly Row[], columns: Columns, results: reado
       matches: find(keysOfSubmission(result)[kind]),
       rank: i + 1,
     }));
-    const named = byEachName.find(({ matches }) => matches.length > 0) ?? byEachName[0]!;
+    // Where an LMS has said whose upload it is, part of a name must not contradict it.
+    const byPart = {
+      matches: result.id === undefined ? byPhrase(phrasesOfSubmission(result).filter(isTelling)) : [],
+      rank: PHRASE_RANK,
+    };
+    const named = byEachName.find(({ matches }) => matches.length > 0) ?? byPart;
     const claim = claimOf(result, withId, named, columns);
     for (const row of claim.matches.length > 0 ? claim.matches : [...withId, ...named.matches]) candidates.add(row);
     return { result, ...claim };

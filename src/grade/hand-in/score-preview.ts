@@ -59,7 +59,8 @@ export async function previewScore(
   }
 
   const isBlocked = previewed.some((step) => blockerOf(step, results) !== undefined);
-  const mayBeMore = isBlocked || points.length < previewed.length || isLowerBound({ steps });
+  const mayBeMore =
+    isBlocked || steps.some(({ inDoubt }) => inDoubt) || points.length < previewed.length || isLowerBound({ steps });
   const total = `${mayBeMore ? 'at least ' : ''}${sum(points)} of ${POINTS * previewed.length} points`;
   lines.push('', `Total: ${total}. Your instructor decides which steps count.`);
   lines.push(...previewed.flatMap((step) => describeEditedTests(step, editedTests(ROOT, step)) ?? []));

@@ -41,6 +41,9 @@ export function renderFeedback(result: SubmissionResult, report: Pick<Report, 's
     paragraphs.push([title, ...stepFeedback(result, step).map(indent)].join('\n'));
   }
   if (steps.some(isPartial)) paragraphs.push(POINTS_RULE);
+  const findings = result.findings?.flatMap((text) => wrap(text, NOTE_COLUMNS)) ?? [];
+  if (findings.length > 0)
+    paragraphs.push(['Your findings, which earn no points:', ...findings.map(indent)].join('\n'));
   return paragraphs.join('\n\n');
 }
 

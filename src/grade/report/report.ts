@@ -99,13 +99,21 @@ export function furtherOf({ steps }: SubmissionResult): Share {
   return { passed: shares.reduce((all, { passed }) => all + passed, 0), of: shares.reduce((all, { of }) => all + of, 0) };
 }
 
-/** What whoever enters the points should know of this row first. */
-export function notesOf({ notes = [], problem, steps }: SubmissionResult): string[] {
-  const caughtUp = steps.filter(({ state }) => state === 'caught-up').map(({ folder }) => folder.slice(0, 2));
+/** Everything that is noted about a row. */
+export function notesOf(result: SubmissionResult): string[] {
+  return [...openQuestionsOf(result), ...settledNotesOf(result)];
+}
+
+/** What the instructor must decide before entering the row's points. */
+export function openQuestionsOf({ notes = [], problem, steps }: SubmissionResult): string[] {
   const unread = problem === undefined ? steps.filter((step) => pointsOf(step) === null).map(({ folder }) => folder.slice(0, 2)) : [];
   return [
-    ...notes.map(({ text }) => text),
-    ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`]),
+    ...notes.filter(({ isSettled }) => !isSettled).map(({ text }) => text),
     ...(unread.length === 0 ? [] : [`${unread.join(', ')} cannot be scored, so assign the points manually`]),
   ];
+}
+
+export function settledNotesOf({ notes = [], steps }: SubmissionResult): string[] {
+  const caughtUp = steps.filter(({ state }) => state === 'caught-up').map(({ folder }) => folder.slice(0, 2));
+  return [...notes.filter(({ isSettled }) => isSettled).map(({ text }) => text), ...(caughtUp.length === 0 ? [] : [`caught up in ${caughtUp.join(', ')}`])];
 }

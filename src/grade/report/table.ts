@@ -1,10 +1,11 @@
 import { line, type Line } from '../../platform/text/line.ts';
 import { columnsOf, padTo } from '../../platform/text/width.ts';
+import { wrap } from '../../platform/text/wrap.ts';
 import { countedRun, pointsOf } from '../result.ts';
 import type { StepResult, SubmissionResult } from '../result-format.ts';
 import type { Twins } from '../scoring/same-files.ts';
 import { BASELINE_RULE, describePoints, explainScore, explainTests, isPartial, listTests } from './explain-score.ts';
-import { describeReleases, furtherOf, mostPoints, notesOf, submittedAt, worthTelling, type Report } from './report.ts';
+import { describeReleases, furtherOf, mostPoints, openQuestionsOf, settledNotesOf, submittedAt, worthTelling, type Report } from './report.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 
 const MOST_LINES = 6;
@@ -27,6 +28,8 @@ export function renderTable(report: Report, showTests = false): Line[] {
     line(describeReleases(report)),
     ...(passedOver.length === 0 ? [] : [line(`Skipped (not submissions): ${passedOver.map(listed).join(', ')}`)]),
     ...notes(report),
+    ...settledNotes(report),
+    ...findings(report),
     ...failures(report),
     ...twins(report),
     ...(showTests ? allTests(report) : unfinishedSteps(report)),
@@ -65,7 +68,7 @@ const SIGNS: Readonly<Partial<Record<StepResult['state'], string>>> = { missing:
 
 function cellsOf(result: SubmissionResult): string[] {
   const { passed, of } = furtherOf(result);
-  const flag = result.problem !== undefined ? 'not read' : result.steps.some(({ state }) => state === 'refused') ? 'refused' : notesOf(result).length > 0 ? 'see below' : '';
+  const flag = result.problem !== undefined ? 'not read' : result.steps.some(({ state }) => state === 'refused') ? 'refused' : openQuestionsOf(result).length > 0 ? 'see below' : '';
   return [...result.steps.map((step) => String(pointsOf(step) || (SIGNS[step.inDoubt ? 'unread' : step.state] ?? 0))), String(result.total ?? '?'), result.problem === undefined ? `${passed}/${of}` : '', flag];
 }
 
@@ -84,8 +87,21 @@ function failures({ results }: Report): Line[] {
 }
 
 function notes({ results }: Report): Line[] {
-  const all = results.flatMap((result) => notesOf(result).map((note) => line(`  ${listed(result.name)}: ${note}`)));
+  const all = results.flatMap((result) => openQuestionsOf(result).map((note) => line(`  ${listed(result.name)}: ${note}`)));
   return all.length === 0 ? [] : [[], line('Check before entering grades:'), ...all];
+}
+
+/** Many rows have the same note, so each is given once. */
+function settledNotes({ results }: Report): Line[] {
+  const all = results.flatMap((result) => settledNotesOf(result).map((note) => ({ note, name: listed(result.name) })));
+  const rows = [...Map.groupBy(all, ({ note }) => note)].map(([note, each]) => line(`  ${each.map(({ name }) => name).join(', ')}: ${note}`));
+  return rows.length === 0 ? [] : [[], line('Already reflected in the points:'), ...rows];
+}
+
+/** For a class, they are in each student's feedback and in the JSON. */
+function findings({ results: [result, another] }: Report): Line[] {
+  if (result?.findings === undefined || another !== undefined) return [];
+  return [[], line('Findings (self-reported, and worth no points):'), ...result.findings.flatMap((text) => wrap(text, FAILURE_COLUMNS - 2).map((each, i) => line(`${i === 0 ? '  ' : '    '}${each}`)))];
 }
 
 /** A name in a list: one with a comma in it must not pass for two. */

@@ -15,33 +15,35 @@ interface KnownCode {
   readonly copies: ReadonlyMap<string, readonly string[]>;
   readonly starters: ReadonlyMap<string, readonly string[]>;
   readonly reference: Modules;
+  /** The last step whose solution a course has released. Undefined without a course, where everyone has them all. */
+  readonly releasedInCourse?: number | undefined;
 }
 
 export interface Authorship {
   /** What to grade: the submitted file, the attempt from before catching up, or nothing. */
   readonly graded: 'file' | 'attempt' | 'nothing';
+  /** The code is a solution that the student had, and nothing says whether they copied it. */
+  readonly isInDoubt?: boolean;
   /** Explains the decision. */
   readonly flags: readonly Note[];
 }
 
 const MATCHES_REFERENCE: Note = {
-  text: 'counted, but matches the reference solution except for comments and formatting',
-  feedback: 'Your code matches the reference solution except for comments and formatting. It was counted.',
-};
-const NO_RECORD: Note = {
-  text: 'matches the reference solution and has no catch-up record, so it is treated as caught up',
+  text: 'matches a solution that the student had, with no recorded catch-up; decide whether it is their own work',
   feedback:
-    'Your file matches the reference solution, and came without the record that hand-in adds, so it counts as ' +
-    'caught up. If you wrote it yourself, tell your instructor.',
+    'Your code matches the reference solution except for comments and formatting, so your instructor decides its ' +
+    'points. If you wrote it yourself, tell them.',
 };
 const ATTEMPT_GRADED: Note = {
   text: 'graded as it was before catching up',
+  isSettled: true,
   feedback:
     'You caught up on this step, so we graded your own attempt from before that, not the file that you have now. ' +
     'To get the attempt back, see node rumor undo --list.',
 };
 const EDITED: Note = {
   text: 'edits made after catching up are not graded (undo or reset the step to redo it)',
+  isSettled: true,
   feedback: 'Edits that you made after catching up are not graded. To redo the step, undo or reset it first.',
 };
 
@@ -54,14 +56,18 @@ export function authorshipOf(step: Step, submission: Submission, modules: Module
   const compilesToReference = normalised(modules.get(file)!.code) === normalised(known.reference.get(file)!.code);
   const isReference = compilesToReference || isCopyOf(normalised(text), solutions);
   const record = submission.record?.get(file);
-  if (record === undefined && isReference) return { graded: 'nothing', flags: [NO_RECORD] };
-  if (record?.caughtUp !== true) return { graded: 'file', flags: isReference ? [MATCHES_REFERENCE] : [] };
+  const doubt = hadSolution(step, submission, known) ? { isInDoubt: true, flags: [MATCHES_REFERENCE] } : undefined;
+  if (record?.caughtUp !== true) return { graded: 'file', flags: [], ...(isReference && doubt) };
 
   const flags = isReference ? [] : [EDITED];
   const attempt = normalised(record.attempt ?? '');
   if (attempt === '' || known.starters.get(file)!.includes(attempt)) return { graded: 'nothing', flags };
-  if (isCopyOf(attempt, solutions)) flags.push(MATCHES_REFERENCE);
-  return { graded: 'attempt', flags: [ATTEMPT_GRADED, ...flags] };
+  return { graded: 'attempt', flags: [ATTEMPT_GRADED, ...flags], ...(isCopyOf(attempt, solutions) && doubt) };
+}
+
+/** A student edition says which solutions it had. For loose files, only the course's current release is known. */
+function hadSolution(step: Step, { solutions }: Submission, { releasedInCourse = Infinity }: KnownCode): boolean {
+  return solutions?.includes(fileOf(step)) ?? step.number <= releasedInCourse;
 }
 
 /** A committed record can be older than the files: the learner may have restored an attempt in their editor since. */

@@ -26,7 +26,8 @@ import { readerOf, testedExports } from '../../course/content/test-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
 import { withoutProse } from './surrounding-prose.ts';
 import { scoreAttempt } from './gap-credit.ts';
-import { IDLE_ANSWERS } from './rubric-score.ts';
+import { withLoopCause } from './infinite-loops.ts';
+import { IDLE_ANSWERS, type RunTests } from './rubric-score.ts';
 
 type Modules = ReadonlyMap<string, Compiled>;
 
@@ -50,6 +51,7 @@ export interface Bench {
   readonly baselines: Readonly<Record<string, readonly string[]>>;
   /** The last step whose solution students are known to have. */
   readonly released: number;
+  readonly releasedInCourse?: number | undefined;
   readonly store: Store;
   /** What is being run: the same code is waited for, and not run beside itself. */
   readonly running: Map<string, Promise<CellResult>>;
@@ -221,7 +223,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
   const doubts = judged.map((step) => whyInconclusive(step, attempts));
   const hadSolution = bench.steps.map((step) => submission.solutions?.includes(fileOf(step)));
   const flagged = judged.map((step, i): StepResult => (hadSolution[i] ? { ...step, hadSolution: true } : step));
-  const steps = flagged.map((step, i): StepResult => (doubts[i] !== undefined || mayBeMisplaced(step, flagged, submission) ? { ...step, inDoubt: true } : step));
+  const steps = flagged.map((step, i): StepResult => (doubts[i] !== undefined || authorship.get(bench.steps[i]!)!.isInDoubt || mayBeMisplaced(step, flagged, submission) ? { ...step, inDoubt: true } : step));
   const worth = steps.map(pointsOf);
   const notes = [
     ...intakeNotes(submission),
@@ -259,7 +261,7 @@ function intakeNotes({ identityNote, note }: Submission): Note[] {
 
 function borrowingNote(step: Step): Note {
   const text = `${fileOf(step)} imports from solutions/, which counts as catching up`;
-  return { text, feedback: `${text}.`, steps: [step.number] };
+  return { text, feedback: `${text}.`, steps: [step.number], isSettled: true };
 }
 
 function lowerBoundNotes(results: readonly StepResult[]): Note[] {
@@ -277,14 +279,14 @@ function missingEarlierNotes(results: readonly StepResult[]): Note[] {
   const steps = results.filter(({ lacksEarlier }) => lacksEarlier).map(({ step }) => step);
   if (steps.length === 0) return [];
   const fact = 'tested on the reference solutions of the earlier steps, which the submission lacks';
-  return [{ text: `${steps.map(labelOf).join(', ')}: ${fact}`, feedback: `This step was ${fact}.`, steps }];
+  return [{ text: `${steps.map(labelOf).join(', ')}: ${fact}`, feedback: `This step was ${fact}.`, steps, isSettled: true }];
 }
 
 function releaseNotes(results: readonly StepResult[]): Note[] {
   const steps = results.filter(({ state, hadSolution }) => state === 'graded' && hadSolution).map(({ step }) => step);
   if (steps.length === 0) return [];
   const text = `${steps.map(labelOf).join(', ')}: submitted from an edition that already had the solution (points unchanged)`;
-  return [{ text, feedback: "The solution was already released when you submitted; your points are unchanged.", steps }];
+  return [{ text, feedback: "The solution was already released when you submitted; your points are unchanged.", steps, isSettled: true }];
 }
 
 async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: Modules, step: Step, earlier: readonly StepResult[]): Promise<StepResult> {
@@ -297,11 +299,11 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const starters = solutions.length === 0 ? knownStarters(ROOT, step, text) : [];
   const exports = testedExports(ROOT, step);
   const attempt = { step, source: text, starters, solutions, exports, rubric: rubricOf(bench, step) };
-  const scoreOn = (modules: Modules): Promise<Marked> =>
-    scoreAttempt(attempt, async (source, only) => {
-      const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
-      return explain(await runUnit(bench, cell, step, tested, only), tested);
-    });
+  const runOn = (modules: Modules): RunTests => async (source, only) => {
+    const tested = source === text ? modules : new Map(modules).set(file, await compileModule(file, source));
+    return explain(await runUnit(bench, cell, step, tested, only), tested);
+  };
+  const scoreOn = (modules: Modules): Promise<Marked> => scoreAttempt(attempt, runOn(modules));
   const complete = new Map([...bench.provided.modules, ...own]);
   // An earlier step that imports its solution is that solution, as after catching up.
   const borrowed = filesBefore(step).filter((name) => importsSolution(name, own));
@@ -310,7 +312,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
   const mixed = onReference(bench, step, complete);
   // A second run could add nothing to a step that passes everything on earlier steps that are done.
   const settled = step === ALL_STEPS[0] || (earlier.every((each) => isDoneHere(each.own)) && first.points > 0 && isDoneHere(first) && first.further.passed === first.further.of);
-  const second = settled ? first : await scoreOn(mixed);
+  const second = await withLoopCause(settled ? first : await scoreOn(mixed), attempt, runOn(mixed));
   const refused = first.refusal ?? second.refusal;
   // Reports show the first run on a tie, but a failing earlier step keeps it from judging the gaps.
   const shown = first.points === second.points && first.gaps && second.gaps ? { ...first, gaps: second.gaps } : first;
@@ -321,7 +323,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
     folder: step.folder,
     state: refused === undefined ? 'graded' : 'refused',
     withheldIn: runsWithWithheldCode(bench, step, borrowed),
-    own: { ...shown, atLeast },
+    own: await withLoopCause({ ...shown, atLeast, cause: shown.cause ?? (shown.points === second.points ? second.cause : undefined) }, attempt),
     reference: second,
   };
   const missing = dependenciesOf(step).map(fileOf).filter((name) => !submission.files.has(name) && !submission.unread?.has(name));

@@ -104,10 +104,24 @@ function combine(all: readonly (ReadAttempt | FailedAttempt)[], favorite?: strin
   const record = new Map(
     read.flatMap((each) => [...(each.record ?? [])].filter(([file]) => sources.get(file) === each)),
   );
-  const solutions = [...files.keys()].filter((file) => sources.get(file)!.solutions?.includes(file));
+  const isKnown = [...used].some((each) => each.solutions !== undefined);
+  const solutions = isKnown
+    ? [...files.keys()].filter((file) => sources.get(file)!.solutions?.includes(file))
+    : undefined;
+  const { activity } = read.findLast((each) => each.activity !== undefined) ?? {};
   const { release } = read.findLast((each) => each.release !== undefined) ?? {};
   const { copy } = read.at(-1)!;
-  return { files, record, solutions, release, copy, unread: new Map(unread), others, notes: [...new Set(notes)] };
+  return {
+    files,
+    record,
+    solutions,
+    release,
+    copy,
+    ...(activity && { activity }),
+    unread: new Map(unread),
+    others,
+    notes: [...new Set(notes)],
+  };
 }
 
 function tryReading(attempt: Attempt): ReadAttempt | FailedAttempt {

@@ -3,7 +3,7 @@ import type { Entry } from '../archives/entry.ts';
 import { anyStepFile, IGNORED, stepFileOf } from '../archives/limits.ts';
 import { latestMisnamedFiles, type MisnamedFile } from './misnamed-files.ts';
 import { isBelow, isSeen, outermostOf, rootOf, type Candidate, type Item, type StepFile } from './part.ts';
-import { RECORD_FILE } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, RECORD_FILE } from '../../course/content/submission-record.ts';
 
 /** Folders with steps of their own. What lies below one, a copy of the steps say, is the same person's. */
 export function ownersOf(items: readonly Item[], missed: readonly MisnamedFile[], most: number): Candidate[] {
@@ -37,7 +37,7 @@ function scriptsIn(items: readonly Item[]): (path: string) => Entry | undefined 
   return (path) => {
     known ??= new Map(
       items
-        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || [RECORD_FILE, 'package.json'].includes(parts.at(-1)!)) && isSeen(parts))
+        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || [RECORD_FILE, ACTIVITY_IN_ZIP, 'package.json'].includes(parts.at(-1)!)) && isSeen(parts))
         .map(({ parts, entry }) => [parts.join('/'), entry]),
     );
     return known.get(path);

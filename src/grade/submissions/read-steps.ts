@@ -5,7 +5,7 @@ import { importCandidates } from '../../course/source/import-candidates.ts';
 import { pathOfImport } from '../sandbox/guest/imports.ts';
 import { AMBIGUOUS, withoutFence } from './code-fence.ts';
 import type { Part, StepFile } from './part.ts';
-import { RECORD_FILE, readRecord, releaseInPackage, type SubmissionRecord } from '../../course/content/submission-record.ts';
+import { ACTIVITY_IN_ZIP, RECORD_FILE, readRecord, releaseInPackage, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
 import { decode } from '../../platform/text/encoding.ts';
 
@@ -21,6 +21,8 @@ export interface Steps {
   readonly record?: SubmissionRecord;
   /** The step files whose solutions the learner's student edition contained. */
   readonly solutions?: readonly string[];
+  /** The text of the learner's activity, which nothing has checked. */
+  readonly activity?: string | undefined;
   /** The version of the workshop that the files came from. */
   readonly release?: string;
   /** The ID of the learner's copy of the workshop. */
@@ -92,7 +94,9 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   // A Git submission has no packed record, but comes with its package.json.
   const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
   const release = releaseInPackage(manifest && textOfRecord(manifest)) ?? packedBy;
-  return { files, unread, notes, record, solutions, release, originals, copy: learner?.copy };
+  const activityEntry = other?.((found[0]?.root ?? '').replace(/(steps)?$/, ACTIVITY_IN_ZIP));
+  const activity = activityEntry && textOfRecord(activityEntry);
+  return { files, unread, notes, record, solutions, release, ...(activity && { activity }), originals, copy: learner?.copy };
 }
 
 function textOfRecord(entry: Entry): string | undefined {

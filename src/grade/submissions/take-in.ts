@@ -6,7 +6,7 @@ import type { Person, Lms } from './person.ts';
 import type { Steps } from './read-steps.ts';
 
 /** What somebody handed in: the text of their step files, by names such as `02-push/push.ts`. */
-export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others' | 'record' | 'solutions' | 'release' | 'originals'>> {
+export interface Submission extends Pick<Steps, 'files'>, Partial<Pick<Steps, 'unread' | 'others' | 'record' | 'solutions' | 'release' | 'originals' | 'activity'>> {
   /** What the row is called: the person's name, or that of their folder or archive. */
   readonly name: string;
   /** Where it lies; for what lies in an archive, the path goes on inside. */

@@ -25,7 +25,11 @@ export interface Finding {
   readonly points: readonly { readonly label: string; readonly text: string }[];
 }
 
-export function findingsOf(decisions: readonly Decision[], activity: Activity, files: readonly Written[]): Finding[] {
+export function findingsOf(
+  decisions: readonly Decision[],
+  activity: Activity,
+  files: readonly Pick<Written, 'codeId'>[],
+): Finding[] {
   return decisions.map((decision) => {
     const page = new DecisionPage(decision, activity);
     page.useCode(files[Number(decision.run[0]) - 1]?.codeId() ?? '');

@@ -46,8 +46,7 @@ export function catchUpHistory(root: string): SubmissionRecord {
     // Git or an editor may have restored the starter.
     if (file === 'starter') return OWN_WORK;
     const changes = backups.filter(({ steps }) => steps.includes(step));
-    const isUnexplained = file === 'reference' && changes.length === 0;
-    const initial = stored?.get(fileOf(step)) ?? { caughtUp: isUnexplained };
+    const initial = stored?.get(fileOf(step)) ?? OWN_WORK;
     return unlessResumed(root, step, replay(root, step, changes, initial), 'steps');
   }
   return new Map(activeSteps(files).map((step) => [fileOf(step), recordOf(step)]));
@@ -84,7 +83,7 @@ export function trackChange(
   const files = lookAt(root, 'steps');
   const before = new Map(catchUpHistory(root));
   for (const step of activeSteps(files)) {
-    if (!before.has(fileOf(step))) before.set(fileOf(step), { caughtUp: files[step.number - 1]!.file === 'reference' });
+    if (!before.has(fileOf(step))) before.set(fileOf(step), OWN_WORK);
   }
   const after = new Map(before);
   for (const step of steps) {

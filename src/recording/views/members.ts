@@ -61,10 +61,11 @@ export const MEMBERS_VIEW: View = {
     ];
   },
   summary(recording, last) {
-    const { missing } = membersIn(last);
+    const { missing, running } = membersIn(last);
+    const known = running === 0 ? 'No node is running' : 'Every running node knows every other';
     return [
       MEMBERS_VIEW.counts(recording, last).join(', '),
-      missing === 0 ? 'Every running node knows every other' : `Live peers that are unknown or seen dead: ${missing}`,
+      missing === 0 ? known : `Live peers that are unknown or seen dead: ${missing}`,
       allTraffic(recording, last).join(', '),
       ...(recording.scenario.writes.length === 0
         ? []

@@ -51,7 +51,7 @@ export function mergeGenerated(root: string, name: string, versions: Versions): 
   return isStarter(root, name, versions.theirs) ? versions.mine : undefined;
 }
 
-/** Whether this is a zip that `hand-in` wrote. It only repeats the learner's record, so a conflict in it needs no decision. */
+/** Whether this is a zip that `hand-in` wrote. It only repeats the record, so a conflict needs no decision. */
 export function isSubmission(name: string, bytes: Buffer): boolean {
   if (!name.endsWith('.zip')) return false;
   try {

@@ -24,7 +24,7 @@ const NOT_COPIED = [
   /^(grade|so-far|room|cluster|small-worlds|solutions|(correct|packages|trial|types)-\w+)$/,
   /^(status\.json|help\.json|room-\w+\.json|installing|upgrade-failed)$/,
   // These describe that copy's release.
-  /^(course-tests|test-checksums\.json)$/,
+  /^(course-tests|test-checksums\.json|set-aside\.json|packed-steps\.json)$/,
   // These have their own rules.
   /^(backups|room\.json|record\.json|incidents\.json)$/,
 ];

@@ -107,10 +107,7 @@ function refuseUnusable(root: string, from: string): void {
 }
 
 function ownCode(root: string): Code {
-  const files = lookAt(root, 'steps');
-  const references = ALL_STEPS.filter((_, index) => files[index]!.file === 'reference').map(pathOf);
-  const entries = Object.entries(codeIn(root));
-  return Object.fromEntries(entries.map(([path, file]) => [path, { caughtUp: references.includes(path), ...file }]));
+  return Object.fromEntries(Object.entries(codeIn(root)).map(([path, file]) => [path, { caughtUp: false, ...file }]));
 }
 
 /** Leaves out the starters of the other folder's release, which this one may not know. */

@@ -85,7 +85,11 @@ test("an upgrade names the instructor's changes, and not the new release's", () 
   const list = listOf('docs/a', 'docs/b', 'docs/c');
   const old = folderWith({ ...list, 'docs/a': 'shipped\r\n', 'docs/b': 'mine', 'exams/final.md': '' });
   const root = folderWith({ 'docs/a': 'new', 'docs/b': 'new', 'docs/c': 'new' });
-  expect(changesLeftIn(old, root)).toEqual(['added    exams', 'deleted  docs/c', 'edited   docs/b']);
+  expect(changesLeftIn(old, root)!.map(({ kind, name }) => `${kind} ${name}`)).toEqual([
+    'added exams',
+    'deleted docs/c',
+    'edited docs/b',
+  ]);
 });
 
 test.each(SOLUTION_STYLES)('the %s solution is withheld until its step is released', (style) => {
@@ -117,7 +121,7 @@ test("a list that an instructor may have rewritten identifies no release, and a 
   const rewritten = folderWith({ [list]: `0000 test/release/record-files.ts\n${exam}`, 'docs/exam.md': 'Questions' });
   expect(changesLeftIn(rewritten, temporaryFolder())).toBeUndefined();
   const edited = folderWith({ [list]: exam, 'docs/exam.md': 'Other questions' });
-  expect(changesLeftIn(edited, temporaryFolder())).toEqual(['edited   docs/exam.md']);
+  expect(changesLeftIn(edited, temporaryFolder())).toEqual([{ kind: 'edited', name: 'docs/exam.md' }]);
 });
 
 test("an edition shows only what an unreleased starter gains over the workshop's", () => {

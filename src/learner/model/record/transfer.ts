@@ -13,7 +13,7 @@ export interface Course {
   test(step: Step, code: Code): Promise<StepOutcome>;
 }
 
-/** A file that comes without its origin is the learner's own, unless it is a reference solution. The grader agrees. */
+/** A file that comes without its origin was not caught up, as far as anyone knows. */
 export type IncomingCode = Readonly<Record<string, Pick<Work, 'source'> & Partial<Work>>>;
 
 export interface TransferPlan {
@@ -35,11 +35,12 @@ export function sortIncoming(here: Code, incoming: IncomingCode, course: Course)
       continue;
     }
     if (!isBegun(step, file, course)) continue;
-    const work = { ...file, caughtUp: file.caughtUp ?? course.classify(step, file.source) === 'reference' };
+    const work = { caughtUp: false, ...file };
     if (own === undefined || !isBegun(step, own, course)) taken[path] = work;
     else if (own.source !== work.source) declined[path] = work;
     // The same text cannot be the learner's own in one copy, and a catch-up in the other.
-    else if (isCaughtUp(step, work, course) && !isSameWork(own, work)) (own.caughtUp ? declined : taken)[path] = work;
+    else if (work.caughtUp && isCaughtUp(step, work, course) && !isSameWork(own, work))
+      (own.caughtUp ? declined : taken)[path] = work;
   }
   return { taken, declined };
 }
@@ -81,8 +82,9 @@ function isBegun(step: Step, work: Pick<Work, 'source'> | undefined, course: Cou
   return work !== undefined && work.source.trim() !== '' && course.classify(step, work.source) !== 'starter';
 }
 
+/** A pasted solution is no more the learner's work than a recorded catch-up. */
 function isCaughtUp(step: Step, work: Work, course: Course): boolean {
-  return isStillCaughtUp(step, work, course.solutionsOf(step));
+  return course.classify(step, work.source) === 'reference' || isStillCaughtUp(step, work, course.solutionsOf(step));
 }
 
 interface Comparison {

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { handoutDeck } from '../../../../src/deck/deck-content.ts';
@@ -260,7 +260,7 @@ describe('earlier builds', () => {
   });
 
   test('one without a stamp is removed from a course, and from nowhere else', () => {
-    const builds = { 'dist/workshop.html': stampOf(limits), ...empty('dist/slides/index.html', 'dist/package/a') };
+    const builds = { 'dist/workshop.html': stampOf(limits), ...empty('dist/slides/index.html', 'dist/rumor-kit.zip') };
     const root = write(temporaryFolder(), { ...builds, 'dist/private-slides/index.html': '' });
     expect(withdrawBuilds(root, NO_COURSE)).toEqual([]);
     expect(withdrawBuilds(root, limits)).toHaveLength(2);
@@ -268,15 +268,14 @@ describe('earlier builds', () => {
     expect(paths.map((path) => existsSync(join(root, path)))).toEqual([true, false, false, true]);
   });
 
-  test('a course file that was edited by hand is applied to the package', () => {
+  test('the rules of 0.6.0, which packed a copy of the edition, are replaced', () => {
     const course = '{ "version": 1, "released": 2, "folder": "../students" }';
-    const stamp = stampOf({ ...COURSE, released: 5 });
-    const root = write(temporaryFolder(), { 'course.json': course, 'dist/package/a': '', 'dist/package.txt': stamp });
-    expect(enforceCourse(root).map((sentence) => sentence.split(',')[0])).toEqual([
-      'Updated .npmignore',
-      'Removed dist/package',
-    ]);
-    expect(enforceCourse(root)).toEqual([]);
+    const rules = '*\n!/src/**\n\n# Added by publish: a course packs only its student edition.\n*\n!/dist/package/**\n';
+    const root = write(temporaryFolder(), { 'course.json': course, '.npmignore': rules });
+    expect([enforceCourse(root).length, enforceCourse(root).length]).toEqual([1, 0]);
+    expect(readFileSync(join(root, '.npmignore'), 'utf8')).toMatch(
+      /^\*\n!\/src\/\*\*\n\n# Added by publish: .*\n\*\n$/,
+    );
   });
 
   test('check finds what an edit of the course or of the edition has outdated', () => {

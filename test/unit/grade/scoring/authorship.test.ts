@@ -67,10 +67,10 @@ test('undo and reset end a catch-up, and restoring their backups resumes it', ()
 });
 
 test.each([
-  [undefined, 0, expect.stringContaining('has no catch-up record')],
+  [undefined, null, expect.stringContaining('with no recorded catch-up')],
   [{ caughtUp: true }, 0, undefined],
-  [{ caughtUp: false }, 10, expect.stringContaining('counted, but matches the reference')],
-])('with the record %j, the reference earns %i points whatever its comments', async (entry, total, note) => {
+  [{ caughtUp: false }, null, expect.stringContaining('with no recorded catch-up')],
+])('with the record %j, the reference has the score %j whatever its comments', async (entry, total, note) => {
   const solution = solutionOf(first);
   for (const text of [solution, `${solution}// mine\n`, solution.replaceAll(/\/\/.*|\/\*[^]*?\*\//g, '')]) {
     const files = new Map([[fileOf(first), text]]);

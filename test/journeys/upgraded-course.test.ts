@@ -1,0 +1,115 @@
+/** A course with its own files goes from 0.6.0 through an upgrade, two publications and grading. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { SEEDS } from '../../src/course/claims/decision.ts';
+import { decisionsOf } from '../../src/course/content/experiments.ts';
+import { fillGaps } from '../../src/course/content/gaps.ts';
+import { solutionOf } from '../../src/course/content/material.ts';
+import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { styledSolution } from '../../src/course/content/variants.ts';
+import { DecisionPage } from '../../src/learner/model/decision.ts';
+import { activityIn } from '../../src/learner/progress/folder-activity.ts';
+import { lookAt } from '../../src/learner/progress/written-files.ts';
+import { unpackInto } from '../stored/archives.ts';
+import { ROOT } from '../unit/support/cli.ts';
+import { temporaryFolder } from '../unit/support/code-folder.ts';
+import { Workshop } from './workshop.ts';
+
+const [PEERS, PUSH, MERGE] = [ALL_STEPS[0]!, ALL_STEPS[1]!, ALL_STEPS[2]!];
+const ADDED_TEST = "\ntest('bonus: our own', () => {\n  expect(selectPeers).toBeTypeOf('function');\n});\n";
+
+function commit(copy: Workshop): void {
+  copy.git('add', '--all');
+  copy.git('commit', '--quiet', '--message', 'Change');
+}
+
+function append(copy: Workshop, file: string, text: string): void {
+  copy.write(file, copy.read(file) + text);
+}
+
+/** Since 0.6.0, the workshop has changed the middle of lesson 02, and the README's sentence about Node. */
+function courseOfRelease(students: string): Workshop {
+  const old = Workshop.at('805260d0');
+  old.git('init', '--quiet');
+  commit(old);
+  old.write('course.json', JSON.stringify({ version: 1, released: 1, folder: students }));
+  old.write('docs/syllabus.md', '# Syllabus\n');
+  append(old, 'test/01-peer-selection.test.ts', ADDED_TEST);
+  append(old, 'steps/02-push/README.md', '\nOffice hours are on Monday.\n');
+  old.write('README.md', old.read('README.md').replace('Node 20.19+', "the lab's Node"));
+  commit(old);
+  old.write('docs/exam.md', '# Exam\n');
+  return old;
+}
+
+async function decideFanout({ root }: Workshop): Promise<void> {
+  const decision = decisionsOf(ROOT)[2]!;
+  const page = new DecisionPage(decision);
+  page.useCode(lookAt(root, 'steps')[1]!.codeId());
+  page.select(decision.options.findIndex(({ value }) => value === decision.answer));
+  const measure = async (_: string, __: unknown, onRun: (figures: number[]) => void) =>
+    SEEDS.forEach(() => onRun(decision.goals.map(() => 1)));
+  await page.run({ measure, explain: async () => '' }, new AbortController().signal, () => {});
+  activityIn(root).add(page.takeChange(activityIn(root).read()));
+}
+
+test("an instructor's files survive an upgrade, and each score depends only on the work", async () => {
+  const students = temporaryFolder();
+  unpackInto(students, 'course', 'd14f5b50');
+  rmSync(join(students, 'course.json'));
+  const old = courseOfRelease(students);
+  const instructor = Workshop.fresh();
+
+  const upgrade = await instructor.run('update', '--from', old.root);
+  expect(upgrade).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining('could not merge your changes to README.md.'),
+  });
+  expect(upgrade.stdout).not.toContain('The tests changed');
+  expect(instructor.read('steps/02-push/README.md')).toMatch(/<!-- id: drop-packets -->[^]*Office hours/);
+  expect([instructor.read('docs/exam.md'), instructor.read('.workshop/unmerged/README.md')]).toEqual([
+    '# Exam\n',
+    old.read('README.md'),
+  ]);
+  expect(await instructor.run('publish', students)).toMatchObject({ code: 2, stderr: upgrade.stderr });
+
+  rmSync(join(instructor.root, '.workshop/unmerged/README.md'));
+  expect(await instructor.run('update', '--from', old.root)).toMatchObject({ code: 0, stderr: '' });
+  instructor.git('init', '--quiet');
+  commit(instructor);
+  expect(await instructor.run('publish', students)).toMatchObject({ code: 0 });
+  const student = new Workshop(students);
+  expect(['docs/syllabus.md', 'docs/exam.md'].map((name) => existsSync(join(students, name)))).toEqual([true, false]);
+  expect(student.read('test/01-peer-selection.test.ts')).toContain(ADDED_TEST);
+  const second = await instructor.run('publish', students, '--exclude', 'docs/syllabus.md');
+  expect(second.stdout).toContain('Removed docs/syllabus.md from the edition.');
+
+  // Only step 01's solution is released. The second zip is packed after a command that records the steps' origins.
+  for (const step of [PEERS, PUSH, MERGE]) student.save(step, solutionOf(ROOT, step));
+  await student.run('hand-in', 'ann', '--steps', '1-3');
+  await student.run('list');
+  await student.run('start', '--once');
+  await student.run('hand-in', 'bo', '--steps', '1-3');
+  const graded = await instructor.run('grade', join(students, 'ann.zip'), join(students, 'bo.zip'), '--steps', '1-3');
+  expect(graded.stdout).toMatch(/^ann +\? +10 +10 +\? [^]*^bo +\? +10 +10 +\? /m);
+  const toCheck = /Check before entering grades:\n([^]*?)\n\n/.exec(graded.stdout)![1]!;
+  expect([toCheck.includes('ann: 01: matches a solution'), toCheck.includes('points unchanged')]).toEqual([
+    true,
+    false,
+  ]);
+
+  student.save(PEERS, styledSolution(ROOT, PEERS, 'plain')!.replace('const others', 'const mine = 1;\n  const others'));
+  await decideFanout(student);
+  student.save(
+    MERGE,
+    fillGaps(solutionOf(ROOT, MERGE), (_, index) => (index === 0 ? ['while (true);'] : undefined)),
+  );
+  await student.run('hand-in', 'cy', '--steps', '1');
+  const feedback = temporaryFolder();
+  const checked = await instructor.run('grade', join(students, 'cy.zip'), '--steps', '1-3', '--feedback', feedback);
+  for (const text of [checked.stdout, readFileSync(join(feedback, 'cy-feedback.txt'), 'utf8')]) {
+    expect(text).toMatch(/isNewer did not return/);
+    expect(text).toMatch(/02 The fanout: fanout \d\./);
+  }
+});
