@@ -55,7 +55,8 @@ const PROGRAMS = [
   'test/unit/**/[^.]*.program.test.ts',
   // These also start processes or run long simulations.
   'test/unit/bench/{bare-loop,fuzz-*}.test.ts',
-  'test/unit/verify/{command,picture}.test.ts',
+  'test/unit/verify/command.test.ts',
+  'test/unit/repository/picture.test.ts',
   'test/unit/cli/usage.test.ts',
   'test/unit/cluster/liar.test.ts',
   'test/unit/course/source/earlier-files.test.ts',

@@ -10,20 +10,23 @@ permissions:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [static, verify, unit, journeys, programs, slides, web, instructor]
     runs-on: ubuntu-latest
     # Debian packages the three browsers and Serf, which .ci/run installs.
     container:
       image: node:26-bookworm
       # Firefox and WebKit run in a network namespace that has only loopback.
       options: --init --cap-add SYS_ADMIN --cap-add NET_ADMIN
-    # .ci/run takes 45 to 65 minutes on two cores.
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
 
   desktop:
     strategy:

@@ -7,7 +7,6 @@ import { ALL_STEPS, labelOf, type Step } from '../course/content/steps.ts';
 import { reuseRecorder } from '../runner/playback/spare-recorder.ts';
 import type { Commands } from '../terminal/usage.ts';
 import { checkClaims, keptSolutions } from './claims/check-claims.ts';
-import { checkCommandReference } from './command-reference.ts';
 import { checkArchive, archiveSolution } from './solution-archive.ts';
 import { checkDeclarations, checkExamples } from './examples.ts';
 import type { Finding } from './finding.ts';
@@ -16,10 +15,9 @@ import { checkDiagram } from './lesson-diagrams.ts';
 import { checkExperiments, checkHints, checkLesson } from './lessons.ts';
 import { checkLinks, countLinks } from './links.ts';
 import { updateMessages } from './mistake-messages.ts';
-import { checkPicture, updateSnapshots } from './golden-files.ts';
 import { Printer } from './quotes/command-output.ts';
 import { checkQuotes, quotesIn, updateQuotes } from './quotes/quotes.ts';
-import { checkRooms } from './layers.ts';
+import { checkStepImports } from './step-imports.ts';
 import { Runners } from './pooled-test-runner.ts';
 import { runStep, type RunsOptions, type Seen } from './runs.ts';
 import { Tasks, type ProgressListener } from './tasks.ts';
@@ -141,7 +139,7 @@ async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Pro
   const { inSteps } = staff;
   if (update) archiveSolution(root, step);
   if (update && inSteps) updateStarter(root, step);
-  const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps })];
+  const still = [...checkDerivation(root, step), ...(inSteps ? compareStarter(root, step) : []), ...findStray(root, step, { inSteps }), ...checkStepImports(root, step, inSteps)];
   // This comes before the lesson's links are checked, because `update` may create the image.
   const drawn = options.quotes ? checkDiagram(root, step, update) : Promise.resolve([]);
   const track = <T>(part: string, work: Promise<T>): Promise<T> => staff.tasks.track(`the ${part} of step ${labelOf(step.number)}`, work);
@@ -206,20 +204,15 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
 }
 
 async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
-  const failing = update && quotes ? await updateSnapshots(root) : [];
-  const reference = await checkCommandReference(root, commands, update);
   const documents = await readDocuments(generalPages(root), root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
-    failing,
-    reference,
     steps.flatMap((step) => checkArchive(root, step)),
     findStrayFolders(root, steps, { inSteps }),
-    checkRooms(root, { inSteps }),
-    ...(quotes ? [...documents.map((document) => checkQuotes(document, printer)), checkPicture(root, update)] : []),
+    ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),
   ]);
   const count = documents.reduce((sum, document) => sum + countLinks(document), 0);
-  const checked = [`${documents.length} documents`, `${count} links`, 'the layers of src', ...(quotes ? ['1 image'] : [])];
+  const checked = [`${documents.length} documents`, `${count} links`];
   return { findings: findings.flat(), checked };
 }
 

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tellFinding } from '../../../src/verify/finding.ts';
-import { checkRooms } from '../../../src/verify/layers.ts';
+import { checkRooms } from '../../repository/layers.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
 
@@ -13,11 +13,11 @@ function problemsIn(files: Readonly<Record<string, string>>): string[] {
     mkdirSync(dirname(join(root, where)), { recursive: true });
     writeFileSync(join(root, where), text);
   }
-  return checkRooms(root, { inSteps: true }).map(tellFinding);
+  return checkRooms(root).map(tellFinding);
 }
 
 test('the rooms of this repository hold', () => {
-  expect(checkRooms(ROOT, { inSteps: false }).map(tellFinding)).toEqual([]);
+  expect(checkRooms(ROOT).map(tellFinding)).toEqual([]);
 });
 
 test('rooms that hold', () => {
@@ -110,15 +110,4 @@ test('an export that nobody imports is found, and a shape that goes with another
     'src/view/frame.ts:2: exports Shape, which is never imported',
     'src/view/frame.ts:4: exports forgotten, which is never imported',
   ]);
-});
-
-test('a step that imports a later one, or more than the words, is found', () => {
-  const text = "import type { A } from '../../src/gossip/types.ts';\nimport { b } from '../02-push/push.ts';\nimport { c } from '../04-rumor-decay/rumor-decay.ts';\nimport { d } from '../../src/sim/network.ts';\n";
-  const files = { 'src/sim/network.ts': 'export const d = 1;\n', 'src/gossip/types.ts': 'export type A = 1;\n', 'solutions/03-merge/merge.ts': text, 'steps/03-merge/merge.ts': text };
-  expect(problemsIn(files)).toEqual(
-    ['steps', 'solutions'].flatMap((folder) => [
-      `${folder}/03-merge/merge.ts:3: imports ${folder}/04-rumor-decay/rumor-decay.ts; a step may import only src/gossip and earlier steps`,
-      `${folder}/03-merge/merge.ts:4: imports src/sim/network.ts; a step may import only src/gossip and earlier steps`,
-    ]),
-  );
 });

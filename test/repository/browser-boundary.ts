@@ -1,5 +1,5 @@
 /** The modules of `src` that the browser edition loads get files and clocks from their caller. */
-import type { Finding } from './finding.ts';
+import type { Finding } from '../../src/verify/finding.ts';
 import type { Module } from './modules.ts';
 
 /** The rest of `web` builds the page, in Node. */

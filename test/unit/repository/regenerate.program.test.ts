@@ -1,12 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
-import { snapshotTests } from '../../../src/verify/golden-files.ts';
+import { snapshotTests } from '../../repository/golden-files.ts';
 import { checkArchive } from '../../../src/verify/solution-archive.ts';
 import { gapsIn } from '../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../support/cli.ts';
-import { treeWith } from './copied-tree.ts';
+import { treeWith } from '../verify/copied-tree.ts';
 
 const MISTAKES = 'test/mistakes/01-peer-selection.md';
 

@@ -1,7 +1,7 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { filesIn, readText } from '../course/content/material.ts';
-import { findImports } from '../course/source/imports.ts';
+import { filesIn, readText } from '../../src/course/content/material.ts';
+import { findImports } from '../../src/course/source/imports.ts';
 
 /** A file of code, as far as others can see it. */
 export interface Module {

@@ -1,8 +1,10 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkCommandReference } from '../../../src/verify/command-reference.ts';
+import { checkCommandReference } from '../../repository/command-reference.ts';
 import type { Commands } from '../../../src/terminal/usage.ts';
+import { COMMANDS } from '../../../src/cli/cli.ts';
+import { ROOT } from '../support/cli.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
 function commandsWith(help: string): Commands {
@@ -23,4 +25,8 @@ test('the reference keeps its introduction, escapes flags, and is reported when 
   expect(readFileSync(page, 'utf8')).toContain('| `--path a\\|b` | a \\<file> |');
   expect(await checkCommandReference(root, commandsWith('a <file>'), false)).toEqual([]);
   expect(await checkCommandReference(root, commandsWith('a folder'), false)).toHaveLength(1);
+});
+
+test('docs/commands.md is current', async () => {
+  expect(await checkCommandReference(ROOT, COMMANDS, false)).toEqual([]);
 });

@@ -1,5 +1,4 @@
-import { isOwnTest } from '../course/source/test-names.ts';
-import type { Finding } from './finding.ts';
+import type { Finding } from '../../src/verify/finding.ts';
 import { modulesIn, type Export, type Module } from './modules.ts';
 import { checkBrowserBoundary } from './browser-boundary.ts';
 
@@ -38,10 +37,10 @@ const KNOWS_ESCAPE_CODES = 'terminal';
 const ESCAPES = ['x1b', 'u001b', 'u{1b}', '033'];
 
 /** Who may import from `src`, beside `src` itself. What only a test imports is imported. */
-const OUTSIDE = ['rumor.js', 'vitest.config.ts', 'test', 'bench', 'slides', 'web', 'steps', 'solutions'];
+const OUTSIDE = ['rumor.js', 'vitest.config.ts', 'test', 'bench', 'slides', 'web', 'take-home', 'steps', 'solutions'];
 
-/** Do the arrows point one way, and does each room keep to itself what is its own? What a learner imports in `steps/` is looked at only `inSteps`. */
-export function checkRooms(root: string, options: { readonly inSteps: boolean }): Finding[] {
+/** Do the arrows point one way, and does each room keep to itself what is its own? */
+export function checkRooms(root: string): Finding[] {
   const inside = modulesIn(root, ['src']);
   const outside = modulesIn(root, OUTSIDE);
   return [
@@ -50,7 +49,6 @@ export function checkRooms(root: string, options: { readonly inSteps: boolean })
     ...checkBrowserBoundary([...inside, ...outside]),
     ...inside.flatMap(strayEscapeCodes),
     ...unusedExports(inside, outside),
-    ...outside.filter(({ where }) => options.inSteps || !where.startsWith('steps/')).flatMap(wrongStepImports),
   ];
 }
 
@@ -122,16 +120,5 @@ function unusedExports(inside: readonly Module[], outside: readonly Module[]): F
     return exports
       .filter((each) => taken?.has(each.name) !== true && !isShape(each))
       .map(({ name, line }) => ({ where: `${where}:${line}`, problem: `exports ${name}, which is never imported` }));
-  });
-}
-
-/** A step, and its solution, know the words of `src/gossip` and the steps before them. */
-function wrongStepImports({ where, imports }: Module): Finding[] {
-  const [, folder, step] = /^(steps|solutions)\/(\d\d)[^/]*\//.exec(where) ?? [];
-  if (folder === undefined || step === undefined || isOwnTest(where)) return [];
-  return imports.flatMap(({ target, line }) => {
-    const earlier = new RegExp(`^${folder}/(\\d\\d)`).exec(target)?.[1];
-    if (target.startsWith('src/gossip/') || (earlier !== undefined && earlier < step)) return [];
-    return [{ where: `${where}:${line}`, problem: `imports ${target}; a step may import only src/gossip and earlier steps` }];
   });
 }

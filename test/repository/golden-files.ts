@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readText } from '../course/content/material.ts';
-import { standardScenario, STEPS } from '../course/content/steps.ts';
-import { replaceFile } from '../platform/fs/replace-file.ts';
-import { record } from '../runner/playback/record.ts';
-import { movingSvg } from '../view/export.ts';
-import { regenerateCommand, type Finding } from './finding.ts';
+import { readText } from '../../src/course/content/material.ts';
+import { standardScenario, STEPS } from '../../src/course/content/steps.ts';
+import { replaceFile } from '../../src/platform/fs/replace-file.ts';
+import { record } from '../../src/runner/playback/record.ts';
+import { movingSvg } from '../../src/view/export.ts';
+import { regenerateCommand, type Finding } from '../../src/verify/finding.ts';
 import { modulesIn } from './modules.ts';
-import { runProgram } from './programs.ts';
+import { runProgram } from '../../src/verify/programs.ts';
 
 /** The test files that record a snapshot, themselves or through a helper that they import. */
 export function snapshotTests(root: string): string[] {

@@ -1,16 +1,16 @@
 /** Generates docs/commands.md from the definitions of commands and keys, so that it cannot drift from them. */
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { readIfThere } from '../platform/fs/files.ts';
-import { replaceFile } from '../platform/fs/replace-file.ts';
-import type { Command, Commands } from '../terminal/usage.ts';
-import type { Flag } from '../platform/arguments.ts';
-import { regenerateCommand, type Finding } from './finding.ts';
-import { CLUSTER_KEYS } from '../cluster/live.ts';
-import { WATCH_KEYS } from '../watch/actions/shortcuts.ts';
-import { nameOf, type KeyHelp } from '../terminal/bindings.ts';
-import { EVENT_KEYS } from '../view/events/page.ts';
-import { VIEWER_KEYS } from '../view/playing/viewer-keys.ts';
+import { readIfThere } from '../../src/platform/fs/files.ts';
+import { replaceFile } from '../../src/platform/fs/replace-file.ts';
+import type { Command, Commands } from '../../src/terminal/usage.ts';
+import type { Flag } from '../../src/platform/arguments.ts';
+import { regenerateCommand, type Finding } from '../../src/verify/finding.ts';
+import { CLUSTER_KEYS } from '../../src/cluster/live.ts';
+import { WATCH_KEYS } from '../../src/watch/actions/shortcuts.ts';
+import { nameOf, type KeyHelp } from '../../src/terminal/bindings.ts';
+import { EVENT_KEYS } from '../../src/view/events/page.ts';
+import { VIEWER_KEYS } from '../../src/view/playing/viewer-keys.ts';
 
 const PAGE = 'docs/commands.md';
 /** The introduction above this line is written by hand. */

@@ -2,10 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { tellFinding } from '../../../src/verify/finding.ts';
-import { checkPicture, PICTURE } from '../../../src/verify/golden-files.ts';
+import { checkPicture, PICTURE } from '../../repository/golden-files.ts';
 import { toSvg } from '../../../src/terminal/svg.ts';
 import { ROOT } from '../support/cli.ts';
-import { treeWith } from './copied-tree.ts';
+import { treeWith } from '../verify/copied-tree.ts';
 
 test('a picture that the program does not draw any more is found, and --update mends it', async () => {
   const root = treeWith([PICTURE, '49 of 50', '48 of 50']);

@@ -1,0 +1,23 @@
+/** Gives `npm test` the checks of `node rumor verify --static`. */
+import { expect, test } from 'vitest';
+import { COMMANDS } from '../../../src/cli/cli.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { tellFinding } from '../../../src/verify/finding.ts';
+import { verify } from '../../../src/verify/verify.ts';
+import { ROOT } from '../support/cli.ts';
+import { treeWith } from './copied-tree.ts';
+
+async function problemsIn(root: string, steps = ALL_STEPS) {
+  const options = { root, steps, whole: steps === ALL_STEPS, outerSeeds: 0, update: false, quotes: false, runners: 0 };
+  const reports = await Array.fromAsync(verify({ ...options, commands: COMMANDS }));
+  return reports.flatMap(({ findings }) => findings.map(tellFinding));
+}
+
+test('the starters, the lessons and the manual are consistent', async () => {
+  expect(await problemsIn(ROOT)).toEqual([]);
+});
+
+test('a broken lesson is found', async () => {
+  const root = treeWith(['steps/01-peer-selection/README.md', '](', '](missing/']);
+  expect(await problemsIn(root, ALL_STEPS.slice(0, 1))).toEqual([expect.stringContaining('missing/')]);
+});
