@@ -5,7 +5,7 @@ import type { ClusterCode } from '../src/cluster/code.ts';
 import { SeededRandom } from '../src/host/node/random.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../src/sim/knobs.ts';
 import { MemoryNetwork, VirtualClock } from '../src/wire/memory.ts';
-import { sealWith } from '../src/wire/encryption.ts';
+import { sealWith } from '../src/datagram/codec.ts';
 import { openWorld, type Traffic } from '../src/wire/world.ts';
 import { garbageMaker } from './garbage.ts';
 

@@ -12,8 +12,8 @@ import { zipEntries } from '../src/grade/archives/zip.ts';
 import { SeededRandom } from '../src/host/node/random.ts';
 import { Refusal } from '../src/platform/refusal.ts';
 import { defineScenario } from '../src/sim/scenario.ts';
+import { sealWith } from '../src/datagram/codec.ts';
 import { heapNow } from './fuzz-datagrams.ts';
-import { decodeEnvelope, encodeEnvelope } from '../src/wire/envelope.ts';
 import { encodeFrame, frameReader } from '../src/wire/frames.ts';
 
 /** A parser of untrusted input, with valid samples to mutate. */
@@ -24,6 +24,7 @@ interface Parser {
 
 const CODE = 'a\n  // --- your code starts here: do it ---\n  return 1;\n  // --- your code ends here ---\n';
 const MAX_BYTES = 100_000;
+const CIPHER = sealWith('fuzz');
 
 export const PARSERS: Readonly<Record<string, Parser>> = {
   scenario: {
@@ -54,8 +55,8 @@ export const PARSERS: Readonly<Record<string, Parser>> = {
     read: (bytes) => fillGaps(bytes.toString(), (gap) => [`${gap.indent}${gapsIn(bytes.toString()).length}`]),
   },
   datagram: {
-    samples: [encodeEnvelope({ from: 1, to: 2, life: 3, number: 4, part: 0, parts: 1, bytes: Buffer.from('{}') })],
-    read: decodeEnvelope,
+    samples: [CIPHER.seal({ from: 1, to: 2, life: 3, number: 4, part: 0, parts: 1, bytes: Buffer.from('{}') })],
+    read: (bytes) => CIPHER.open(bytes),
   },
   frame: {
     samples: [encodeFrame({ name: 'a', datagram: Buffer.from('{}') })!],

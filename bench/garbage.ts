@@ -1,8 +1,6 @@
 import type { NodeId, Random } from '../src/gossip/types.ts';
-import { encodeEnvelope, MOST_ID } from '../src/wire/envelope.ts';
-import { MOST_BYTES } from '../src/wire/transport.ts';
-import { MOST_PARTS } from '../src/wire/fragments.ts';
-import type { Seal } from '../src/wire/encryption.ts';
+import { ANYBODY, MAX_DATAGRAM_BYTES, type Cipher } from '../src/datagram/codec.ts';
+import { MAX_FRAGMENTS } from '../src/datagram/fragments.ts';
 
 /** What a node might say, as a start for what none would. */
 const MESSAGES = [
@@ -26,7 +24,7 @@ const SNIPPETS = ['{', '}', '[', ']', ',', ':', '"', '\\', 'null', 'true', '{"__
 export interface GarbageSetup {
   readonly random: Random;
   /** That of the cluster: some of the garbage comes from a member that is broken, or lies. */
-  readonly seal: Seal;
+  readonly seal: Cipher;
   /** Whom it is for. */
   readonly to: NodeId;
 }
@@ -46,7 +44,7 @@ export function garbageMaker({ random, seal, to }: GarbageSetup): () => Uint8Arr
       .replace(/KEY/g, () => (random.int(2) === 0 ? `key ${random.int(20_000)}` : one(KEYS)))
       .replace(/VALUE/g, () => one(VALUES));
   const damaged = (sound: Uint8Array): Uint8Array => {
-    const bytes = sound.slice();
+    const bytes = new Uint8Array(sound);
     if (bytes.length > 0) for (let i = random.int(4); i >= 0; i--) bytes[random.int(bytes.length)]! ^= 1 << random.int(8);
     return random.int(3) === 0 ? bytes.subarray(0, random.int(bytes.length + 1)) : bytes;
   };
@@ -57,16 +55,16 @@ export function garbageMaker({ random, seal, to }: GarbageSetup): () => Uint8Arr
     return random.int(3) === 0 ? damaged(bytes) : bytes;
   };
   const sealed = (bytes: Uint8Array): Uint8Array => {
-    const parts = random.int(4) === 0 ? 1 + random.int(MOST_PARTS + 4) : 1;
+    const parts = random.int(4) === 0 ? 1 + random.int(MAX_FRAGMENTS + 4) : 1;
     // Two members that are known, and invented ones: so many senders are heard that none of them floods.
     const from = random.int(3) === 0 ? 2 + random.int(2) : 4 + random.int(20_000);
-    return seal.seal(encodeEnvelope({ from, to: random.int(20) === 0 ? random.int(MOST_ID) : to, life: random.int(10), number: random.int(2 ** 31), part: random.int(parts), parts, bytes }));
+    return seal.seal({ from, to: random.int(20) === 0 ? random.int(ANYBODY) : to, life: random.int(10), number: random.int(2 ** 31), part: random.int(parts), parts, bytes });
   };
   const sorts: readonly (() => Uint8Array)[] = [
-    () => noise(MOST_BYTES + 50),
+    () => noise(MAX_DATAGRAM_BYTES + 50),
     () => noise(40),
     () => damaged(sealed(message())),
-    () => seal.seal(noise(60)),
+    () => seal.seal({ from: 2, to, life: 1, number: 1, part: 1, parts: random.int(2), bytes: noise(60) }),
     () => sealed(noise(200)),
     () => sealed(message()),
     () => sealed(message()),

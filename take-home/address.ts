@@ -1,40 +1,15 @@
-/** Parses and resolves addresses. Each gets one canonical spelling, so that addresses can be compared as strings. */
+/** Resolves host names, and chooses the addresses to listen on and to advertise. */
 import { lookup } from 'node:dns/promises';
-import { BlockList, isIP, isIPv4, isIPv6, SocketAddress } from 'node:net';
+import { BlockList, isIP, isIPv4, isIPv6 } from 'node:net';
 import { networkInterfaces, type NetworkInterfaceInfo } from 'node:os';
+import { canonicalHost, parseAddress, type Endpoint } from '../src/datagram/endpoint.ts';
 import { withTimeout } from './timers.ts';
-
-export interface Endpoint {
-  readonly host: string;
-  readonly port: number;
-}
 
 export type Interfaces = readonly NetworkInterfaceInfo[];
 
 const LOOPBACK = '127.0.0.1';
 /** In milliseconds. It outlasts one lost DNS query, which resolvers typically repeat after five seconds. */
 export const LOOKUP_TIMEOUT = 6_000;
-
-function canonicalHost(spelling: string): string {
-  const host = spelling.trim().replace(/^\[(.*)\]$/, '$1');
-  if (!isIPv6(host)) return host.toLowerCase();
-  // A zone, as in fe80::1%eth0, names an interface and must be kept as it is.
-  const [address, ...zone] = host.split('%');
-  const shortest = new SocketAddress({ address, family: 'ipv6' }).address;
-  return [shortest.replace(/^::ffff:(?=\d+\.)/, ''), ...zone].join('%');
-}
-
-export function formatAddress({ host, port }: Endpoint): string {
-  const canonical = canonicalHost(host);
-  return isIPv6(canonical) ? `[${canonical}]:${port}` : `${canonical}:${port}`;
-}
-
-export function parseAddress(address: string): Endpoint | undefined {
-  const [, host, digits] = /^(\[[^\]\s]+\]|[^/:\s]+):(\d+)$/.exec(address.trim()) ?? [];
-  const port = Number(digits);
-  if (host === undefined || port < 1 || port > 65_535) return undefined;
-  return { host: canonicalHost(host), port };
-}
 
 export function parseSeed(seed: string): Endpoint {
   const endpoint = parseAddress(String(seed));

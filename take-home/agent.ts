@@ -153,7 +153,7 @@ export class Agent {
     if (unsent > 0 && !isExpected) transport.warnOnce(`left without reaching a peer: ${unsent} update(s) may be lost`);
     this.#context.outbox.close();
     this.#seeds.close();
-    this.#socket.close();
+    void this.#socket.close();
   }
 
   #tick(): void {

@@ -3,7 +3,8 @@
  * never meet. A ping is enough to connect them: its receiver syncs with any sender that it doesn't know.
  */
 import type { NodeId } from '../src/gossip/types.ts';
-import { canReach, formatAddress, isLoopback, type Endpoint } from './address.ts';
+import { formatAddress, type Endpoint } from '../src/datagram/endpoint.ts';
+import { canReach, isLoopback } from './address.ts';
 import type { Context } from './context.ts';
 import { random } from './options.ts';
 import type { Reaper } from './reaper.ts';

@@ -1,5 +1,5 @@
 /** Batches the packets for each peer, and paces bulk transfers so that they don't overflow its socket buffer. */
-import { MAX_PAYLOAD_BYTES } from './datagram.ts';
+import { MAX_PAYLOAD_BYTES } from '../src/datagram/codec.ts';
 import { pack, split, type Format, type Packet } from './packets.ts';
 import { Timers } from './timers.ts';
 import type { Destination, Transport } from './transport.ts';

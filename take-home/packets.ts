@@ -9,7 +9,7 @@
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { decode, encode } from '../steps/08-cluster/cluster.ts';
-import { MAX_PAYLOAD_BYTES } from './datagram.ts';
+import { MAX_PAYLOAD_BYTES } from '../src/datagram/codec.ts';
 
 type RangeHashes = Readonly<Record<string, number>>;
 /**

@@ -1,5 +1,6 @@
 /** The seeds' current IP addresses. A slow or failing name does not hold up the seeds that have one. */
-import { literalAddresses, LOOKUP_TIMEOUT, parseSeed, resolveHost, type Endpoint } from './address.ts';
+import type { Endpoint } from '../src/datagram/endpoint.ts';
+import { literalAddresses, LOOKUP_TIMEOUT, parseSeed, resolveHost } from './address.ts';
 import { waitUntil, withTimeout } from './timers.ts';
 
 /** How long to wait for the remaining names once some seed has an address, in milliseconds. */

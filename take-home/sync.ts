@@ -8,7 +8,7 @@ import type { NodeId, Update } from '../src/gossip/types.ts';
 import type { Delta, Digest, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { encode } from '../steps/08-cluster/cluster.ts';
 import type { Context } from './context.ts';
-import { MAX_MESSAGE_BYTES } from './fragments.ts';
+import { MAX_MESSAGE_BYTES } from '../src/datagram/fragments.ts';
 import { MerkleTree, ROOT, subranges } from './merkle-tree.ts';
 import type { Hashes, RangeDigest } from './packets.ts';
 import { recordKeys, statusPing, subjectOf, TOMBSTONE } from './records.ts';

@@ -1,7 +1,7 @@
 /** Carries encrypted messages between members, and tracks the address of each member's latest life. */
 import type { NodeId } from '../src/gossip/types.ts';
-import { ANYBODY, MAX_DATAGRAM_BYTES, sealWith, type Cipher, type Datagram } from './datagram.ts';
-import { fragment, MAX_MESSAGE_BYTES, Reassembler } from './fragments.ts';
+import { ANYBODY, sealWith, type Cipher, type Datagram } from '../src/datagram/codec.ts';
+import { fragment, MAX_MESSAGE_BYTES, Reassembler } from '../src/datagram/fragments.ts';
 import type { UdpSocket } from './socket.ts';
 
 /** A member, or an address whose member is not known yet. */
@@ -61,7 +61,8 @@ export class Transport {
   }
 
   send(destination: Destination, message: Uint8Array): void {
-    if (message.length > MAX_MESSAGE_BYTES) {
+    const fragments = fragment(message);
+    if (fragments === undefined) {
       this.warnOnce(`dropped a message of more than ${MAX_MESSAGE_BYTES} bytes`);
       return;
     }
@@ -69,7 +70,6 @@ export class Transport {
     const addresses = isAddress ? [destination] : this.addressesOf(destination);
     const header = { from: this.#id, to: isAddress ? ANYBODY : destination, life: this.life, number: ++this.#sequence };
     if (isAddress) this.#rememberSend(header.number, destination);
-    const fragments = fragment(message);
     for (const address of addresses) {
       for (const [part, bytes] of fragments.entries()) {
         this.#socket.send(this.#cipher.seal({ ...header, part, parts: fragments.length, bytes }), address);
@@ -118,9 +118,9 @@ export class Transport {
   }
 
   #receive(sealed: Buffer, source: string): void {
-    if (sealed.length > MAX_DATAGRAM_BYTES) return;
     const datagram = this.#cipher.open(sealed);
-    if (datagram === undefined) {
+    if (datagram === 'large') return;
+    if (typeof datagram === 'string') {
       this.#warnBothSides(`ignoring ${source}: it uses a different secret or version`, source);
     } else if (datagram.from === this.#id) {
       this.#receiveOwnId(datagram, source);
@@ -140,7 +140,7 @@ export class Transport {
     }
     this.#updateRoute(from, { addresses: [source], life, number });
     const message = this.#reassembler.add(datagram);
-    if (message !== undefined) this.onMessage(from, new Uint8Array(message));
+    if (message !== undefined) this.onMessage(from, message);
   }
 
   #receiveOwnId(datagram: Datagram, source: string): void {
@@ -161,7 +161,7 @@ export class Transport {
    */
   #mayBeReflected({ to, number, bytes }: Datagram): boolean {
     if (to === this.#id) {
-      this.#aliases.add(bytes.toString());
+      this.#aliases.add(Buffer.from(bytes).toString());
       return true;
     }
     const address = this.#recentSends.get(number);

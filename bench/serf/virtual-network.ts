@@ -1,7 +1,7 @@
 /** Runs the take-home library on virtual time, sockets and DNS, with seeded randomness. A round is 1,000 ms. */
 import { EventEmitter } from 'node:events';
 import { setImmediate as settle } from 'node:timers/promises';
-import { formatAddress, parseAddress } from '../../take-home/address.ts';
+import { formatAddress, parseAddress } from '../../src/datagram/endpoint.ts';
 import type { Gossip, Options } from '../../take-home/index.ts';
 import { SeededRandom } from '../../src/host/node/random.ts';
 import { VirtualClock } from '../../src/wire/memory.ts';

@@ -8,10 +8,10 @@ import { DoubtingNode } from '../wire/doubting-node.ts';
 import { LocalHealth } from '../wire/local-health.ts';
 import type { Unfit } from '../wire/guard.ts';
 import { GuardedNode } from '../wire/guarded-node.ts';
-import type { Seal } from '../wire/encryption.ts';
+import { type Cipher, MAX_LOCAL_PAYLOAD_BYTES } from '../datagram/codec.ts';
 import type { Clock, Transport } from '../wire/transport.ts';
 import { WatchedNode } from '../wire/watched-node.ts';
-import { openWorld, ROOM, type Dropped, type WiredWorld } from '../wire/world.ts';
+import { openWorld, type Dropped, type WiredWorld } from '../wire/world.ts';
 import type { ClusterCode } from './code.ts';
 import { recordsForStaleJoiner, withAddressReclaim } from './restart.ts';
 
@@ -24,7 +24,7 @@ export interface Parts {
   readonly knobs: NodeKnobs;
   readonly transport: Transport;
   readonly clock: Clock;
-  readonly seal: Seal;
+  readonly seal: Cipher;
   /** When this life began: milliseconds since 1970. */
   readonly life: number;
   readonly seed: number;
@@ -48,7 +48,7 @@ export function assemble({ id, code, knobs, transport, clock, seal, life, seed, 
     id,
   );
   const bare = code.createNode({ ...knobs, id, members: [id], random: new SeededRandom(seed, NODE_STREAM) }) as StoringNode;
-  const node = new GuardedNode(new WatchedNode(bare, observer), { sizeOf: (message) => code.encode(message).length, room: ROOM, onUnfit: onDropped });
+  const node = new GuardedNode(new WatchedNode(bare, observer), { sizeOf: (message) => code.encode(message).length, room: MAX_LOCAL_PAYLOAD_BYTES, onUnfit: onDropped });
   return { node: new DoubtingNode(node, () => health.isDegraded()), world: withBatchedReplies(withAddressReclaim(world, node)) };
 }
 

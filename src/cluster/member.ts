@@ -8,7 +8,7 @@ import { ROUND } from '../host/node/round.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import { withFaults, NO_FAULTS, type FaultyTransport } from '../wire/faults.ts';
 import { hostOf, writeAddresses } from '../wire/address-book.ts';
-import { sealWith } from '../wire/encryption.ts';
+import { sealWith } from '../datagram/codec.ts';
 import { addressesOf } from '../wire/own-addresses.ts';
 import { machineClock } from '../wire/transport.ts';
 import { openUdp, SocketError } from '../wire/udp.ts';

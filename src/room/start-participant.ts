@@ -4,7 +4,7 @@ import type { ClusterCode } from '../cluster/code.ts';
 import type { NodeId, StoringNode } from '../gossip/types.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../sim/knobs.ts';
 import { writeAddresses } from '../wire/address-book.ts';
-import { sealWith } from '../wire/encryption.ts';
+import { sealWith } from '../datagram/codec.ts';
 import { machineClock, type Address, type Clock } from '../wire/transport.ts';
 import type { WiredWorld } from '../wire/world.ts';
 import { ActivityLog } from './activity-log.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../gossip/types.ts';
-import { isYounger, type Envelope } from './envelope.ts';
+import type { Datagram } from '../datagram/codec.ts';
 import type { Address } from './transport.ts';
 
 /** More nodes than this are not kept: the one that was heard of longest ago makes room. */
@@ -17,7 +17,7 @@ interface Entry {
   places: readonly Address[];
   /** Was it stated by a life that was not heard yet? */
   isNews: boolean;
-  youngest: Pick<Envelope, 'life' | 'number'> | undefined;
+  youngest: Pick<Datagram, 'life' | 'number'> | undefined;
 }
 
 /**
@@ -31,11 +31,11 @@ export class AddressBook {
   readonly #entries = new Map<NodeId, Entry>();
 
   /** A datagram of `from` came from `address`. One that is older than what was heard before, or a copy of it, tells nothing: anybody can send it again from anywhere. */
-  heard({ from, life, number }: Pick<Envelope, 'from' | 'life' | 'number'>, address: Address): void {
+  heard({ from, life, number }: Pick<Datagram, 'from' | 'life' | 'number'>, address: Address): void {
     const entry = this.#entryOf(from);
-    const here = { life, number };
-    if (entry.youngest !== undefined && !isYounger(here, entry.youngest)) return;
-    entry.youngest = here;
+    const { youngest } = entry;
+    if (youngest !== undefined && (life === youngest.life ? number <= youngest.number : life < youngest.life)) return;
+    entry.youngest = { life, number };
     entry.heard = address;
     entry.isNews = false;
   }
@@ -59,7 +59,7 @@ export class AddressBook {
   }
 
   /** Has a later life of this node been heard from? */
-  isSuperseded({ from, life }: Pick<Envelope, 'from' | 'life'>): boolean {
+  isSuperseded({ from, life }: Pick<Datagram, 'from' | 'life'>): boolean {
     return life < (this.#entries.get(from)?.youngest?.life ?? 0);
   }
 

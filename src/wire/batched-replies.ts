@@ -6,7 +6,8 @@
  * they never ask, they are never sent a batch.
  */
 import type { NodeId } from '../gossip/types.ts';
-import { ROOM, type WiredWorld } from './world.ts';
+import { MAX_LOCAL_PAYLOAD_BYTES } from '../datagram/codec.ts';
+import { type WiredWorld } from './world.ts';
 
 const NEWLINE = 0x0a;
 /** The ASCII record separator, which cannot start a JSON text. */
@@ -29,13 +30,14 @@ export function withBatchedReplies(world: WiredWorld): WiredWorld {
   return {
     ...world,
     send(to, bytes) {
-      if (open?.to === to && bytes.length < ROOM && !bytes.includes(NEWLINE)) open.replies.push(bytes);
+      if (open?.to === to && bytes.length < MAX_LOCAL_PAYLOAD_BYTES && !bytes.includes(NEWLINE))
+        open.replies.push(bytes);
       else if (Buffer.from(bytes).includes('"type":"push"')) world.send(to, Buffer.concat([bytes, Buffer.of(NEWLINE)]));
       else world.send(to, bytes);
     },
     listen(listener) {
       world.listen((from, bytes) => {
-        if (bytes[0] === BATCH_MARKER && bytes.length <= ROOM) {
+        if (bytes[0] === BATCH_MARKER && bytes.length <= MAX_LOCAL_PAYLOAD_BYTES) {
           for (const line of splitLines(bytes.subarray(1))) listener(from, line);
         } else if (bytes.at(-1) === NEWLINE) {
           collectReplies(from, () => listener(from, bytes));
@@ -56,7 +58,7 @@ function joinLines(lines: readonly Uint8Array[]): Uint8Array[] {
       batches.at(-1)!.push(Buffer.of(NEWLINE), line);
     } else {
       batches.push([Buffer.of(BATCH_MARKER), line]);
-      free = ROOM;
+      free = MAX_LOCAL_PAYLOAD_BYTES;
     }
     free -= line.length + 1;
   }

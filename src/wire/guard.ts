@@ -1,5 +1,5 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
-import { MOST_ID } from './envelope.ts';
+import { ANYBODY } from '../datagram/codec.ts';
 import { MEMBER_KEY, VERSIONS_PER_INCARNATION } from '../host/node/membership.ts';
 
 /*
@@ -99,5 +99,5 @@ export class Guard {
 
 function isFit({ key, value, version, writer }: Update): boolean {
   const most = MEMBER_KEY.test(key) && value !== 'alive' ? MOST_VERSION - DENIAL : MOST_VERSION;
-  return key.length <= LONGEST_KEY && value.length <= LONGEST_VALUE && version <= most && writer < MOST_ID;
+  return key.length <= LONGEST_KEY && value.length <= LONGEST_VALUE && version <= most && writer < ANYBODY;
 }

@@ -1,16 +1,12 @@
 import type { NodeId, Random, World } from '../gossip/types.ts';
+import { ANYBODY, MAX_LOCAL_PAYLOAD_BYTES, type Cipher, type Rejection } from '../datagram/codec.ts';
+import { fragment, Reassembler } from '../datagram/fragments.ts';
 import { AddressBook } from './address-book.ts';
-import { decodeEnvelope, encodeEnvelope, ENVELOPE, MOST_ID } from './envelope.ts';
-import { MOST_A_SECOND, MOST_BYTES, type Address, type Clock, type Transport } from './transport.ts';
-import { PartsCollector, partsOf } from './fragments.ts';
+import { MOST_A_SECOND, type Address, type Clock, type Transport } from './transport.ts';
 import { RateLimit } from './rate-limit.ts';
-import { OVERHEAD, type Refused, type Seal } from './encryption.ts';
 
-/** How many bytes of a message fit into one datagram. */
-export const ROOM = MOST_BYTES - OVERHEAD - ENVELOPE;
-
-/** Why a datagram that arrived was dropped. `form`: sealed by a member, and no envelope; `other`: for another node; `flood`: too many of one sender. */
-export type Dropped = Refused | 'large' | 'form' | 'other' | 'flood';
+/** Why a datagram that arrived was dropped. `form`: authentic, but its header is invalid; `other`: for another node; `flood`: too many of one sender. */
+export type Dropped = Rejection | 'form' | 'other' | 'flood';
 
 export interface Traffic {
   sent: number;
@@ -27,7 +23,7 @@ export interface WorldSetup {
   readonly id: NodeId;
   readonly transport: Transport;
   readonly clock: Clock;
-  readonly seal: Seal;
+  readonly seal: Cipher;
   readonly random: Random;
   /** When this life of the node began, in milliseconds since 1970: greater than that of any life before. */
   readonly life: number;
@@ -48,15 +44,15 @@ export interface WiredWorld extends World {
 
 /** Others can name any number, and a node repeats what it hears. */
 function isId(id: NodeId): boolean {
-  return Number.isSafeInteger(id) && id >= 0 && id < MOST_ID;
+  return Number.isSafeInteger(id) && id >= 0 && id < ANYBODY;
 }
 
 /** The world of one node over a transport: sealed, addressed, cut into datagrams that fit. */
 export function openWorld({ id, transport, clock, seal, random, life, onDropped, onStaleJoin }: WorldSetup): WiredWorld {
-  if (!isId(id)) throw new Error(`a node ID must be an integer from 0 to ${MOST_ID - 1}, but got ${id}`);
+  if (!isId(id)) throw new Error(`a node ID must be an integer from 0 to ${ANYBODY - 1}, but got ${id}`);
   const traffic: Traffic = { sent: 0, received: 0, bytesSent: 0, bytesReceived: 0, unsent: 0, dropped: {} };
   const addresses = new AddressBook();
-  const parts = new PartsCollector();
+  const parts = new Reassembler();
   const limit = new RateLimit(clock, MOST_A_SECOND);
   const timers = new Set<() => void>();
   let listener: (from: NodeId, bytes: Uint8Array) => void = () => {};
@@ -79,18 +75,17 @@ export function openWorld({ id, transport, clock, seal, random, life, onDropped,
     if (closed) return;
     traffic.received++;
     traffic.bytesReceived += datagram.length;
-    if (datagram.length > MOST_BYTES) return drop('large', address);
-    const opened = seal.open(datagram);
-    if (typeof opened === 'string') return drop(opened, address);
-    const envelope = decodeEnvelope(opened);
+    const envelope = seal.open(datagram);
+    if (typeof envelope === 'string') return drop(envelope, address);
+    if (envelope.part >= envelope.parts || envelope.from === ANYBODY) return drop('form', address);
     // A seed list may include this member under another name.
-    if (envelope?.from === id && envelope.life === life && envelope.to === undefined) return;
-    if (envelope === undefined || envelope.from === id) return drop('form', address);
-    if (envelope.to !== undefined && envelope.to !== id) return drop('other', address);
+    if (envelope.from === id && envelope.life === life && envelope.to === ANYBODY) return;
+    if (envelope.from === id) return drop('form', address);
+    if (envelope.to !== ANYBODY && envelope.to !== id) return drop('other', address);
     if (!limit.allows(envelope.from)) return drop('flood', address);
-    if (envelope.to === undefined && addresses.isSuperseded(envelope)) onStaleJoin?.(envelope.from, address);
+    if (envelope.to === ANYBODY && addresses.isSuperseded(envelope)) onStaleJoin?.(envelope.from, address);
     addresses.heard(envelope, address);
-    const bytes = parts.take(envelope);
+    const bytes = parts.add(envelope);
     if (bytes !== undefined) listener(envelope.from, bytes);
   });
 
@@ -101,11 +96,11 @@ export function openWorld({ id, transport, clock, seal, random, life, onDropped,
     send(to, bytes) {
       if (closed) return;
       const places = typeof to === 'string' ? [to] : isId(to) ? addresses.find(to) : [];
-      const cut = partsOf(bytes, ROOM);
+      const cut = fragment(bytes, MAX_LOCAL_PAYLOAD_BYTES);
       if (places.length === 0 || cut === undefined) return void traffic.unsent++;
       number = (number + 1) % 2 ** 32;
       for (const [part, piece] of cut.entries()) {
-        const datagram = seal.seal(encodeEnvelope({ from: id, to: typeof to === 'string' ? undefined : to, life, number, part, parts: cut.length, bytes: piece }));
+        const datagram = new Uint8Array(seal.seal({ from: id, to: typeof to === 'string' ? ANYBODY : to, life, number, part, parts: cut.length, bytes: piece }));
         for (const place of places) post(place, datagram);
       }
     },

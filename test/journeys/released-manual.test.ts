@@ -10,7 +10,7 @@ import { ROOT, rumor, rumorHere } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
 
-const RELEASE = '3458ddc4';
+const RELEASE = '805260d0';
 /** The first library with application stores, whose keys a running cluster may still hold. */
 const FIRST_STORES = 'ee62a0a2';
 

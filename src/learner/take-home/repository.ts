@@ -47,6 +47,8 @@ export function commitAll(folder: string): CommitResult {
 
 /** The library code around the steps. It also runs in place. */
 const TEMPLATE_FOLDER = 'take-home';
+/** The codec and the socket, which the library shares with the workshop's own clusters. */
+const DATAGRAM_FOLDER = 'src/datagram';
 /** The placeholder for the package name in the template. */
 const TEMPLATE_NAME = 'my-gossip';
 const APPLICATION_FILES = ['applications.ts', 'likes.ts'];
@@ -102,7 +104,8 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
   process.once('exit', cleanUp);
   try {
     for (const [name, content] of stepFiles(root, own, steps)) write(name, content);
-    for (const name of ['LICENSE', 'src/gossip/types.ts']) write(name, readText(root, name));
+    const shared = filesIn(root, DATAGRAM_FOLDER).map((name) => `${DATAGRAM_FOLDER}/${name}`);
+    for (const name of ['LICENSE', 'src/gossip/types.ts', ...shared]) write(name, readText(root, name));
     for (const name of filesIn(root, TEMPLATE_FOLDER)) {
       if (hasApplications || !APPLICATION_FILES.includes(name)) write(name, template(name));
     }

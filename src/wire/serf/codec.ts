@@ -4,7 +4,7 @@
  */
 import { crc32 } from 'node:zlib';
 import { decode, decodeMulti, encode } from '@msgpack/msgpack';
-import { MOST_BYTES } from '../transport.ts';
+import { MAX_DATAGRAM_BYTES } from '../../datagram/codec.ts';
 import { decompressLzw } from './lzw.ts';
 
 const TYPE = {
@@ -82,7 +82,7 @@ export function encodePackets(messages: readonly WireMessage[]): Uint8Array[] {
     const part = frame(TYPE[type], [fields]);
     if (part.length + 2 > free) {
       batches.push([]);
-      free = MOST_BYTES - 2;
+      free = MAX_DATAGRAM_BYTES - 2;
     }
     batches.at(-1)!.push(part);
     free -= part.length + 2;

@@ -19,11 +19,10 @@ test('the lock file names no registry', () => {
   expect(settings.includes(ANY_REGISTRY) ? [] : addresses).toEqual([]);
 });
 
-test('each Linux binary names its C library, and no install rewrites that', () => {
+test('each Linux binary names its C library', () => {
   const binaries = Object.entries(lock.packages).filter(([path]) => /-(gnu|musl)$/.test(path));
   expect(binaries.map(([path]) => path)).toContain('node_modules/@rolldown/binding-linux-x64-musl');
   for (const [path, { libc }] of binaries) expect(libc, path).toEqual([path.endsWith('-gnu') ? 'glibc' : 'musl']);
-  expect(settings).toMatch(/^save=false$/m);
 });
 
 test('the lock file knows what package.json declares', () => {

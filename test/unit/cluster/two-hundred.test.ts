@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { statedAddresses } from '../../../src/cluster/assemble.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
-import { MOST_BYTES } from '../../../src/wire/transport.ts';
+import { MAX_DATAGRAM_BYTES } from '../../../src/datagram/codec.ts';
 import { openWorld } from '../../../src/wire/world.ts';
 import { CODE, openVirtualCluster, SEAL } from './virtual-cluster.ts';
 
@@ -23,7 +23,7 @@ test('with 200 members no datagram is larger than it may be, nothing is left uns
   // All of them, and its own two.
   expect(heardOf()).toBe(2 * MEMBERS);
   cluster.passRounds(10);
-  expect(Math.max(...cluster.sizes)).toBeLessThanOrEqual(MOST_BYTES);
-  expect(cluster.sizes.filter((size) => size === MOST_BYTES).length).toBeGreaterThan(2 * 10);
+  expect(Math.max(...cluster.sizes)).toBeLessThanOrEqual(MAX_DATAGRAM_BYTES);
+  expect(cluster.sizes.filter((size) => size === MAX_DATAGRAM_BYTES).length).toBeGreaterThan(2 * 10);
   expect([first, newcomer].map(({ world }) => world.traffic.unsent)).toEqual([0, 0]);
 });

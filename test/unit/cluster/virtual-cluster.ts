@@ -4,7 +4,7 @@ import type { ClusterCode } from '../../../src/cluster/code.ts';
 import type { NodeId, StoringNode } from '../../../src/gossip/types.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../src/sim/knobs.ts';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
-import { sealWith } from '../../../src/wire/encryption.ts';
+import { sealWith } from '../../../src/datagram/codec.ts';
 import type { WiredWorld } from '../../../src/wire/world.ts';
 
 export const CODE = cluster as unknown as ClusterCode;

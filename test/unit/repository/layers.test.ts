@@ -67,7 +67,7 @@ test('an import in a comment is none', () => {
 });
 
 test('a room that is not on the list is found', () => {
-  expect(problemsIn({ 'src/loft/box.ts': '' })).toEqual([expect.stringMatching(/^src\/loft\/box\.ts: is outside the modules of src: gossip, platform, host, sim, /)]);
+  expect(problemsIn({ 'src/loft/box.ts': '' })).toEqual([expect.stringMatching(/^src\/loft\/box\.ts: is outside the modules of src: gossip, /)]);
 });
 
 test('code of a step that is imported by name is found', () => {

@@ -9,8 +9,10 @@ import { treeWith } from './copied-tree.ts';
 
 async function problemsIn(root: string, steps = ALL_STEPS) {
   const options = { root, steps, whole: steps === ALL_STEPS, outerSeeds: 0, update: false, quotes: false, runners: 0 };
-  const reports = await Array.fromAsync(verify({ ...options, commands: COMMANDS }));
-  return reports.flatMap(({ findings }) => findings.map(tellFinding));
+  const problems: string[] = [];
+  for await (const { findings } of verify({ ...options, commands: COMMANDS }))
+    problems.push(...findings.map(tellFinding));
+  return problems;
 }
 
 test('the starters, the lessons and the manual are consistent', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { MOST_BYTES, type Transport } from '../../../src/wire/transport.ts';
+import { MAX_DATAGRAM_BYTES } from '../../../src/datagram/codec.ts';
+import { type Transport } from '../../../src/wire/transport.ts';
 import { NETWORKS, NOT_HERE, type TestNetwork } from './worlds.ts';
 
 interface Arrived {
@@ -48,7 +49,7 @@ for (const [kind, openNetwork] of Object.entries(NETWORKS)) describe.skipIf(kind
   test('carries any bytes, from none to as many as are allowed', async () => {
     const network = await openNetwork();
     const [a, b] = [await station(network), await station(network)];
-    const all = [bytes(), Uint8Array.from({ length: 256 }, (_, i) => i), bytes(0), bytes(10), new Uint8Array(MOST_BYTES).fill(0xff)];
+    const all = [bytes(), Uint8Array.from({ length: 256 }, (_, i) => i), bytes(0), bytes(10), new Uint8Array(MAX_DATAGRAM_BYTES).fill(0xff)];
     // One after the other: on a network, a later one may overtake.
     for (const [i, each] of all.entries()) {
       a.transport.send(b.transport.address, each);

@@ -3,7 +3,7 @@ import { SeededRandom } from '../../../src/host/node/random.ts';
 import { writeAddresses } from '../../../src/wire/address-book.ts';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
 import { openRelay, openRelayed } from '../../../src/wire/relay.ts';
-import { sealWith } from '../../../src/wire/encryption.ts';
+import { sealWith } from '../../../src/datagram/codec.ts';
 import { overSeveralWays } from '../../../src/wire/multi-transport.ts';
 import { machineClock, type Clock, type Transport } from '../../../src/wire/transport.ts';
 import { openUdp } from '../../../src/wire/udp.ts';

@@ -1,11 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { SeededRandom } from '../../../src/host/node/random.ts';
-import { encodeEnvelope } from '../../../src/wire/envelope.ts';
-import { MOST_A_SECOND, MOST_BYTES } from '../../../src/wire/transport.ts';
+import { MAX_DATAGRAM_BYTES, sealWith, MAX_LOCAL_PAYLOAD_BYTES } from '../../../src/datagram/codec.ts';
+import { MAX_FRAGMENTS } from '../../../src/datagram/fragments.ts';
+import { MOST_A_SECOND } from '../../../src/wire/transport.ts';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
-import { MOST_PARTS } from '../../../src/wire/fragments.ts';
-import { sealWith } from '../../../src/wire/encryption.ts';
-import { openWorld, ROOM, type Dropped, type WiredWorld } from '../../../src/wire/world.ts';
+import { openWorld, type Dropped, type WiredWorld } from '../../../src/wire/world.ts';
 
 const SEAL = sealWith('secret', 'label');
 
@@ -68,17 +67,17 @@ test('a large message travels as datagrams that fit, and arrives whole', () => {
   a.world.send('at 2', large);
   clock.pass(5);
   expect(b.got).toEqual([{ from: 1, bytes: large }]);
-  expect(sizes).toHaveLength(Math.ceil(20_000 / ROOM));
-  expect(Math.max(...sizes)).toBe(MOST_BYTES);
+  expect(sizes).toHaveLength(Math.ceil(20_000 / MAX_LOCAL_PAYLOAD_BYTES));
+  expect(Math.max(...sizes)).toBe(MAX_DATAGRAM_BYTES);
 });
 
 test('what is larger still is not sent, and counted', () => {
   const { clock, place } = network();
   const [a, b] = [place(1), place(2)];
-  a.world.send('at 2', new Uint8Array(ROOM * MOST_PARTS + 1));
-  a.world.send('at 2', new Uint8Array(ROOM * MOST_PARTS));
+  a.world.send('at 2', new Uint8Array(MAX_LOCAL_PAYLOAD_BYTES * MAX_FRAGMENTS + 1));
+  a.world.send('at 2', new Uint8Array(MAX_LOCAL_PAYLOAD_BYTES * MAX_FRAGMENTS));
   clock.pass(5);
-  expect(b.got.map(({ bytes: { length } }) => length)).toEqual([ROOM * MOST_PARTS]);
+  expect(b.got.map(({ bytes: { length } }) => length)).toEqual([MAX_LOCAL_PAYLOAD_BYTES * MAX_FRAGMENTS]);
   expect(a.world.traffic.unsent).toBe(1);
 });
 
@@ -165,13 +164,12 @@ test('who does not belong is not heard, is counted, and told once', () => {
   const stranger = place(2, { seal: sealWith('guess', 'label') });
   const outsider = memory.open('outsider');
   for (let i = 0; i < 3; i++) stranger.world.send('at 1', bytes(1));
-  for (const datagram of [bytes(), bytes(1, 2, 3), new Uint8Array(100).fill(9), new Uint8Array(MOST_BYTES + 1)]) outsider.send('at 1', datagram);
-  outsider.send('at 1', SEAL.seal(bytes(1, 2, 3)));
-  outsider.send('at 1', SEAL.seal(encodeEnvelope({ from: 1, to: 1, life: 1, number: 1, part: 0, parts: 1, bytes: bytes() })));
-  outsider.send('at 1', SEAL.seal(encodeEnvelope({ from: 3, to: 1, life: 1, number: 1, part: 5, parts: 2, bytes: bytes() })));
+  for (const datagram of [bytes(), bytes(1, 2, 3), new Uint8Array(100).fill(9), new Uint8Array(MAX_DATAGRAM_BYTES + 1)]) outsider.send('at 1', datagram);
+  outsider.send('at 1', SEAL.seal({ from: 1, to: 1, life: 1, number: 1, part: 0, parts: 1, bytes: bytes() }));
+  outsider.send('at 1', SEAL.seal({ from: 3, to: 1, life: 1, number: 1, part: 5, parts: 2, bytes: bytes() }));
   clock.pass(5);
   expect(a.got).toEqual([]);
-  expect(a.world.traffic.dropped).toEqual({ key: 3, short: 2, version: 1, large: 1, form: 3 });
+  expect(a.world.traffic.dropped).toEqual({ key: 3, short: 2, version: 1, large: 1, form: 2 });
   expect(a.dropped.toSorted()).toEqual(['form', 'key', 'large', 'short', 'version']);
 });
 

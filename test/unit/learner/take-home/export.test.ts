@@ -28,7 +28,7 @@ test('the target may be a new folder, an empty folder or an empty git repository
 
 test('a template file with a merge conflict is rejected', async () => {
   const [root, folder] = [emptyFolder(), emptyFolder()];
-  for (const name of ['LICENSE', 'src/gossip/types.ts']) replaceFile(join(root, name), '');
+  for (const name of ['LICENSE', 'src/gossip/types.ts', 'src/datagram/codec.ts']) replaceFile(join(root, name), '');
   replaceFile(join(root, 'take-home/chat.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
   const written = writeRepository({ root, folder, own: new Set(), onBusy() {} });
   await expect(written).rejects.toThrow('take-home/chat.ts has git merge conflict markers');

@@ -7,7 +7,7 @@ import { SECRET, SEEDS, VirtualNetwork } from '../../../../bench/serf/virtual-ne
 import { assemble, statedAddresses } from '../../../../src/cluster/assemble.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../../src/sim/knobs.ts';
-import { sealWith } from '../../../../src/wire/encryption.ts';
+import { sealWith } from '../../../../src/datagram/codec.ts';
 import { openWorld } from '../../../../src/wire/world.ts';
 import { CODE } from '../../cluster/virtual-cluster.ts';
 import { expectConnected, fill, missing, restartInTurn, stateOf } from './members.ts';

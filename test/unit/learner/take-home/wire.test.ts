@@ -1,30 +1,14 @@
 import { Socket } from 'node:dgram';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { sealWith } from '../../../../src/datagram/codec.ts';
 import { SeededRandom } from '../../../../src/host/node/random.ts';
-import { decodeEnvelope, encodeEnvelope } from '../../../../src/wire/envelope.ts';
-import { sealWith } from '../../../../src/wire/encryption.ts';
-import { machineClock, MOST_BYTES } from '../../../../src/wire/transport.ts';
+import { machineClock } from '../../../../src/wire/transport.ts';
 import { openUdp } from '../../../../src/wire/udp.ts';
-import { MOST_PARTS } from '../../../../src/wire/fragments.ts';
-import { openWorld, ROOM } from '../../../../src/wire/world.ts';
-import {
-  ANYBODY,
-  MAX_DATAGRAM_BYTES,
-  MAX_PAYLOAD_BYTES,
-  sealWith as libraryCipher,
-} from '../../../../take-home/datagram.ts';
-import { MAX_FRAGMENTS } from '../../../../take-home/fragments.ts';
+import { openWorld } from '../../../../src/wire/world.ts';
 import { UdpSocket } from '../../../../take-home/socket.ts';
 import { Transport } from '../../../../take-home/transport.ts';
 
-// The take-home library has its own transport, with the same wire format as src/wire.
-
-const [SECRET, LABEL] = ['any words', 'rumor has it'];
-const HELLO = { from: 7, to: undefined, life: 1_700_000_000_000, number: 3, part: 0, parts: 1, bytes: text('hello') };
-/** HELLO, encrypted in format version 1, which must stay readable. */
-const VERSION_1 =
-  '0159149f4d89f4f2a8091b5f65fa644d82369bfa1f1b65ed6b988bd11e0384610a962b' +
-  'c304a743d758b195db791cb6b1c759a8d20656433376d2';
+const SECRET = 'any words';
 
 function text(words: string): Uint8Array {
   return new TextEncoder().encode(words);
@@ -32,35 +16,6 @@ function text(words: string): Uint8Array {
 
 const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
 afterEach(() => warn.mockClear());
-
-test('both read a datagram of version 1', () => {
-  const datagram = Buffer.from(VERSION_1, 'hex');
-  expect(decodeEnvelope(sealWith(SECRET, LABEL).open(datagram) as Uint8Array)).toEqual(HELLO);
-  expect(libraryCipher(SECRET).open(datagram)).toEqual({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
-});
-
-test('each accepts the largest message that the other sends', () => {
-  expect([MAX_DATAGRAM_BYTES, MAX_FRAGMENTS]).toEqual([MOST_BYTES, MOST_PARTS]);
-  expect(MAX_PAYLOAD_BYTES).toBeLessThanOrEqual(ROOM);
-});
-
-test('each decrypts what the other encrypts', () => {
-  const [here, there] = [sealWith(SECRET, LABEL), libraryCipher(SECRET)];
-  const home = { ...HELLO, to: 9, bytes: Buffer.from(HELLO.bytes) };
-  expect(decodeEnvelope(here.open(there.seal(home)) as Uint8Array)).toEqual({ ...HELLO, to: 9 });
-  expect(there.open(Buffer.from(here.seal(encodeEnvelope({ ...HELLO, to: 9 }))))).toEqual(home);
-});
-
-test('altered and truncated datagrams are rejected', () => {
-  const { seal, open } = libraryCipher(SECRET);
-  const sealed = seal({ ...HELLO, to: ANYBODY, bytes: Buffer.from(HELLO.bytes) });
-  for (let at = 0; at < sealed.length; at++) {
-    const altered = Buffer.from(sealed);
-    altered[at]! ^= 1;
-    expect(open(altered), `byte ${at}`).toBeUndefined();
-    expect(open(sealed.subarray(0, at)), `${at} bytes`).toBeUndefined();
-  }
-});
 
 /** A member on the take-home transport. */
 async function libraryMember(id: number, { secret = SECRET, life = 1 } = {}) {
@@ -80,7 +35,7 @@ async function libraryMember(id: number, { secret = SECRET, life = 1 } = {}) {
 /** A member of `node rumor cluster`. */
 async function clusterMember(id: number) {
   const transport = await openUdp({ host: '127.0.0.1', port: 0 });
-  const parts = { transport, clock: machineClock, seal: sealWith(SECRET, LABEL), random: new SeededRandom(id) };
+  const parts = { transport, clock: machineClock, seal: sealWith(SECRET), random: new SeededRandom(id) };
   const world = openWorld({ ...parts, id, life: 1 });
   onTestFinished(() => world.close());
   return { ...world, address: transport.address, nextMessage: messageQueue(world) };
@@ -167,11 +122,4 @@ test('a failed socket reopens once its port is free', async () => {
   expect(await other.nextMessage()).toEqual({ from: 1, bytes: text('yes') });
   sockets.at(-1)!.emit('error', new Error('recvmsg ENETRESET'));
   expect(() => home.close()).not.toThrow();
-});
-
-test('nonces increase by one, and message 2^32 can be encrypted', () => {
-  const { seal } = libraryCipher(SECRET);
-  const datagram = { ...HELLO, to: ANYBODY, number: 2 ** 32, bytes: Buffer.alloc(0) };
-  const [first, second] = [seal(datagram), seal(datagram)];
-  expect(BigInt.asUintN(64, second.readBigUInt64BE(5) - first.readBigUInt64BE(5))).toBe(1n);
 });

@@ -1,11 +1,11 @@
 /**
- * The datagram format, shared with the workshop's `node rumor cluster`. Sizes are in bytes.
+ * The datagram format of the workshop's clusters and of the library. Sizes are in bytes.
  *
  *     version (1) | nonce (12) | encrypted: header (24) and payload | authentication tag (16)
  *     header: from (6) | to (6) | life (6) | number (4) | part (1) | parts (1)
  */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
-import type { NodeId } from '../src/gossip/types.ts';
+import type { NodeId } from '../gossip/types.ts';
 
 export interface Datagram {
   readonly from: NodeId;
@@ -18,34 +18,42 @@ export interface Datagram {
   /** The index of this fragment, and the number of fragments in the message. */
   readonly part: number;
   readonly parts: number;
-  readonly bytes: Buffer;
+  readonly bytes: Uint8Array;
 }
+
+/** `key` means another secret or label, or a datagram that was altered. */
+export type Rejection = 'large' | 'short' | 'version' | 'key';
 
 export interface Cipher {
   seal(datagram: Datagram): Buffer;
-  /** Returns undefined if the datagram was altered, or uses a different secret or version. */
-  open(sealed: Buffer): Datagram | undefined;
+  open(sealed: Uint8Array): Datagram | Rejection;
 }
 
+/** Node IDs are below this. */
 export const ANYBODY = 2 ** 48 - 1;
-/** Every IPv6 path, and nearly every tunnel, carries 1,280 bytes. The IPv6 and UDP headers take 48 of them. */
-const MAX_SENT_BYTES = 1_232;
-/** Other software sends larger datagrams. */
+/** The largest datagram that is accepted. Ethernet carries 1,500 bytes, and this leaves room for a tunnel. */
 export const MAX_DATAGRAM_BYTES = 1_400;
+/** Every IPv6 path, and nearly every tunnel, carries 1,280 bytes. The IPv6 and UDP headers take 48 of them. */
+const INTERNET_DATAGRAM_BYTES = 1_232;
 
 const VERSION = 1;
-const LABEL = 'rumor has it';
+const SALT = 'rumor has it';
 const NONCE_BYTES = 12;
 const HEADER_BYTES = 24;
 const TAG_BYTES = 16;
 const OVERHEAD = 1 + NONCE_BYTES + HEADER_BYTES + TAG_BYTES;
 
-export const MAX_PAYLOAD_BYTES = MAX_SENT_BYTES - OVERHEAD;
+/** What one datagram can carry over the Internet, and on a local network. */
+export const MAX_PAYLOAD_BYTES = INTERNET_DATAGRAM_BYTES - OVERHEAD;
+export const MAX_LOCAL_PAYLOAD_BYTES = MAX_DATAGRAM_BYTES - OVERHEAD;
 
-/** AES-256-GCM. HKDF turns the secret into a key, but does not make a weak secret harder to guess. */
-export function sealWith(secret: string): Cipher {
-  const key = Buffer.from(hkdfSync('sha256', secret.normalize('NFC'), LABEL, `datagrams ${VERSION}`, 32));
-  const associatedData = Buffer.concat([Buffer.of(VERSION), Buffer.from(LABEL)]);
+/**
+ * AES-256-GCM. HKDF turns the secret into a key, but does not make a weak secret harder to guess. The label is
+ * authenticated but not sent, so clusters that share a secret can still ignore each other.
+ */
+export function sealWith(secret: string, label = 'rumor has it'): Cipher {
+  const key = Buffer.from(hkdfSync('sha256', secret.normalize('NFC'), SALT, `datagrams ${VERSION}`, 32));
+  const associatedData = Buffer.concat([Buffer.of(VERSION), Buffer.from(label.normalize('NFC'))]);
   // Nonces count up from a random start, because purely random ones are safe for only 2^32 messages.
   const nonce = randomBytes(NONCE_BYTES);
   return {
@@ -56,7 +64,9 @@ export function sealWith(secret: string): Cipher {
       return Buffer.concat([Buffer.of(VERSION), nonce, ...encrypted, cipher.getAuthTag()]);
     },
     open(sealed) {
-      if (sealed.length < OVERHEAD || sealed[0] !== VERSION) return undefined;
+      if (sealed.length > MAX_DATAGRAM_BYTES) return 'large';
+      if (sealed.length < OVERHEAD) return 'short';
+      if (sealed[0] !== VERSION) return 'version';
       const senderNonce = sealed.subarray(1, 1 + NONCE_BYTES);
       const decipher = createDecipheriv('aes-256-gcm', key, senderNonce, { authTagLength: TAG_BYTES });
       decipher.setAAD(associatedData).setAuthTag(sealed.subarray(-TAG_BYTES));
@@ -64,7 +74,7 @@ export function sealWith(secret: string): Cipher {
       try {
         decipher.final();
       } catch {
-        return undefined;
+        return 'key';
       }
       return deserialize(plaintext);
     },
