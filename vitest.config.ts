@@ -65,7 +65,7 @@ const PROGRAMS = [
 
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
-  'canvas/{run,tour}',
+  'playback/{run,tour}',
   'room/reconnecting-relay',
   'course/traffic-chart',
   'explore/hunt/{hunt,record-events}',
@@ -76,7 +76,7 @@ const EXHAUSTIVE = [
   'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
   'sim/theory',
   'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
-  'view/{counts,events/page,film,frame,layout,network,printed-picture}',
+  'terminal-viewer/{counts,events/page,film,frame,layout,network,printed-picture}',
   'wire/serf/bridge',
 ].map((files) => `test/unit/${files}.test.ts`);
 

@@ -1,11 +1,11 @@
 import { standardScenario, STEPS } from '../src/course/content/steps.ts';
-import { record } from '../src/runner/playback/record.ts';
+import { record } from '../src/runner/recording/record.ts';
 import type { ColourLevel } from '../src/terminal/colour.ts';
 import type { Line, Size } from '../src/platform/text/line.ts';
 import { painter } from '../src/terminal/paint.ts';
 import { framed } from '../src/terminal/screen.ts';
 import type { Recording } from '../src/recording/recording.ts';
-import { drawFrame } from '../src/view/layout/frame.ts';
+import { drawFrame } from '../src/terminal-viewer/layout/frame.ts';
 import { median } from '../src/platform/median.ts';
 
 /** About as many as watch mode draws. */

@@ -1,6 +1,6 @@
 /** The data that passes between the build, the page and its workers. */
-import type { Round, RoundInput } from '../src/canvas/playground/cluster.ts';
-import type { CodeAuthor } from '../src/canvas/playground/step-code.ts';
+import type { Round, RoundInput } from '../src/playground/cluster.ts';
+import type { CodeAuthor } from '../src/playground/step-code.ts';
 import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Experiment } from '../src/course/content/experiments.ts';
 import type { Conclusion, Prediction } from '../src/course/claims/prediction.ts';
@@ -22,8 +22,8 @@ import type { Sequence } from '../src/view/sequence/diagram.ts';
 import type { Decision } from '../src/course/claims/decision.ts';
 import type { Figure } from '../src/course/claims/measures.ts';
 import type { Gain, ViewName } from '../src/recording/recording.ts';
-import type { RunRecording } from '../src/runner/playback/record-run.ts';
-import type { TryJob } from '../src/runner/playback/try-application.ts';
+import type { RunRecording } from '../src/runner/recording/record-run.ts';
+import type { TryJob } from '../src/runner/recording/try-application.ts';
 import type { Spot } from '../src/course/scenario/replay.ts';
 import type { NodeHistory } from '../src/recording/events/history.ts';
 import type { Inspection } from '../src/recording/session.ts';

@@ -2,7 +2,7 @@
 import { ActivityStore } from '../src/learner/model/record/activity-store.ts';
 import type { Change } from '../src/learner/model/record/activity.ts';
 import { playgroundStorage } from '../src/learner/model/record/playground-activity.ts';
-import type { PlaygroundStorage } from '../src/canvas/playground/progress.ts';
+import type { PlaygroundStorage } from '../src/playground/progress.ts';
 import { STORAGE_PREFIX } from '../src/platform/storage-item.ts';
 
 export const ACTIVITY_KEY = 'record';

@@ -1,8 +1,8 @@
 import { decisions } from 'virtual:course';
-import { el } from '../../src/canvas/draw/controls.ts';
-import '../../src/canvas/draw/trials.css';
-import { TrialsView } from '../../src/canvas/draw/trials.ts';
-import { measureTrial } from '../../src/canvas/model/trial.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
+import '../../src/browser-viewer/trials.css';
+import { TrialsView } from '../../src/browser-viewer/trials.ts';
+import { measureTrial } from '../../src/playback/trial.ts';
 import { ruleOf } from '../../src/course/claims/decision.ts';
 import { loadNode } from '../model/code.ts';
 

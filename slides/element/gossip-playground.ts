@@ -1,12 +1,12 @@
-import { el } from '../../src/canvas/draw/controls.ts';
-import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
-import { CONTROLS } from '../../src/canvas/playground/dares.ts';
-import { Playground } from '../../src/canvas/playground/playground.ts';
-import '../../src/canvas/draw/playground/playground.css';
-import { parseScript, perform, type Press } from '../../src/canvas/playground/script.ts';
-import { standInFor } from '../../src/canvas/playground/stand-in.ts';
-import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
-import { PlaygroundView } from '../../src/canvas/draw/playground/view.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
+import { LiveCluster } from '../../src/playground/cluster.ts';
+import { CONTROLS } from '../../src/playground/dares.ts';
+import { Playground } from '../../src/playground/playground.ts';
+import '../../src/browser-viewer/playground/playground.css';
+import { parseScript, perform, type Press } from '../../src/playground/script.ts';
+import { standInFor } from '../../src/playground/stand-in.ts';
+import type { Action, PlaygroundState } from '../../src/playground/state.ts';
+import { PlaygroundView } from '../../src/browser-viewer/playground/view.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { codeWanted, loadNode } from '../model/code.ts';
 

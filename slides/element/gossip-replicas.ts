@@ -1,6 +1,6 @@
-import '../../src/canvas/draw/cards.css';
-import { el } from '../../src/canvas/draw/controls.ts';
-import { renderReplicas } from '../../src/canvas/draw/replicas.ts';
+import '../../src/browser-viewer/cards.css';
+import { el } from '../../src/browser-viewer/controls.ts';
+import { renderReplicas } from '../../src/browser-viewer/replicas.ts';
 import { APPLICATIONS, COUNTER, openingFrames } from '../../src/course/content/applications.ts';
 
 /** The opening of one of step 10's applications, one event per key press. It has the styles of a walkthrough. */

@@ -1,20 +1,20 @@
 import type { Scenario } from '../../src/sim/scenario.ts';
 import type { TraceListener } from '../../src/host/node/trace.ts';
-import { Answers } from '../../src/canvas/model/answer.ts';
+import { Answers } from '../../src/playback/answer.ts';
 import { beatsOf, cueBeat, endOfBeat, showBeat, type Beat } from '../model/beats.ts';
 import { figuresOf, namedTotal, type Figure } from '../model/figures.ts';
 import { codeWanted, loadNode, loadStandalone, whenCodeChanges } from '../model/code.ts';
 import type { Frame, Recording } from '../../src/recording/recording.ts';
-import type { Playhead } from '../../src/canvas/model/playhead.ts';
-import { Run } from '../../src/canvas/model/run.ts';
-import type { Across, RunState } from '../../src/canvas/model/run-state.ts';
-import { readSettings, type Stop } from '../../src/canvas/model/settings.ts';
-import { el, keepKeys } from '../../src/canvas/draw/controls.ts';
-import { heightsSoFar } from '../../src/canvas/draw/curves.ts';
-import { countWords, Layout, type Actions } from '../../src/canvas/draw/layout.ts';
-import { Picture } from '../../src/canvas/draw/picture.ts';
-import { listenToPointer } from '../../src/canvas/draw/pointer.ts';
-import { Ticker } from '../../src/canvas/draw/ticker.ts';
+import type { Playhead } from '../../src/playback/playhead.ts';
+import { Run } from '../../src/playback/run.ts';
+import type { Across, RunState } from '../../src/playback/run-state.ts';
+import { readSettings, type Stop } from '../../src/playback/settings.ts';
+import { el, keepKeys } from '../../src/browser-viewer/controls.ts';
+import { heightsSoFar } from '../../src/browser-viewer/curves.ts';
+import { countWords, Layout, type Actions } from '../../src/browser-viewer/layout.ts';
+import { Picture } from '../../src/browser-viewer/picture.ts';
+import { listenToPointer } from '../../src/browser-viewer/pointer.ts';
+import { Ticker } from '../../src/browser-viewer/ticker.ts';
 
 /** A run was used by hand; a run has moved on. Whoever shows the same run listens. */
 export const USED = 'gossip-used';

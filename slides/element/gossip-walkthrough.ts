@@ -1,9 +1,9 @@
 import { loadNode, loadRuntime, loadStandalone } from '../model/code.ts';
-import { el } from '../../src/canvas/draw/controls.ts';
-import { Scene } from '../../src/canvas/draw/scene.ts';
-import { parseScript } from '../../src/canvas/walkthrough/script.ts';
-import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
-import '../../src/canvas/draw/scene.css';
+import { el } from '../../src/browser-viewer/controls.ts';
+import { Scene } from '../../src/browser-viewer/scene.ts';
+import { parseScript } from '../../src/walkthrough/script.ts';
+import { traceWalkthrough } from '../../src/walkthrough/trace.ts';
+import '../../src/browser-viewer/scene.css';
 import './walkthrough.css';
 import { frameAt, partOf, type Row } from '../../src/recording/walkthrough.ts';
 

@@ -1,7 +1,7 @@
 /** A beat is what one press of a clicker does to a simulation: an optional change, then play up to a round. */
 import { percent } from '../../src/platform/text/brief.ts';
-import type { Run } from '../../src/canvas/model/run.ts';
-import type { Settings, Stop } from '../../src/canvas/model/settings.ts';
+import type { Run } from '../../src/playback/run.ts';
+import type { Settings, Stop } from '../../src/playback/settings.ts';
 
 type Change =
   | { readonly type: 'fanout' | 'k' | 'loss'; readonly value: number }

@@ -6,8 +6,8 @@ import { mistakes, reliable, solutions, standalone } from 'virtual:course';
 import { sortedByCoin } from './coin-sort.ts';
 import { simulatedNode, simulatedReliableNode } from './standalone.ts';
 import * as presenter from './presenter-code.ts';
-import type { Runtime } from '../../src/canvas/walkthrough/record-members.ts';
-import type { Settings } from '../../src/canvas/model/settings.ts';
+import type { Runtime } from '../../src/walkthrough/record-members.ts';
+import type { Settings } from '../../src/playback/settings.ts';
 import { memberNodes, type MemberCode } from '../../src/sim/members/member-host.ts';
 
 /** Whose code runs: the reference solutions, or the presenter's own (dev server only). */

@@ -1,4 +1,4 @@
-import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { button, el, setText } from '../../src/browser-viewer/controls.ts';
 import type { Shared } from './windows.ts';
 
 /** How much time is left, and since when it runs; both in milliseconds. */

@@ -1,4 +1,4 @@
-import { el, setText } from '../../src/canvas/draw/controls.ts';
+import { el, setText } from '../../src/browser-viewer/controls.ts';
 import { ACTS, type ActName } from '../../src/room/acts/acts.ts';
 import { MAX_RUMOR_LENGTH } from '../../src/room/notice.ts';
 import '../../src/room/page/class-picture.css';

@@ -1,6 +1,6 @@
 /** Shows how to join the room: in full in a `data-invitation` element, and in small on exercises and polls. */
 import type { RevealApi } from 'reveal.js';
-import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { button, el, setText } from '../../src/browser-viewer/controls.ts';
 import type { View } from '../../src/room/projector-view.ts';
 import { ANONYMOUS } from '../../src/room/view-types.ts';
 

@@ -1,7 +1,7 @@
 import { STEPS, viewsOf, type Step } from '../../src/course/content/steps.ts';
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 import { attributesIn } from '../model/url-attributes.ts';
-import { readSettings, scenarioOf } from '../../src/canvas/model/settings.ts';
+import { readSettings, scenarioOf } from '../../src/playback/settings.ts';
 import { runTitle } from '../../src/course/scenario/variant.ts';
 import { DEFAULTS } from '../../src/sim/scenario.ts';
 

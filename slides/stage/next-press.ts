@@ -1,5 +1,5 @@
 import type { RevealApi } from 'reveal.js';
-import { el, setText } from '../../src/canvas/draw/controls.ts';
+import { el, setText } from '../../src/browser-viewer/controls.ts';
 import { SHOWN, type GossipSim } from '../element/gossip-sim.ts';
 import { describeBeat } from '../model/beats.ts';
 import { ROOM_CHANGED, type RoomDisplay } from './room-display.ts';

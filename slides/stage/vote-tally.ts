@@ -1,4 +1,4 @@
-import { button, el, setText } from '../../src/canvas/draw/controls.ts';
+import { button, el, setText } from '../../src/browser-viewer/controls.ts';
 import type { PollView } from '../../src/room/projector-view.ts';
 import { canAsk, type Asked } from '../../src/room/slide-state.ts';
 import type { Shared } from './windows.ts';

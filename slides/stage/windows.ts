@@ -1,7 +1,7 @@
 import { GossipSim, MOVED, USED } from '../element/gossip-sim.ts';
-import type { Playhead } from '../../src/canvas/model/playhead.ts';
-import type { RunState } from '../../src/canvas/model/run-state.ts';
-import type { Action, PlaygroundState } from '../../src/canvas/playground/state.ts';
+import type { Playhead } from '../../src/playback/playhead.ts';
+import type { RunState } from '../../src/playback/run-state.ts';
+import type { Action, PlaygroundState } from '../../src/playground/state.ts';
 import { playgrounds } from './playgrounds.ts';
 import type { RemoteCommand } from './speaker-remote.ts';
 import type { Path } from '../slides.ts';

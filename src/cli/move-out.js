@@ -145,7 +145,7 @@ function readInstallManifest(file) {
 
 /** npm omits lock files, .npmrc and .gitignore from packages, so they ship under other names. @param {string} folder */
 function restoreUnpackedFiles(folder) {
-  const copies = join(folder, 'src', 'cli', 'left-out');
+  const copies = join(folder, 'generated', 'unpacked');
   for (const name of readdirSync(copies, { recursive: true, encoding: 'utf8' })) {
     if (name.endsWith('.txt')) copyTree(join(copies, name), join(folder, name.replace(/\.txt$/, '')), canOverwrite);
   }

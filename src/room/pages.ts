@@ -12,7 +12,7 @@ export function buildJoinPage(): Promise<string> {
 }
 
 export function buildProjectorPage(): Promise<string> {
-  const styles = [join(ROOT, 'src/canvas/draw/scene.css'), join(PAGE_FOLDER, 'class-picture.css')];
+  const styles = [join(ROOT, 'src/browser-viewer/scene.css'), join(PAGE_FOLDER, 'class-picture.css')];
   return buildPage('projector.html', 'projector.ts', styles);
 }
 

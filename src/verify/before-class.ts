@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { solutionOf } from '../course/content/material.ts';
 import { describeMissingFile } from '../platform/fs/missing-file.js';
 import { starterOf, todosOf } from '../course/content/gaps.ts';
-import { record } from '../runner/playback/record.ts';
+import { record } from '../runner/recording/record.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { fileOf, standardScenario, ALL_STEPS, type Step } from '../course/content/steps.ts';
 import { isDone } from '../runner/tests/outcome.ts';

@@ -1,8 +1,8 @@
 /** Keeps each lesson's picture, and the data that watch mode draws, in step with the walkthrough on its slide. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { walkthroughsIn } from '../canvas/walkthrough/script.ts';
-import { traceWalkthrough } from '../canvas/walkthrough/trace.ts';
+import { walkthroughsIn } from '../walkthrough/script.ts';
+import { traceWalkthrough } from '../walkthrough/trace.ts';
 import { loadClusterCode } from '../cluster/code.ts';
 import { readText, solutionOf } from '../course/content/material.ts';
 import { ALL_STEPS, CLUSTER_STEP, fileOf, type Step } from '../course/content/steps.ts';

@@ -2,7 +2,7 @@
  * Draws a walkthrough as an SVG sequence diagram. It has its own background, because an image cannot tell whether the
  * page around it is light or dark. It is narrow enough for an editor's preview pane.
  */
-import { COLORS } from '../canvas/draw/palette.ts';
+import { COLORS } from '../browser-viewer/palette.ts';
 import { isChanged, type Card } from '../recording/cards/card.ts';
 import { markerOf } from '../recording/views/roles.ts';
 import { timeOf, visibleEvents, type Row, type RowEvent } from '../recording/walkthrough.ts';

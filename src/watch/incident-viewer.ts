@@ -2,9 +2,9 @@
 import type { Incident } from '../course/content/incidents.ts';
 import type { Investigation } from '../course/incidents/investigation.ts';
 import { ROOT } from '../platform/fs/root.ts';
-import { record } from '../runner/playback/record.ts';
-import { showRun } from '../runner/playback/show-run.ts';
-import { keepSpareRecorder } from '../runner/playback/spare-recorder.ts';
+import { record } from '../runner/recording/record.ts';
+import { showRun } from '../runner/recording/show-run.ts';
+import { keepSpareRecorder } from '../runner/recording/spare-recorder.ts';
 import { wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { neverTellBusy } from '../terminal/progress.ts';

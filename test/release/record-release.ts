@@ -14,7 +14,7 @@ import { Refusal, UsageError } from '../../src/platform/refusal.ts';
 import { nextVersion, writeVersion } from './raise-version.ts';
 import { writeReleaseList } from './release-list.ts';
 
-const COPIES = 'src/cli/left-out';
+const COPIES = 'generated/unpacked';
 const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|\.npmignore|(.+\/)?\.npmrc)$/;
 
 function recordRelease(): void {

@@ -9,8 +9,8 @@ import { regenerateCommand, type Finding } from '../../src/verify/finding.ts';
 import { CLUSTER_KEYS } from '../../src/cluster/live.ts';
 import { WATCH_KEYS } from '../../src/watch/actions/shortcuts.ts';
 import { nameOf, type KeyHelp } from '../../src/terminal/bindings.ts';
-import { EVENT_KEYS } from '../../src/view/events/page.ts';
-import { VIEWER_KEYS } from '../../src/view/playing/viewer-keys.ts';
+import { EVENT_KEYS } from '../../src/terminal-viewer/events/page.ts';
+import { VIEWER_KEYS } from '../../src/terminal-viewer/playing/viewer-keys.ts';
 
 const PAGE = 'docs/commands.md';
 /** The introduction above this line is written by hand. */

@@ -15,21 +15,25 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   wire: ['gossip', 'platform', 'datagram', 'host'],
   terminal: ['platform'],
   recording: ['gossip', 'platform', 'host', 'sim'],
-  view: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording'],
-  cluster: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'view'],
-  course: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view'],
-  canvas: ['gossip', 'platform', 'host', 'sim', 'recording', 'view', 'course'],
-  runner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course'],
+  view: ['gossip', 'platform', 'host', 'terminal', 'recording'],
+  course: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording'],
+  playback: ['gossip', 'platform', 'host', 'sim', 'recording', 'view', 'course'],
+  playground: ['gossip', 'platform', 'host', 'sim', 'recording', 'course', 'playback'],
+  walkthrough: ['gossip', 'platform', 'host', 'sim', 'recording', 'course', 'playback'],
+  'terminal-viewer': ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'playback'],
+  'browser-viewer': ['gossip', 'platform', 'sim', 'recording', 'view', 'course', 'playback', 'playground', 'walkthrough'],
+  cluster: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'playback', 'terminal-viewer'],
+  runner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer'],
   explore: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner'],
   grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
-  learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'canvas', 'runner', 'explore', 'grade'],
-  distribution: ['gossip', 'platform', 'sim', 'terminal', 'course', 'canvas', 'runner', 'grade'],
+  learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playground', 'terminal-viewer', 'runner', 'explore', 'grade'],
+  distribution: ['gossip', 'platform', 'sim', 'terminal', 'course', 'playback', 'runner', 'grade'],
   update: ['platform', 'terminal', 'course', 'runner', 'grade', 'learner', 'distribution'],
-  watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner', 'explore', 'grade', 'learner', 'update'],
-  room: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'cluster', 'course', 'canvas', 'runner', 'distribution'],
-  deck: ['platform', 'sim', 'terminal', 'course', 'canvas', 'runner', 'distribution', 'room'],
-  verify: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'cluster', 'course', 'canvas', 'runner', 'explore', 'grade', 'learner', 'distribution', 'watch', 'deck'],
-  cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'view', 'cluster', 'course', 'runner', 'explore', 'grade', 'learner', 'distribution', 'update', 'watch', 'room', 'deck', 'verify'],
+  watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer', 'runner', 'explore', 'grade', 'learner', 'update'],
+  room: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'browser-viewer', 'cluster', 'runner', 'distribution'],
+  deck: ['platform', 'course', 'distribution', 'room'],
+  verify: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'browser-viewer', 'cluster', 'runner', 'explore', 'grade', 'learner', 'distribution', 'deck'],
+  cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer', 'cluster', 'runner', 'explore', 'grade', 'learner', 'distribution', 'update', 'watch', 'room', 'deck', 'verify'],
 };
 
 /** The room that may write escape codes. */
@@ -64,7 +68,7 @@ function wrongArrows({ where, imports }: Module): Finding[] {
   if (room === undefined || allowed === undefined) return [{ where, problem: `is outside the modules of src: ${Object.keys(ROOMS).join(', ')}` }];
   return imports.flatMap(({ target, line }): Finding[] => {
     if (/^(steps|solutions)\//.test(target)) return [{ where: `${where}:${line}`, problem: `imports ${target}; step code must be loaded by folder, not imported` }];
-    if (target.startsWith('slides/') && room !== 'canvas') return [{ where: `${where}:${line}`, problem: `imports ${target}; the slides import src, so it may not import them` }];
+    if (target.startsWith('slides/')) return [{ where: `${where}:${line}`, problem: `imports ${target}; the slides import src, so it may not import them` }];
     if (target.startsWith('bench/') && room !== 'cli') return [{ where: `${where}:${line}`, problem: `imports ${target}; only the bench command may import a benchmark` }];
     const other = roomOf(target);
     if (other === undefined || other === room || allowed.includes(other)) return [];

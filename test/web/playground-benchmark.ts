@@ -6,7 +6,7 @@ import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ROUND_MS } from '../../src/canvas/playground/playground.ts';
+import { ROUND_MS } from '../../src/playground/playground.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { buildInto, launch } from './support.ts';
 

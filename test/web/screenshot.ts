@@ -2,7 +2,7 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ROUND_MS } from '../../src/canvas/playground/playground.ts';
+import { ROUND_MS } from '../../src/playground/playground.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import type { Page } from '../slides/driver.ts';
 import { buildInto, launch } from './support.ts';

@@ -11,14 +11,7 @@ import { refuseUnsupportedTests } from '../../src/course/content/test-problems.t
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
-import {
-  parseTour,
-  runsIn,
-  TOUR_DEMO_SUFFIX,
-  TOUR_FILE,
-  tourDemoFile,
-  trialsFile,
-} from '../../src/canvas/model/tour.ts';
+import { parseTour, runsIn, TOUR_DEMO_SUFFIX, TOUR_FILE, tourDemoFile, trialsFile } from '../../src/playback/tour.ts';
 import { decisionsOf } from '../../src/course/content/experiments.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
@@ -27,10 +20,10 @@ import { readAll, Reference } from './reference.ts';
 const pageStyles = (...names: string[]): string[] => names.map((name) => `web/page/style/${name}.css`);
 const FIRST_STYLES = [
   ...pageStyles('base', 'layout', 'prose', 'welcome', 'tour'),
-  'src/canvas/draw/playground/playground.css',
+  'src/browser-viewer/playground/playground.css',
 ];
 const WORKSHOP_STYLES = [
-  ...['cards', 'scene', 'trials'].map((name) => `src/canvas/draw/${name}.css`),
+  ...['cards', 'scene', 'trials'].map((name) => `src/browser-viewer/${name}.css`),
   ...pageStyles('simulation', 'editor', 'inspector', 'diagrams', 'guide', 'incident', 'room'),
 ];
 

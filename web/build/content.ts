@@ -1,8 +1,8 @@
 /** Collects what the page displays: lessons, their walkthroughs, and articles. */
 import { join, posix } from 'node:path';
-import { walkthroughsIn } from '../../src/canvas/walkthrough/script.ts';
+import { walkthroughsIn } from '../../src/walkthrough/script.ts';
 import { loadClusterCode } from '../../src/cluster/code.ts';
-import { traceWalkthrough } from '../../src/canvas/walkthrough/trace.ts';
+import { traceWalkthrough } from '../../src/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
 import { parseIncident } from '../../src/course/content/incidents.ts';
 import { hasSolutions } from '../../src/course/content/material.ts';

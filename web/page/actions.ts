@@ -1,13 +1,13 @@
 /** Catch up, Reset and Undo. Each one that replaces code makes a backup first. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { closeDialog, showDialog, showOutdatedDialog, waitInDialog } from './dom.ts';
 import { emit } from './events.ts';
 import { backups, currentFiles, eraseBackups, isCaughtUp, replaceWork, workOn, lessonOf } from './store.ts';
 import type { Code, Work } from '../../src/learner/model/record/record.ts';
-import { confirmingButton } from '../../src/canvas/draw/confirming-button.ts';
+import { confirmingButton } from '../../src/browser-viewer/confirming-button.ts';
 import { isStorageRefusing } from './storage.ts';
 import { passingWork, testResults, tryStep, writtenSteps } from './testing.ts';
 import { prerequisitesOf, type Step } from '../../src/course/content/steps.ts';

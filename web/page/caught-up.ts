@@ -1,5 +1,5 @@
 /** Tells a learner who edits a caught-up step that the edits earn no points, and how to make the step their own. */
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import type { Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { byId, showDialog } from './dom.ts';

@@ -1,4 +1,4 @@
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 
 export function byId<T extends HTMLElement = HTMLElement>(id: string): T {
   return document.getElementById(id) as T;

@@ -1,6 +1,6 @@
 /** The Download dialog, with its preview of the points. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';

@@ -1,5 +1,5 @@
 /** The Hints panel. Locating the faulty gap takes more test runs, so it waits until the panel is open. */
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import type { GapHints, Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { on } from './events.ts';

@@ -3,7 +3,7 @@
 import './original-document.ts';
 import { restoreSavedWork, savePage } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../protocol.ts';
 import { catchUp, reset, undo } from './actions.ts';

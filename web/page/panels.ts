@@ -1,5 +1,5 @@
 /** The Tests and Compare panels. Everything that comes from learner code is inserted as text. */
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { gapsIn } from '../../src/course/content/gaps.ts';
 import {
   byRelevance,

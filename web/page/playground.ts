@@ -1,11 +1,11 @@
 /** The Playground panel, which runs the open step's code, whether or not it passes. */
 import { workers } from 'generated:page';
-import { setText } from '../../src/canvas/draw/controls.ts';
-import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
-import type { Round, RoundInput } from '../../src/canvas/playground/cluster.ts';
-import { CONTROLS } from '../../src/canvas/playground/dares.ts';
-import type { Playground } from '../../src/canvas/playground/playground.ts';
-import { codeOf, describeCode, stepToRun, type CodeAuthor } from '../../src/canvas/playground/step-code.ts';
+import { setText } from '../../src/browser-viewer/controls.ts';
+import { mountPlayground } from '../../src/browser-viewer/playground/mount.ts';
+import type { Round, RoundInput } from '../../src/playground/cluster.ts';
+import { CONTROLS } from '../../src/playground/dares.ts';
+import type { Playground } from '../../src/playground/playground.ts';
+import { codeOf, describeCode, stepToRun, type CodeAuthor } from '../../src/playground/step-code.ts';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
 import { asSentence, byId } from './dom.ts';

@@ -1,5 +1,5 @@
 /** Merges another copy's record into this browser's. Import and a page that was saved for home both end here. */
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import type { Code, LearnerRecord } from '../../src/learner/model/record/record.ts';
 import {
   planTransfer,

@@ -1,6 +1,6 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { validateName } from '../../src/room/badge.ts';
 import { SHARING_NOTICE } from '../../src/room/board/sharing-notice.ts';
 import { NO_SEAT, pollSeat } from '../../src/room/hosted-client.ts';

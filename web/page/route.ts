@@ -1,5 +1,5 @@
 /** The URL fragment: `home`, a step number or an article's folder, optionally followed by a place within that page. */
-import type { PlayCommand } from '../../src/canvas/model/play-command.ts';
+import type { PlayCommand } from '../../src/playback/play-command.ts';
 
 export const WELCOME = 'home';
 

@@ -1,6 +1,6 @@
 /** Saves the page with the learner's work inside it, and restores that work when the file is opened. */
 import * as v from 'valibot';
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 import { readSentActivity, serializeActivity } from '../../src/learner/model/record/activity-file.ts';
 import { mergeActivity } from '../../src/learner/model/record/activity.ts';
 import { Code, Work } from '../../src/learner/model/record/record.ts';

@@ -1,5 +1,5 @@
 /** Draws sequence diagrams: a column for each node, with time running downward. */
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 import type { NodeId } from '../../src/gossip/types.ts';
 import type { Row, Sequence } from '../../src/view/sequence/diagram.ts';
 

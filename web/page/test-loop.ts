@@ -1,6 +1,6 @@
 /** Tests the open step whenever typing pauses, and shows the result. */
 import { workers } from 'generated:page';
-import { button } from '../../src/canvas/draw/controls.ts';
+import { button } from '../../src/browser-viewer/controls.ts';
 import { firstFailure, isDone, ranOutOfTime } from '../../src/runner/tests/outcome.ts';
 import type { Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { openAtFailure } from './editor/editor.ts';

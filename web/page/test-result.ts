@@ -1,6 +1,6 @@
 /** Lays out the shared wording of a test result. Everything that comes from learner code is inserted as text. */
 import { documents } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { locateTest } from '../../src/course/content/declared-tests.ts';
 import { FURTHER_CASE, type Explanation } from '../../src/runner/tests/explanation.ts';
 import { hasEvents, replayOfFailure } from '../../src/runner/tests/failed-input.ts';

@@ -1,6 +1,6 @@
 /** Offers corrected starters, and merges them into saved work as `node rumor update` does. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../src/canvas/draw/controls.ts';
+import { button, el } from '../../src/browser-viewer/controls.ts';
 import { originOf } from '../../src/course/source/starter-origin.ts';
 import { mergeStepFile, tellLeft, type Merged } from '../../src/update/starters/merge-starter.ts';
 import type { Files, Lesson } from '../protocol.ts';

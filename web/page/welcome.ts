@@ -1,6 +1,6 @@
 /** The first screen's list of steps. */
 import { articles, lessons } from 'generated:page';
-import { el } from '../../src/canvas/draw/controls.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';

@@ -1,12 +1,12 @@
 /** The spread or its cost per round, beside the run that it is compared to. The deck's chart draws it. */
-import { paintCurve } from '../../src/canvas/draw/chart.ts';
-import type { Line } from '../../src/canvas/draw/curves.ts';
-import { lookOf } from '../../src/canvas/draw/looks.ts';
-import { INK, MUTED } from '../../src/canvas/draw/palette.ts';
-import { Layer, Surface } from '../../src/canvas/draw/surface.ts';
-import type { Run } from '../../src/canvas/model/run.ts';
-import { clipOf, figureOf, fillIn } from '../../src/canvas/model/tour-clip.ts';
-import type { Screen } from '../../src/canvas/model/tour.ts';
+import { paintCurve } from '../../src/browser-viewer/chart.ts';
+import type { Line } from '../../src/browser-viewer/curves.ts';
+import { lookOf } from '../../src/browser-viewer/looks.ts';
+import { INK, MUTED } from '../../src/browser-viewer/palette.ts';
+import { Layer, Surface } from '../../src/browser-viewer/surface.ts';
+import type { Run } from '../../src/playback/run.ts';
+import { clipOf, figureOf, fillIn } from '../../src/playback/tour-clip.ts';
+import type { Screen } from '../../src/playback/tour.ts';
 import type { Frame, Recording } from '../../src/recording/recording.ts';
 
 /** The deck's chart is designed for a projector, so it is scaled down to the size of the legend's text. */

@@ -1,13 +1,13 @@
 /** A network with its legend and chart, which plays one screen's part of a run. */
-import { el, setText } from '../../src/canvas/draw/controls.ts';
-import { curveItem, Legend } from '../../src/canvas/draw/legend.ts';
-import { listenToTaps } from '../../src/canvas/draw/pointer.ts';
-import { Surface } from '../../src/canvas/draw/surface.ts';
-import { Ticker } from '../../src/canvas/draw/ticker.ts';
-import { NUMBERED } from '../../src/canvas/draw/viewport.ts';
-import type { Run } from '../../src/canvas/model/run.ts';
-import { clipOf, isDecided, resultOf, scriptAttack, type Clip } from '../../src/canvas/model/tour-clip.ts';
-import type { Attributes, Screen } from '../../src/canvas/model/tour.ts';
+import { el, setText } from '../../src/browser-viewer/controls.ts';
+import { curveItem, Legend } from '../../src/browser-viewer/legend.ts';
+import { listenToTaps } from '../../src/browser-viewer/pointer.ts';
+import { Surface } from '../../src/browser-viewer/surface.ts';
+import { Ticker } from '../../src/browser-viewer/ticker.ts';
+import { NUMBERED } from '../../src/browser-viewer/viewport.ts';
+import type { Run } from '../../src/playback/run.ts';
+import { clipOf, isDecided, resultOf, scriptAttack, type Clip } from '../../src/playback/tour-clip.ts';
+import type { Attributes, Screen } from '../../src/playback/tour.ts';
 import { prefersStillness } from '../page/dom.ts';
 import { TourChart } from './chart.ts';
 import { TourPicture } from './picture.ts';

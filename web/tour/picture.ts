@@ -1,14 +1,14 @@
 /** The deck's picture, reduced to what one screen of the tour is about. */
-import type { Line } from '../../src/canvas/draw/curves.ts';
-import { lookOf, type Look } from '../../src/canvas/draw/looks.ts';
-import { reachOf, type MovingFlight } from '../../src/canvas/draw/messages.ts';
-import { Picture } from '../../src/canvas/draw/picture.ts';
-import { GROUND, INK, MUTED, VERMILLION, YELLOW } from '../../src/canvas/draw/palette.ts';
-import { toScreen, viewOf, type Viewport } from '../../src/canvas/draw/viewport.ts';
-import { RING } from '../../src/canvas/model/place.ts';
-import type { Run } from '../../src/canvas/model/run.ts';
-import type { Clip } from '../../src/canvas/model/tour-clip.ts';
-import { pairsIn, type Attributes, type Screen } from '../../src/canvas/model/tour.ts';
+import type { Line } from '../../src/browser-viewer/curves.ts';
+import { lookOf, type Look } from '../../src/browser-viewer/looks.ts';
+import { reachOf, type MovingFlight } from '../../src/browser-viewer/messages.ts';
+import { Picture } from '../../src/browser-viewer/picture.ts';
+import { GROUND, INK, MUTED, VERMILLION, YELLOW } from '../../src/browser-viewer/palette.ts';
+import { toScreen, viewOf, type Viewport } from '../../src/browser-viewer/viewport.ts';
+import { RING } from '../../src/playback/place.ts';
+import type { Run } from '../../src/playback/run.ts';
+import type { Clip } from '../../src/playback/tour-clip.ts';
+import { pairsIn, type Attributes, type Screen } from '../../src/playback/tour.ts';
 import { valueIn } from '../../src/recording/reading.ts';
 import { BELIEF_CODES, type Flight } from '../../src/recording/recording.ts';
 import { flightsIn } from '../../src/recording/story/moment.ts';

@@ -1,13 +1,13 @@
 /** The playgrounds of the first screen and the tour. They run the reference solution, unless it is withheld. */
 import { solutions } from 'generated:tour';
-import { el } from '../../src/canvas/draw/controls.ts';
-import type { Attributes } from '../../src/canvas/model/tour.ts';
-import { LiveCluster } from '../../src/canvas/playground/cluster.ts';
-import { mountPlayground } from '../../src/canvas/draw/playground/mount.ts';
-import { ALL_DARES, type Control } from '../../src/canvas/playground/dares.ts';
-import type { Dare } from '../../src/canvas/playground/state.ts';
-import type { Playground } from '../../src/canvas/playground/playground.ts';
-import { standInFor } from '../../src/canvas/playground/stand-in.ts';
+import { el } from '../../src/browser-viewer/controls.ts';
+import type { Attributes } from '../../src/playback/tour.ts';
+import { LiveCluster } from '../../src/playground/cluster.ts';
+import { mountPlayground } from '../../src/browser-viewer/playground/mount.ts';
+import { ALL_DARES, type Control } from '../../src/playground/dares.ts';
+import type { Dare } from '../../src/playground/state.ts';
+import type { Playground } from '../../src/playground/playground.ts';
+import { standInFor } from '../../src/playground/stand-in.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { storageOfPlayground } from '../record-storage.ts';
 

@@ -1,10 +1,10 @@
 /** The tour's runs. They use the reference solutions, or the recordings that replace withheld ones. */
 import { solutions } from 'generated:tour';
-import { TrialsView } from '../../src/canvas/draw/trials.ts';
-import { Run } from '../../src/canvas/model/run.ts';
-import type { Settings } from '../../src/canvas/model/settings.ts';
-import { TOUR_NODES, tourDemoFile, trialsFile } from '../../src/canvas/model/tour.ts';
-import { measureTrial } from '../../src/canvas/model/trial.ts';
+import { TrialsView } from '../../src/browser-viewer/trials.ts';
+import { Run } from '../../src/playback/run.ts';
+import type { Settings } from '../../src/playback/settings.ts';
+import { TOUR_NODES, tourDemoFile, trialsFile } from '../../src/playback/tour.ts';
+import { measureTrial } from '../../src/playback/trial.ts';
 import { SEEDS, type Decision } from '../../src/course/claims/decision.ts';
 import type { Figure } from '../../src/course/claims/measures.ts';
 import { replayNodes } from '../../src/course/source/recorded-nodes.ts';

@@ -1,9 +1,9 @@
 /** Shows the screen of the tour that the address names, so that reloads, links and Back all work. */
 import { decisions, markdown } from 'generated:tour';
-import { button, el, setText } from '../../src/canvas/draw/controls.ts';
-import { judgeGuess } from '../../src/canvas/model/tour-clip.ts';
-import { findScreen, parseTour, settingsOf, type Screen } from '../../src/canvas/model/tour.ts';
-import { parseScript, perform } from '../../src/canvas/playground/script.ts';
+import { button, el, setText } from '../../src/browser-viewer/controls.ts';
+import { judgeGuess } from '../../src/playback/tour-clip.ts';
+import { findScreen, parseTour, settingsOf, type Screen } from '../../src/playback/tour.ts';
+import { parseScript, perform } from '../../src/playground/script.ts';
 import { ruleOf } from '../../src/course/claims/decision.ts';
 import { byId } from '../page/dom.ts';
 import { currentRoute, linkToTask, linkToTour } from '../page/route.ts';

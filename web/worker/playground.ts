@@ -1,7 +1,7 @@
 /** Keeps the playground's cluster between the page's calls. */
-import { LiveCluster, PLACES, type Round, type RoundInput } from '../../src/canvas/playground/cluster.ts';
-import { codeOf, type CodeAuthor } from '../../src/canvas/playground/step-code.ts';
-import { pushingTo, standInFor } from '../../src/canvas/playground/stand-in.ts';
+import { LiveCluster, PLACES, type Round, type RoundInput } from '../../src/playground/cluster.ts';
+import { codeOf, type CodeAuthor } from '../../src/playground/step-code.ts';
+import { pushingTo, standInFor } from '../../src/playground/stand-in.ts';
 import { ALL_STEPS, kindOf } from '../../src/course/content/steps.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded } from '../../src/runner/jobs/guard.ts';

@@ -7,7 +7,7 @@ import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { classifyMissingName, classifyTodo } from '../../src/host/failure/failure.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
-import { tryApplication, type TryJob } from '../../src/runner/playback/try-application.ts';
+import { tryApplication, type TryJob } from '../../src/runner/recording/try-application.ts';
 import { runTests, type Trial } from '../../src/runner/quick/run-tests.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';

@@ -29,7 +29,7 @@ import { incidentStorage } from '../../learner/model/record/incident-activity.ts
 import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { recordAndShow } from '../../runner/playback/show-run.ts';
+import { recordAndShow } from '../../runner/recording/show-run.ts';
 import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../platform/text/line.ts';

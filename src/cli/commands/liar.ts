@@ -10,7 +10,7 @@ import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-co
 import { choicesOf, liarsOf, type Liar } from '../../explore/liar/liars.ts';
 import { renderScore, scoreTests } from '../../explore/liar/score-tests.ts';
 import { sideBySide } from '../../explore/liar/side-by-side.ts';
-import { record } from '../../runner/playback/record.ts';
+import { record } from '../../runner/recording/record.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { printsUtf8 } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';

@@ -8,9 +8,13 @@ import { EDITION_FOLDER } from './workshop-files.ts';
 /** A JSON object with the checksum of each file as it was last published. */
 export const CHECKSUMS_FILE = `${EDITION_FOLDER}/checksums.json`;
 /** Each line has a checksum and a file name. */
-export const RELEASE_LIST = 'src/distribution/release-files.txt';
+export const RELEASE_LIST = 'generated/release-files.txt';
 /** Where that list is, and where it used to be. */
-export const RELEASE_LISTS = [RELEASE_LIST, 'src/classroom/publish/release-files.txt'];
+export const RELEASE_LISTS = [
+  RELEASE_LIST,
+  'src/distribution/release-files.txt',
+  'src/classroom/publish/release-files.txt',
+];
 /** A release with this script had instructors add their own files to the list, so its list identifies nothing. */
 const REWRITING_SCRIPT = 'test/release/record-files.ts';
 

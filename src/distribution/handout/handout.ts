@@ -180,7 +180,7 @@ function isGenerated(name: string): boolean {
 
 /** An edited .npmrc may hold a registry's token, so the release's copy goes out instead. */
 function releasedNpmSettings(root: string, name: string): string {
-  const copy = join(root, 'src', 'cli', 'left-out', `${name}.txt`);
+  const copy = join(root, 'generated', 'unpacked', `${name}.txt`);
   const released = readIfThere(copy) ?? '';
   // The lock file of an unpacked kit works only with this setting.
   const isFromKit = readText(root, name).split('\n').includes(ANY_REGISTRY);

@@ -77,7 +77,7 @@ export async function makeKit({ handout, edition, page, file, say }: KitOptions)
   const { root } = handout;
   for (const name of ['package-lock.json', '.npmrc']) {
     if (existsSync(join(root, name))) continue;
-    throw new KitError(`the kit needs ${name}, which is missing: copy src/cli/left-out/${name}.txt to ${name}`);
+    throw new KitError(`the kit needs ${name}, which is missing: copy generated/unpacked/${name}.txt to ${name}`);
   }
   const files = edition ?? new Map(handout.names.map((name) => [name, handout.read(name)]));
   const lock = jsonIn(handout.read('package-lock.json'), 'package-lock.json') as Lockfile;

@@ -20,7 +20,7 @@ import { studentPages } from './student-pages.ts';
 import { editedSteps, validateHelpers } from '../validate-course.ts';
 
 /** The parts of the deck that building the browser edition needs. */
-const SHARED_WITH_PAGE = ['slides/element/style.css', 'slides/tsconfig.json'];
+const SHARED_WITH_PAGE = ['slides/tsconfig.json'];
 
 /** @param folder where the edition is kept. Students may still be working on the starters that it has had. */
 export async function editionFiles(handout: Handout, folder: string): Promise<Map<string, Buffer>> {

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { scenarioOf } from '../../canvas/model/settings.ts';
-import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/model/tour.ts';
-import { measureTrial } from '../../canvas/model/trial.ts';
+import { scenarioOf } from '../../playback/settings.ts';
+import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../playback/tour.ts';
+import { measureTrial } from '../../playback/trial.ts';
 import { isDecision, SEEDS } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';

@@ -6,9 +6,9 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { runLab, type LabTable } from '../../explore/lab/measure.ts';
 import type { LabProgress } from '../../explore/lab/trials.ts';
-import { record } from '../../runner/playback/record.ts';
+import { record } from '../../runner/recording/record.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { movingSvg } from '../../view/export.ts';
+import { movingSvg } from '../../terminal-viewer/export.ts';
 
 export class MeasurementError extends Refusal {}
 

@@ -1,5 +1,5 @@
 /** The instructor's progress board. Names and titles come from learners, so they are only ever added as text nodes. */
-import { button, el, setText } from '../../canvas/draw/controls.ts';
+import { button, el, setText } from '../../browser-viewer/controls.ts';
 import { detailsOf, needText, summaryOf } from '../board/board-text.ts';
 import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
 import { Caller, poll, type CallFailure } from '../channel/caller.ts';

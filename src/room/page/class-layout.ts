@@ -1,6 +1,6 @@
 /** Places the members, their names and their arrows, so that no two names overlap. Lengths are in pixels. */
-import type { Point } from '../../canvas/model/place.ts';
-import type { Size } from '../../canvas/walkthrough/layout.ts';
+import type { Point } from '../../playback/place.ts';
+import type { Size } from '../../walkthrough/layout.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { Arrow, Mark, Picture } from '../view-types.ts';
 

@@ -1,10 +1,10 @@
 /** Draws the class, live or in a replay, with the nodes, arrows and styles of the deck's walkthroughs. */
-import { el } from '../../canvas/draw/controls.ts';
-import { Legend } from '../../canvas/draw/legend.ts';
-import { lookOf } from '../../canvas/draw/looks.ts';
-import { drawArrow, drawShape, svg } from '../../canvas/draw/scene.ts';
-import { Ticker } from '../../canvas/draw/ticker.ts';
-import { pointOn } from '../../canvas/walkthrough/layout.ts';
+import { el } from '../../browser-viewer/controls.ts';
+import { Legend } from '../../browser-viewer/legend.ts';
+import { lookOf } from '../../browser-viewer/looks.ts';
+import { drawArrow, drawShape, svg } from '../../browser-viewer/scene.ts';
+import { Ticker } from '../../browser-viewer/ticker.ts';
+import { pointOn } from '../../walkthrough/layout.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { Role } from '../../recording/views/roles.ts';
 import type { View } from '../projector-view.ts';

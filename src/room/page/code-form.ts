@@ -1,4 +1,4 @@
-import { setText } from '../../canvas/draw/controls.ts';
+import { setText } from '../../browser-viewer/controls.ts';
 import { Caller } from '../channel/caller.ts';
 import { NO_SEAT, type SeatView } from '../hosted-client.ts';
 import { candidatesIn, ticketFor, ticketIn } from '../join-client.ts';

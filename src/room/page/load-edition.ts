@@ -1,5 +1,5 @@
 /** Replaces the join page with the browser edition, part by part, so that it works while the rest is downloading. */
-import { setText } from '../../canvas/draw/controls.ts';
+import { setText } from '../../browser-viewer/controls.ts';
 import { Caller, type CallFailure } from '../channel/caller.ts';
 import type { EditionPart } from '../hosted-client.ts';
 import { admission, showCodeForm } from './code-form.ts';

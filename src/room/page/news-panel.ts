@@ -1,4 +1,4 @@
-import { button, el } from '../../canvas/draw/controls.ts';
+import { button, el } from '../../browser-viewer/controls.ts';
 import { guessFor, type News, type Question } from '../notice.ts';
 
 /** A learner's poll and their part in a demonstration, on a phone or in the browser edition. */

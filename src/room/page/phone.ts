@@ -1,5 +1,5 @@
 /** A phone's page. Its node runs on the instructor's machine for as long as this page keeps polling. */
-import { setText } from '../../canvas/draw/controls.ts';
+import { setText } from '../../browser-viewer/controls.ts';
 import { validateName } from '../badge.ts';
 import { pollSeat, type SeatAnswer } from '../hosted-client.ts';
 import { EDITION_PATH } from '../join-client.ts';

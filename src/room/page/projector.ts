@@ -1,5 +1,5 @@
 /** The projector view, for teaching without the slides. */
-import { button, el, setText } from '../../canvas/draw/controls.ts';
+import { button, el, setText } from '../../browser-viewer/controls.ts';
 import { Caller, poll, type CallFailure } from '../channel/caller.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
 import { ACT_KEYS, effectOf, type Focus } from '../projector-keys.ts';

@@ -1,6 +1,6 @@
 import { describeRound } from '../../course/claims/claims.ts';
 import { runJob } from '../jobs/run-job.ts';
-import { RECORDER } from '../playback/spare-recorder.ts';
+import { RECORDER } from '../recording/spare-recorder.ts';
 import type { ClaimJob, Measurement, RunToMeasure } from './measure.ts';
 
 /** Measures each run on the code in a folder, all in one child process. `onMeasured` gets each as it finishes. */

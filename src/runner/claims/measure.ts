@@ -7,7 +7,7 @@ import { faultOutside, guarded } from '../jobs/guard.ts';
 import type { RoundProgress } from '../jobs/job.ts';
 import { reportProgress } from '../jobs/serve-job.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { loadRun } from '../playback/record-run.ts';
+import { loadRun } from '../recording/record-run.ts';
 import { workloadOf } from '../../sim/clients/workloads.ts';
 import { NODE } from '../jobs/node-runtime.ts';
 

@@ -1,7 +1,7 @@
 /** Checks that the run after a pass ends on the step's improvement, and is a typical run. */
 import { featuredScenario, type Step } from '../../course/content/steps.ts';
 import { concludeGain } from '../../recording/story/gain.ts';
-import { record } from '../../runner/playback/record.ts';
+import { record } from '../../runner/recording/record.ts';
 import type { Finding } from '../finding.ts';
 
 /** Records `seeds` runs of the code in a folder. Only the first has to be typical, because learners see that one. */

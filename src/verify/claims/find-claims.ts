@@ -1,8 +1,8 @@
 /** Finds the claims in lessons, incidents and slides, and the run that each is about. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { readSettings, scenarioOf } from '../../canvas/model/settings.ts';
-import { TOUR_FILE } from '../../canvas/model/tour.ts';
+import { readSettings, scenarioOf } from '../../playback/settings.ts';
+import { TOUR_FILE } from '../../playback/tour.ts';
 import { parseClaim } from '../../course/claims/claims.ts';
 import { incidentPages } from '../../course/content/incident-pages.ts';
 import { filesIn, readText } from '../../course/content/material.ts';

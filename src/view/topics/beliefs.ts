@@ -1,6 +1,6 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../platform/text/line.ts';
-import { lineChart } from '../panels/figures.ts';
+import { lineChart } from '../figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { isDown, latestPartitionSide, subjectOf, opinionOf } from '../../recording/reading.ts';
 import { named, kindWords, MOST_NAMED } from './words.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import type { Refutation, Recording, Frame } from '../../recording/recording.ts';
 import { isDown, lastTold, toldBy } from '../../recording/reading.ts';
-import { defaultSubject } from '../panels/explain-belief.ts';
+import { defaultSubject } from '../explain-belief.ts';
 
 /** Step 05 knows no more than alive and dead. */
 export function hasSuspects({ features }: Recording): boolean {

@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { plural } from '../../platform/text/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { messagesOf, sharesOf } from '../../recording/reading.ts';
-import type { Order } from '../panels/order.ts';
+import type { Order } from '../order.ts';
 import type { Figure, Topic } from './topic.ts';
 
 /** Who calls whom, and how evenly the calls fall. */

@@ -3,7 +3,7 @@ import { isDown } from '../../recording/reading.ts';
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { VIEWS } from '../../recording/views/views.ts';
 import { inline } from '../../platform/text/line.ts';
-import { lineChart } from '../panels/figures.ts';
+import { lineChart } from '../figures.ts';
 import type { Topic } from './topic.ts';
 
 const MAX_ROWS = 5;

@@ -1,7 +1,7 @@
 import type { Frame, Recording } from '../../recording/recording.ts';
 import { MEMBERS_VIEW, membersIn, PRESENCE } from '../../recording/views/members.ts';
 import { isDown } from '../../recording/reading.ts';
-import { lineChart } from '../panels/figures.ts';
+import { lineChart } from '../figures.ts';
 import { BELIEFS } from './beliefs.ts';
 import { believerWords } from './believer.ts';
 import type { Topic } from './topic.ts';

@@ -1,6 +1,6 @@
 import { describeWinner, REPLICAS_VIEW } from '../../recording/views/values.ts';
 import { inline } from '../../platform/text/line.ts';
-import { lineChart } from '../panels/figures.ts';
+import { lineChart } from '../figures.ts';
 import { knowerWords, newcomers } from './spread.ts';
 import type { Topic } from './topic.ts';
 

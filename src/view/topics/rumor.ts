@@ -1,7 +1,7 @@
 import type { Series } from '../../terminal/chart.ts';
 import { join, line } from '../../platform/text/line.ts';
 import { percent } from '../../platform/text/brief.ts';
-import { roundAxes, sharesUpTo } from '../panels/figures.ts';
+import { roundAxes, sharesUpTo } from '../figures.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
 import { decays, knownByAll, liveNodes } from '../../recording/reading.ts';
 import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence } from './spread.ts';

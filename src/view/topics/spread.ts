@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../platform/text/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, type Recording, type Frame } from '../../recording/recording.ts';
 import { decays, isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
-import { wayTo, wayWords } from '../panels/order.ts';
+import { wayTo, wayWords } from '../order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
 import { describeLost, describeSent } from '../../recording/views/view.ts';

@@ -2,7 +2,7 @@ import type { NodeId } from '../../gossip/types.ts';
 import type { Axes, Series } from '../../terminal/chart.ts';
 import type { Line, Style } from '../../platform/text/line.ts';
 import type { Recording, Frame } from '../../recording/recording.ts';
-import type { Order } from '../panels/order.ts';
+import type { Order } from '../order.ts';
 
 /** How messages are listed. */
 export interface MessageSigns {

@@ -1,8 +1,8 @@
 import type { Series } from '../../terminal/chart.ts';
 import { inline, join, line, type Span } from '../../platform/text/line.ts';
-import { roundAxes, sharesUpTo } from '../panels/figures.ts';
+import { roundAxes, sharesUpTo } from '../figures.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { symbolOf } from '../panels/glyphs.ts';
+import { symbolOf } from '../glyphs.ts';
 import { knowerWords, newcomers, SPREAD_SIGNS, spreadNews, trafficSentence, valueWithVersion } from './spread.ts';
 import type { Curves, Figure, Topic } from './topic.ts';
 import { valueGroups, VALUES_VIEW } from '../../recording/views/values.ts';

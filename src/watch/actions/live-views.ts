@@ -1,5 +1,5 @@
 /** Tells the viewer and the event view about saves, while one of them has the terminal. */
-import type { FollowSaves, LiveView } from '../../view/playing/follow-saves.ts';
+import type { FollowSaves, LiveView } from '../../terminal-viewer/playing/follow-saves.ts';
 import type { Session } from '../session/page.ts';
 import { isPassing, shownFailure, type WatchState } from '../session/state.ts';
 

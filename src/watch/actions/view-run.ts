@@ -6,7 +6,7 @@ import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { filmWorthShowing } from '../../runner/playback/show-run.ts';
+import { filmWorthShowing } from '../../runner/recording/show-run.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import type { RunToView, Session } from '../session/page.ts';
 import {

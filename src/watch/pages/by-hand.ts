@@ -5,7 +5,7 @@ import { kindOf } from '../../course/content/steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { faultFrame } from '../../recording/replicas/frame.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
-import type { TryJob } from '../../runner/playback/try-application.ts';
+import type { TryJob } from '../../runner/recording/try-application.ts';
 import type { Move } from '../../sim/histories/history.ts';
 import { line } from '../../platform/text/line.ts';
 import { textBlock } from '../screen/layout.ts';
@@ -14,7 +14,7 @@ import { currentApplication, stepOf } from '../session/state.ts';
 import { frameBlock } from './replicas.ts';
 
 const KEY = 'y';
-const PROGRAM = join(ROOT, 'src/runner/playback/try-child.ts');
+const PROGRAM = join(ROOT, 'src/runner/recording/try-child.ts');
 const playgrounds = new WeakMap<Session, Playground>();
 
 export const byHandShortcut: Shortcut = {

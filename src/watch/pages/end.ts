@@ -3,7 +3,7 @@ import { FINALE } from '../../course/content/finale.ts';
 import { APPLICATIONS_STEP, labelOf, nextStep } from '../../course/content/steps.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { filmWorthShowing } from '../../runner/playback/show-run.ts';
+import { filmWorthShowing } from '../../runner/recording/show-run.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';
 import { describeOffer, finishOf, summaryAfter, type Offer, type Summary } from '../../learner/model/finish.ts';
 import { textBlock, type Block } from '../screen/layout.ts';

@@ -1,7 +1,7 @@
 /** The takeaway that follows the run of passing code, and what the learner can do next. */
 import { kindOf } from '../../course/content/steps.ts';
 import { line, type Line } from '../../platform/text/line.ts';
-import { toggle } from '../../view/playing/player.ts';
+import { toggle } from '../../playback/player.ts';
 import { withPage } from '../../learner/model/flow.ts';
 import { takeawayFor } from '../../learner/model/takeaway.ts';
 import { drawTakeaway } from '../screen/takeaway.ts';

@@ -2,8 +2,8 @@
 import { kindOf } from '../../course/content/steps.ts';
 import { describeRow, durationOf, openingOf, partOf, timeOf, type Walkthrough } from '../../recording/walkthrough.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';
-import { drawWalkthrough } from '../../view/close-up/walkthrough.ts';
-import { FLIGHT_MS } from '../../view/playing/pace.ts';
+import { drawWalkthrough } from '../../terminal-viewer/close-up/walkthrough.ts';
+import { FLIGHT_MS } from '../../playback/pace.ts';
 import { directionsBlock, withLesson } from '../screen/header.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';

@@ -4,9 +4,9 @@ import { Session as Simulation } from '../../recording/session.ts';
 import { createDemoNode } from '../../sim/demo-node.ts';
 import { DEFAULTS } from '../../sim/scenario.ts';
 import { join, line, type Line } from '../../platform/text/line.ts';
-import { drawFrame } from '../../view/layout/frame.ts';
-import { drawStrip } from '../../view/panels/strip.ts';
-import { advance, cueOf, openPlayer } from '../../view/playing/player.ts';
+import { drawFrame } from '../../terminal-viewer/layout/frame.ts';
+import { drawStrip } from '../../terminal-viewer/panels/strip.ts';
+import { advance, cueOf, openPlayer } from '../../playback/player.ts';
 import type { Written } from '../../learner/model/standing.ts';
 import type { Page, Session } from '../session/page.ts';
 

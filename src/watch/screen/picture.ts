@@ -1,9 +1,9 @@
 /** The run below a page's text, and the keys that control it. */
 import { line, type Line } from '../../platform/text/line.ts';
 import { BUSY } from '../../terminal/progress.ts';
-import { drawPlayer } from '../../view/layout/frame.ts';
-import { MIN_RING_ROWS } from '../../view/panels/network/geometry.ts';
-import { PAUSE, SPEED, STEP } from '../../view/playing/playback-keys.ts';
+import { drawPlayer } from '../../terminal-viewer/layout/frame.ts';
+import { MIN_RING_ROWS } from '../../terminal-viewer/panels/network/geometry.ts';
+import { PAUSE, SPEED, STEP } from '../../terminal-viewer/playing/playback-keys.ts';
 import type { PictureBlock, Priority } from './layout.ts';
 import type { Shortcut, Viewport } from '../session/page.ts';
 import { isRewarded, type RunName, type WatchState } from '../session/state.ts';

@@ -7,7 +7,7 @@ import { printedFor } from '../../runner/tests/failed-input.ts';
 import { MOST_LINES, tellPrinted } from '../../platform/text/printable.ts';
 import { BUSY_LINE } from '../../terminal/progress.ts';
 import { wrapLine } from '../../platform/text/wrap.ts';
-import { plainStory, plainSummary } from '../../view/plain.ts';
+import { plainStory, plainSummary } from '../../terminal-viewer/plain.ts';
 import { allLines } from '../../learner/language/problem-lines.ts';
 import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';

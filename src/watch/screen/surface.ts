@@ -7,7 +7,7 @@ import { drawScreen } from './draw.ts';
 import type { Layout } from './layout.ts';
 import { describeChanges } from './plain-form.ts';
 import type { View } from '../session/session.ts';
-import { FrameClock } from '../../view/playing/clock.ts';
+import { FrameClock } from '../../terminal-viewer/playing/clock.ts';
 import { isResting, type RunName } from '../session/state.ts';
 
 /** A program that takes over the terminal for a while. */

@@ -1,13 +1,13 @@
 /** The picture below a task or a failure: a close-up of the gap or of the failing event, and the learner's spread. */
 import { kindOf } from '../../course/content/steps.ts';
 import type { FailedInput } from '../../runner/tests/outcome.ts';
-import { drawReplicas, MIN_REPLICA_ROWS } from '../../view/close-up/replicas.ts';
-import { drawTraffic } from '../../view/close-up/traffic.ts';
+import { drawReplicas, MIN_REPLICA_ROWS } from '../../terminal-viewer/close-up/replicas.ts';
+import { drawTraffic } from '../../terminal-viewer/close-up/traffic.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
-import { drawEvent } from '../../view/close-up/event.ts';
-import { drawWalkthrough } from '../../view/close-up/walkthrough.ts';
-import { drawStrip } from '../../view/panels/strip.ts';
+import { drawEvent } from '../../terminal-viewer/close-up/event.ts';
+import { drawWalkthrough } from '../../terminal-viewer/close-up/walkthrough.ts';
+import { drawStrip } from '../../terminal-viewer/panels/strip.ts';
 import type { PictureBlock } from './layout.ts';
 import type { Viewport } from '../session/page.ts';
 import { drawRun, MIN_NETWORK_ROWS } from './picture.ts';
@@ -22,7 +22,7 @@ import {
   type WatchState,
 } from '../session/state.ts';
 import { headingOfRun, NO_HARM } from '../../recording/story/harm.ts';
-import { isAtEnd } from '../../view/playing/player.ts';
+import { isAtEnd } from '../../playback/player.ts';
 
 /** With their headings. */
 const EVENT_ROWS = 13;

@@ -5,7 +5,7 @@ import type { Observe } from '../../course/incidents/investigation.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Measurement } from '../../runner/claims/measure.ts';
-import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
+import type { GrowthListener, RecordedRun } from '../../runner/recording/record.ts';
 import type { StepOutcome } from '../../runner/tests/outcome.ts';
 import type { Io } from '../../terminal/io.ts';
 import type { Line } from '../../platform/text/line.ts';

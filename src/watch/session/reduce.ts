@@ -22,7 +22,7 @@ import {
   type WatchState,
 } from './state.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { openPlayer, seek, withRecording, type Player } from '../../view/playing/player.ts';
+import { openPlayer, seek, withRecording, type Player } from '../../playback/player.ts';
 import { DecisionPage } from '../../learner/model/decision.ts';
 import { mergeActivity, NO_ACTIVITY, type Change } from '../../learner/model/record/activity.ts';
 import { finishedExperiments, noteFinished } from '../../learner/model/record/step-activity.ts';

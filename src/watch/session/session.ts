@@ -9,7 +9,7 @@ import { bindingsOn } from '../actions/shortcuts.ts';
 import { hasResult, isPassing, isResting, stepOf, type RunName, type WatchState } from './state.ts';
 import { NOT_PASSING } from '../actions/step-actions.ts';
 import { bindingFor } from '../../terminal/bindings.ts';
-import { advance, stillFor } from '../../view/playing/player.ts';
+import { advance, stillFor } from '../../playback/player.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
 const LATE_ANSWER = 'That question needs no answer now. For the next step, press n again.';

@@ -20,7 +20,7 @@ import type { Activity } from '../../learner/model/record/activity.ts';
 import type { Progress } from '../../learner/progress/state-format.ts';
 import type { RoomNews } from '../room/news-file.ts';
 import type { RoomLink } from '../room/help-request.ts';
-import { isAtEnd, type Player } from '../../view/playing/player.ts';
+import { isAtEnd, type Player } from '../../playback/player.ts';
 import { exampleOf, type Walkthrough } from '../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../recording/events/failing-event.ts';
 import { actionsOf, type Actions, type Flow } from '../../learner/model/flow.ts';

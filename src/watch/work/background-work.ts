@@ -8,10 +8,10 @@ import { PATIENCE as GRADER_PATIENCE } from '../../grade/sandbox/time-limits.ts'
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { hasState } from '../../recording/events/failing-event.ts';
-import type { GrowthListener, RecordedRun } from '../../runner/playback/record.ts';
-import { filmWorthShowing } from '../../runner/playback/show-run.ts';
+import type { GrowthListener, RecordedRun } from '../../runner/recording/record.ts';
+import { filmWorthShowing } from '../../runner/recording/show-run.ts';
 import { sparesOf } from '../../runner/jobs/run-job.ts';
-import { keepSpareRecorder, RECORDER } from '../../runner/playback/spare-recorder.ts';
+import { keepSpareRecorder, RECORDER } from '../../runner/recording/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';

@@ -1,5 +1,5 @@
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { record, type GrowthListener, type RecordedRun } from '../../runner/playback/record.ts';
+import { record, type GrowthListener, type RecordedRun } from '../../runner/recording/record.ts';
 import type { Recording } from '../../recording/recording.ts';
 
 interface Entry {

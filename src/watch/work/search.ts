@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { huntInChild, type HuntOptions, type HuntResult } from '../../explore/hunt/run-in-child.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fillOpenGaps } from '../../runner/playback/fill-open-gaps.ts';
+import { fillOpenGaps } from '../../runner/recording/fill-open-gaps.ts';
 import { stepOf, type WatchState } from '../session/state.ts';
 
 /** Searches the current step for a counterexample, with the reference solution in its unwritten gaps. */

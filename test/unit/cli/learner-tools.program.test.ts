@@ -22,7 +22,9 @@ test('plain Vitest selects the steps up to the current one, unless told otherwis
   expect(list(root, '04')).toEqual(['[steps] test/04-rumor-decay.test.ts']);
   expect(list(root, '-t', 'cools')).toHaveLength(REQUIRED_STEPS.length);
   expect(list(root, '--project', 'solutions', '02')).toEqual(['[solutions] test/02-push.test.ts']);
-  expect(list(ROOT, 'test/unit/view/panels.test.ts')).toEqual(['[rooms] test/unit/view/panels.test.ts']);
+  expect(list(ROOT, 'test/unit/terminal-viewer/panels.test.ts')).toEqual([
+    '[rooms] test/unit/terminal-viewer/panels.test.ts',
+  ]);
 });
 
 test.each(['./examples.test.ts', 'examples.test.ts', '../02-push/examples.test.ts', 'mine (2).test.ts'])(

@@ -52,7 +52,7 @@ test('restores the files that npm omits from packages', () => {
   start(home);
   const settings = ['.', 'test/coverage', 'test/lint', 'test/slides', 'web'].map((folder) => join(folder, '.npmrc'));
   for (const name of ['package-lock.json', '.gitignore', ...settings]) {
-    const packed = readFileSync(join(ROOT, 'src', 'cli', 'left-out', `${name}.txt`), 'utf8');
+    const packed = readFileSync(join(ROOT, 'generated', 'unpacked', `${name}.txt`), 'utf8');
     expect(readFileSync(join(home, 'rumor-has-it', name), 'utf8')).toBe(packed);
   }
 });

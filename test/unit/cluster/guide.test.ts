@@ -6,7 +6,7 @@ import type { Happening } from '../../../src/host/node/trace.ts';
 import { Recorder } from '../../../src/recording/recorder.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { drawFrame } from '../../../src/view/layout/frame.ts';
+import { drawFrame } from '../../../src/terminal-viewer/layout/frame.ts';
 
 function cluster(paused: number[] = []) {
   const guide = new Guide(true);

@@ -3,7 +3,7 @@ import type { CreateReplica } from '../../../src/course/challenge/json-node.ts';
 import type { Update } from '../../../src/gossip/types.ts';
 import type { TrafficChart } from '../../../src/recording/traffic-chart.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { drawTraffic } from '../../../src/view/close-up/traffic.ts';
+import { drawTraffic } from '../../../src/terminal-viewer/close-up/traffic.ts';
 import type { Explained } from '../../support/ensure.ts';
 import { ensureLevel } from '../../support/level.ts';
 

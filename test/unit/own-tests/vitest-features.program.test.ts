@@ -49,7 +49,7 @@ test("a learner's tests are found and run as in any Vitest project", async () =>
   expect(tests[1]!.message).toMatch(/^Error: unhandled/);
 });
 
-test.each(['src/distribution/release-files.txt', 'edition/checksums.json'])(
+test.each(['generated/release-files.txt', 'edition/checksums.json'])(
   "the examples listed in %s are not the learner's tests, until one is changed or added",
   (list) => {
     const root = temporaryFolder();

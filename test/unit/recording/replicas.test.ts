@@ -8,8 +8,8 @@ import { OBVIOUS_DESIGNS } from '../../../src/sim/clients/obvious.ts';
 import type { Move } from '../../../src/sim/histories/history.ts';
 import { add, cartRules, edit, like } from '../../../src/sim/histories/rules.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { fitsIn } from '../../../src/view/close-up/cards.ts';
-import { drawReplicaFrame } from '../../../src/view/close-up/replicas.ts';
+import { fitsIn } from '../../../src/terminal-viewer/close-up/cards.ts';
+import { drawReplicaFrame } from '../../../src/terminal-viewer/close-up/replicas.ts';
 import { ensureHistories } from '../../support/histories.ts';
 
 const withCounter = (createCounter: Applications['createCounter'], ...moves: Move[]) =>

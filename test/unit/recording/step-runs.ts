@@ -6,7 +6,7 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { Session } from '../../../src/recording/session.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import { RECIPES } from '../view/films.ts';
+import { RECIPES } from '../terminal-viewer/films.ts';
 import type { TraceListener } from '../../../src/host/node/trace.ts';
 import { INSTRUMENTS } from '../../../src/recording/instruments.ts';
 

@@ -11,7 +11,7 @@ import { summaryOf } from '../../../src/recording/views/views.ts';
 import { isDownIn } from '../../../src/sim/changes.ts';
 import { defineScenario, type Fault, type Scenario } from '../../../src/sim/scenario.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
-import { plainLines } from '../../../src/view/plain.ts';
+import { plainLines } from '../../../src/terminal-viewer/plain.ts';
 
 const CODE = await Promise.all(ALL_STEPS.slice(0, 9).map((step) => loadCode(join(ROOT, 'solutions'), step)));
 const between = (min: number, max: number) => fc.integer({ min, max });

@@ -17,7 +17,7 @@ function regenerate(root: string, ...parts: string[]) {
 
 test('the snapshot tests include those that record through a helper', () => {
   const files = snapshotTests(ROOT);
-  expect(files).toContain('test/unit/view/plain.test.ts');
+  expect(files).toContain('test/unit/terminal-viewer/plain.test.ts');
   expect(files).toContain('test/unit/learner/language/rules.test.ts');
   expect(files).not.toContain('test/unit/verify/judge.test.ts');
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { cutBetween, isCutIn, isDownIn, lossIn, outageIn, roundAfterEnd, stepLoss, toggleCut, toggleNode, writeAt } from '../../../src/sim/changes.ts';
-import { filmOf, replay } from '../view/films.ts';
+import { filmOf, replay } from '../terminal-viewer/films.ts';
 
 const calm = defineScenario({ rounds: 20 });
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { figuresOf } from '../../../slides/model/figures.ts';
-import { linesOf } from '../../../src/canvas/draw/curves.ts';
-import { COLORS } from '../../../src/canvas/draw/palette.ts';
+import { linesOf } from '../../../src/browser-viewer/curves.ts';
+import { COLORS } from '../../../src/browser-viewer/palette.ts';
 import { filesIn, readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { roundsToReachAll } from '../sim/phone-call-model.ts';
 import { endOf, looksOf, picture } from './runs.ts';
-import { isDying, lookOf } from '../../../src/canvas/draw/looks.ts';
+import { isDying, lookOf } from '../../../src/browser-viewer/looks.ts';
 import { sceneOf } from '../../../src/recording/views/scene.ts';
 
 test.each(['push', 'pull', 'push-pull'] as const)('the slide gives the simulated mean rounds for %s', (style) => {

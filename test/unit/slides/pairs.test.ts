@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { linesOf, topOf, topOfBars } from '../../../src/canvas/draw/curves.ts';
-import { sides } from '../../../src/canvas/model/place.ts';
+import { linesOf, topOf, topOfBars } from '../../../src/browser-viewer/curves.ts';
+import { sides } from '../../../src/playback/place.ts';
 import { runOf } from './runs.ts';
 
 const SLOW = { view: 'beliefs', nodes: '10', rounds: '20', fanout: '2', k: '3', writes: 'none', slow: '7@2:600' };

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { simulatedReliableNode } from '../../../slides/model/standalone.ts';
 import * as reliable from '../../../solutions/reliable-gossip.ts';
-import { readSettings, scenarioOf } from '../../../src/canvas/model/settings.ts';
+import { readSettings, scenarioOf } from '../../../src/playback/settings.ts';
 import { withoutDriver } from '../../../src/deck/protocol-listing.ts';
 import { isWithheld } from '../../../src/distribution/handout/handout.ts';
 import { readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';

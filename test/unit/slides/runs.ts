@@ -1,4 +1,4 @@
-import { lookOf } from '../../../src/canvas/draw/looks.ts';
+import { lookOf } from '../../../src/browser-viewer/looks.ts';
 import { sceneOf } from '../../../src/recording/views/scene.ts';
 import { callerNode } from '../../../src/host/node/caller-node.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
@@ -9,11 +9,11 @@ import { createNode as detectorNode } from '../../../solutions/05-failure-detect
 import { createNode as suspiciousNode } from '../../../solutions/06-suspicion/suspicion.ts';
 import { createNode as repairingNode } from '../../../solutions/07-anti-entropy/anti-entropy.ts';
 import { createNode as clusterNode } from '../../../solutions/08-cluster/cluster.ts';
-import { heightsSoFar } from '../../../src/canvas/draw/curves.ts';
+import { heightsSoFar } from '../../../src/browser-viewer/curves.ts';
 import { sortedByCoin } from '../../../slides/model/coin-sort.ts';
 import type { Frame } from '../../../src/recording/recording.ts';
-import { Run } from '../../../src/canvas/model/run.ts';
-import { readSettings } from '../../../src/canvas/model/settings.ts';
+import { Run } from '../../../src/playback/run.ts';
+import { readSettings } from '../../../src/playback/settings.ts';
 
 const NODES: Readonly<Record<number, unknown>> = { 1: callerNode(sortedByCoin), 2: pushNode, 3: mergeNode, 4: rumorNode, 5: detectorNode, 6: suspiciousNode, 7: repairingNode, 8: clusterNode };
 

@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { beatsOf } from '../../../slides/model/beats.ts';
 import { deckOf } from '../../../slides/sections.ts';
 import { textOf, type Slide } from '../../../slides/slides.ts';
-import { readSettings, type Attributes } from '../../../src/canvas/model/settings.ts';
+import { readSettings, type Attributes } from '../../../src/playback/settings.ts';
 import { withProtocolListings, withReliableListings } from '../../../src/deck/protocol-listing.ts';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';

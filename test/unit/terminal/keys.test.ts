@@ -4,7 +4,7 @@ import { line } from '../../../src/platform/text/line.ts';
 import { painter } from '../../../src/terminal/paint.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { openScreen } from '../../../src/terminal/screen.ts';
-import { FakeWorld } from '../view/fakes.ts';
+import { FakeWorld } from '../terminal-viewer/fakes.ts';
 
 const PAUSE = '';
 

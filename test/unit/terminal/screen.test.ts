@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { drawFrame } from '../../../src/view/layout/frame.ts';
+import { drawFrame } from '../../../src/terminal-viewer/layout/frame.ts';
 import { join, line, textOf, type Line, type Style } from '../../../src/platform/text/line.ts';
 import { measureFrames } from '../../../bench/frames.ts';
 import { painter } from '../../../src/terminal/paint.ts';
 import { framed, openScreen } from '../../../src/terminal/screen.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
-import { FakeHost, FakeOutput } from '../view/fakes.ts';
-import { filmOf, replay } from '../view/films.ts';
+import { FakeHost, FakeOutput } from '../terminal-viewer/fakes.ts';
+import { filmOf, replay } from '../terminal-viewer/films.ts';
 import { seed } from '../../support/seed.ts';
 
 const paint = painter(3);

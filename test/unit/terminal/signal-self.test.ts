@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { signalSelf } from '../../../src/terminal/signals.ts';
-import { FakeHost, FakeWindows } from '../view/fakes.ts';
+import { FakeHost, FakeWindows } from '../terminal-viewer/fakes.ts';
 
 test('a process is sent a signal', () => {
   const host = new FakeHost();

@@ -10,8 +10,8 @@ import { solutionOf } from '../../../src/course/content/material.ts';
 import { gapsOf } from '../../../src/runner/tests/hint-choice.ts';
 import { runOf } from '../recording/step-runs.ts';
 import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
-import { drawEvent } from '../../../src/view/close-up/event.ts';
-import { drawWalkthrough } from '../../../src/view/close-up/walkthrough.ts';
+import { drawEvent } from '../../../src/terminal-viewer/close-up/event.ts';
+import { drawWalkthrough } from '../../../src/terminal-viewer/close-up/walkthrough.ts';
 
 const spread = await runOf(2, { rounds: 2 });
 

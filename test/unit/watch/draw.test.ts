@@ -4,7 +4,7 @@ import { classifyTodo } from '../../../src/host/failure/failure.ts';
 import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { failing, explainedBy, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
 import type { TestOutcome } from '../../../src/runner/tests/outcome.ts';
-import { openPlayer, seek } from '../../../src/view/playing/player.ts';
+import { openPlayer, seek } from '../../../src/playback/player.ts';
 
 const PROBLEM = {
   kind: 'type',

@@ -10,7 +10,7 @@ import { Recorder } from '../../../src/recording/recorder.ts';
 import { defineScenario } from '../../../src/sim/scenario.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { finish } from '../view/films.ts';
+import { finish } from '../terminal-viewer/films.ts';
 import { explanationText, type Explanation } from '../../../src/runner/tests/explanation.ts';
 import type { Written } from '../../../src/learner/model/standing.ts';
 import type { Host } from '../../../src/watch/session/page.ts';

@@ -6,8 +6,8 @@ import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { shortcutsOn } from '../../../src/watch/actions/shortcuts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { available, keysOf } from '../../../src/terminal/bindings.ts';
-import { EVENT_KEYS } from '../../../src/view/events/page.ts';
-import { VIEWER_KEYS } from '../../../src/view/playing/viewer-keys.ts';
+import { EVENT_KEYS } from '../../../src/terminal-viewer/events/page.ts';
+import { VIEWER_KEYS } from '../../../src/terminal-viewer/playing/viewer-keys.ts';
 import { runOf } from '../recording/step-runs.ts';
 import { found, GREEN, openSession, RED, tested } from './fake-session.ts';
 

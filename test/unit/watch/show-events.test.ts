@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { FakeWorld } from '../view/fakes.ts';
+import { FakeWorld } from '../terminal-viewer/fakes.ts';
 import { BROKEN, FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
 
 const input = { printed: ['mine'], printedCount: 1, inspect: 'which nodes' };

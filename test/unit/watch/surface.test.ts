@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { Surface } from '../../../src/watch/screen/surface.ts';
-import { FakeWorld } from '../view/fakes.ts';
+import { FakeWorld } from '../terminal-viewer/fakes.ts';
 import { openSession } from './fake-session.ts';
 
 test('the terminal has one user at a time', async () => {

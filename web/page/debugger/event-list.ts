@@ -1,10 +1,10 @@
 /** A node's events, with the selected one expanded. Everything that comes from learner code is inserted as text. */
-import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
+import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
 import { readGaps } from '../../../src/course/content/gap-state.ts';
 import { gapsIn } from '../../../src/course/content/gaps.ts';
 import { sentenceOf } from '../../../src/platform/text/brief.ts';
 import { changeSummary, timeOf, type NodeEvent, type NodeHistory } from '../../../src/recording/events/history.ts';
-import { filtersOf, type Filter } from '../../../src/view/events/filter.ts';
+import { filtersOf, type Filter } from '../../../src/playback/events/filter.ts';
 import {
   currentEvent,
   goBack,
@@ -19,8 +19,8 @@ import {
   withHistory,
   type Destination,
   type Navigation,
-} from '../../../src/view/events/navigation.ts';
-import { eventRows, fieldRows, type Row } from '../../../src/view/events/rows.ts';
+} from '../../../src/playback/events/navigation.ts';
+import { eventRows, fieldRows, type Row } from '../../../src/playback/events/rows.ts';
 import type { Files } from '../../protocol.ts';
 import { asSentence, byId, withInlineCode } from '../dom.ts';
 import { markExecuted, revealLine } from '../editor/editor.ts';

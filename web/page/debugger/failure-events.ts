@@ -1,10 +1,10 @@
 /** The events of a failing test or a counterexample, beside the code and the failure's message. */
 import { workers } from 'generated:page';
-import { button } from '../../../src/canvas/draw/controls.ts';
+import { button } from '../../../src/browser-viewer/controls.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
 import { hasEvents, replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
-import { keepPlace, moveTo, openFailure } from '../../../src/view/events/navigation.ts';
+import { keepPlace, moveTo, openFailure } from '../../../src/playback/events/navigation.ts';
 import type { Exploration, Files, RunnerApi } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { on } from '../events.ts';

@@ -4,7 +4,7 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { linter, type Diagnostic } from '@codemirror/lint';
 import type { Extension } from '@codemirror/state';
 import { hoverTooltip, type Tooltip } from '@codemirror/view';
-import { el } from '../../../src/canvas/draw/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import type { LanguageApi, SymbolInfo } from '../../protocol.ts';
 import { withInlineCode } from '../dom.ts';
 import { isPageWhole, LATE_WORKERS, textOfPart } from '../late-parts.ts';

@@ -1,6 +1,6 @@
 /** Draws what follows a pass: the actions, the takeaway, the summary of the core course, and the end of the course. */
 import { articles, lessons } from 'generated:page';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import type { Takeaway } from '../../../src/course/content/takeaways.ts';
 import { describeOffer, finishOf, summaryAfter } from '../../../src/learner/model/finish.ts';
 import type { Action } from '../../../src/learner/model/flow.ts';

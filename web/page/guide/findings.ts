@@ -1,6 +1,6 @@
 /** The end of the course: the learner's findings, and a cluster of their own size. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import {
   describeSize,

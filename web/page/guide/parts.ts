@@ -1,7 +1,7 @@
 /** What the guide shows in each phase of a step. */
 import { lessons } from 'generated:page';
-import { renderCard } from '../../../src/canvas/draw/cards.ts';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { renderCard } from '../../../src/browser-viewer/cards.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { APPLICATIONS, COUNTER, runOf, type Application } from '../../../src/course/content/applications.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import {

@@ -1,6 +1,6 @@
 /** Step 10's replicas in the guide: an application's opening, a failure, and trying it by hand. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { renderReplicas } from '../../../src/canvas/draw/replicas.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { renderReplicas } from '../../../src/browser-viewer/replicas.ts';
 import {
   COUNTER,
   MAX_MOVES,

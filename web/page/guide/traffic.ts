@@ -1,6 +1,6 @@
-import { el } from '../../../src/canvas/draw/controls.ts';
-import { lookOf } from '../../../src/canvas/draw/looks.ts';
-import { svg } from '../../../src/canvas/draw/scene.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
+import { lookOf } from '../../../src/browser-viewer/looks.ts';
+import { svg } from '../../../src/browser-viewer/scene.ts';
 import { describeTraffic, scaleOf, type TrafficChart } from '../../../src/recording/traffic-chart.ts';
 
 const PLOT = { left: 62, right: 392, top: 24, bottom: 170 };

@@ -1,6 +1,6 @@
 /** Draws an incident's charts. One cursor, moved by the pointer or the slider, reads all of them at the same second. */
-import { el, setText } from '../../../src/canvas/draw/controls.ts';
-import { svg } from '../../../src/canvas/draw/scene.ts';
+import { el, setText } from '../../../src/browser-viewer/controls.ts';
+import { svg } from '../../../src/browser-viewer/scene.ts';
 import { formatValue, type Chart, type Dashboard } from '../../../src/course/incidents/dashboard.ts';
 
 const HEIGHT = 100;

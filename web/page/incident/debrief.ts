@@ -1,7 +1,7 @@
 /** What follows a right diagnosis: the remedies, the picture of the run, the real story, and the sizing exercise. */
 import { articles } from 'generated:page';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { withFlag, withScenario } from '../../../src/canvas/model/play-command.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { withFlag, withScenario } from '../../../src/playback/play-command.ts';
 import type { Remedy } from '../../../src/course/content/incidents.ts';
 import { standardScenario } from '../../../src/course/content/steps.ts';
 import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../src/course/incidents/investigation.ts';

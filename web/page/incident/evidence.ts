@@ -1,5 +1,5 @@
 /** An incident's dashboard, counters, logs and keys. They come from learner code, so they are inserted as text. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { evidencePage, VIEWS, filterLines, type IncidentPage, type View } from '../../../src/course/incidents/pages.ts';
 import { BY_NODE, COUNTERS, type Evidence, type Order, type Table } from '../../../src/course/incidents/tables.ts';
 import { renderCharts } from './dashboard.ts';

@@ -1,6 +1,6 @@
 /** An incident's page: the briefing beside the evidence, the diagnosis, and then the debrief. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { numberField, readField } from '../../../src/canvas/draw/number-field.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { numberField, readField } from '../../../src/browser-viewer/number-field.ts';
 import type { Incident } from '../../../src/course/content/incidents.ts';
 import { dependenciesOf } from '../../../src/course/content/steps.ts';
 import {

@@ -1,5 +1,5 @@
 /** What the parts of an incident's page share. */
-import { el } from '../../../src/canvas/draw/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import type { IncidentPage } from '../../../src/course/incidents/pages.ts';
 import { byId } from '../dom.ts';
 import { renderMarkdown } from '../lesson/markdown.ts';

@@ -1,5 +1,5 @@
 /** Presents the results of `lab`, `hunt` and `scorecard`. */
-import { el } from '../../../src/canvas/draw/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import { tableOf } from '../../../src/explore/lab/comparison.ts';
 import { withError } from '../../../src/explore/lab/experiments/render.ts';
 import { short } from '../../../src/explore/lab/render.ts';

@@ -1,6 +1,6 @@
 /** The Lab panel, which runs `lab`, `hunt` and `scorecard` in a worker of their own. */
 import { workers } from 'generated:page';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { isHuntable } from '../../../src/explore/hunt/scenarios.ts';
 import { demersExperiment } from '../../../src/explore/lab/experiments/demers.ts';
 import { stepsOf } from '../../../src/explore/lab/experiments/experiment.ts';

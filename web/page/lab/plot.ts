@@ -1,4 +1,4 @@
-import { el } from '../../../src/canvas/draw/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import type { Estimate } from '../../../src/explore/lab/estimate.ts';
 
 export interface PlotSeries {

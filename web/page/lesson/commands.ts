@@ -1,12 +1,12 @@
 /** Turns the terminal commands that lessons and test results mention into figures and buttons. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import {
   flagValue,
   SCENARIO_FILE,
   withFlag,
   withScenario,
   type PlayCommand,
-} from '../../../src/canvas/model/play-command.ts';
+} from '../../../src/playback/play-command.ts';
 import { simulatedScript } from '../../../src/cluster/simulated-script.ts';
 import { CLUSTER_STEP, standardScenario } from '../../../src/course/content/steps.ts';
 import type { Files, Lesson } from '../../protocol.ts';

@@ -1,5 +1,5 @@
 /** A figure that ends on a measured conclusion, after which the learner can change the run. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import type { LinkedRun } from '../route.ts';
 import { describeError } from '../syntax-error.ts';

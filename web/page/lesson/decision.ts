@@ -1,7 +1,7 @@
 /** Draws a decision: a slider for its setting, and a row with twenty runs of the learner's code for each value. */
 import { lessons } from 'generated:page';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { trialRows } from '../../../src/canvas/draw/trials.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { trialRows } from '../../../src/browser-viewer/trials.ts';
 import type { DecisionPage, TrialRunner } from '../../../src/learner/model/decision.ts';
 import type { Files } from '../../protocol.ts';
 import { on } from '../events.ts';

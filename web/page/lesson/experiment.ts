@@ -1,5 +1,5 @@
 /** A question beside its network, then the run, and at its end what happened. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';

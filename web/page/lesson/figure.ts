@@ -1,6 +1,6 @@
 /** A run that a lesson quotes, drawn in place. It is recorded when it scrolls into view, and again after an edit. */
-import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { flagValue, withFlag, withScenario, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
+import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
+import { flagValue, withFlag, withScenario, type PlayCommand } from '../../../src/playback/play-command.ts';
 import { ALL_STEPS, featuredScenario } from '../../../src/course/content/steps.ts';
 import { isCutIn, toggleCut, toggleNode } from '../../../src/sim/changes.ts';
 import { byId, prefersStillness } from '../dom.ts';
@@ -13,7 +13,7 @@ import { CancelledError } from '../worker-client.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
 import { describeError } from '../syntax-error.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
-import type { Playhead } from '../../../src/canvas/model/playhead.ts';
+import type { Playhead } from '../../../src/playback/playhead.ts';
 import type { Files, PageRecording } from '../../protocol.ts';
 import type { LinkedRun } from '../route.ts';
 

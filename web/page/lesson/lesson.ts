@@ -1,4 +1,4 @@
-import { el } from '../../../src/canvas/draw/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import type { Question } from '../../../src/course/content/questions.ts';
 import type { Article, Lesson } from '../../protocol.ts';
 import { answerTo, noteAnswer, type QuestionKind } from '../../../src/learner/model/record/step-activity.ts';

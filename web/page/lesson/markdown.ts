@@ -2,7 +2,7 @@ import { typescriptLanguage } from '@codemirror/lang-javascript';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { articles, documents, lessons } from 'generated:page';
 import { marked } from 'marked';
-import { button, el } from '../../../src/canvas/draw/controls.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { showDialog } from '../dom.ts';
 import { focusEditor } from '../editor/editor.ts';
 

@@ -1,6 +1,6 @@
 /** A walkthrough's scene with its caption and controls, and a few rows of it as a gap's example. */
-import { button, el } from '../../../src/canvas/draw/controls.ts';
-import { Scene } from '../../../src/canvas/draw/scene.ts';
+import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { Scene } from '../../../src/browser-viewer/scene.ts';
 import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
 
 const SIZE = { width: 500, height: 300 };

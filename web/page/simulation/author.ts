@@ -1,4 +1,4 @@
-import { setText } from '../../../src/canvas/draw/controls.ts';
+import { setText } from '../../../src/browser-viewer/controls.ts';
 import { adviceOnTodo, readGaps } from '../../../src/course/content/gap-state.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import type { RunFault } from '../../../src/runner/jobs/job.ts';

@@ -1,9 +1,9 @@
 /** Turns a learner's action on a run's picture into the command for the changed run. */
 import { lessons } from 'generated:page';
-import { sides } from '../../../src/canvas/model/place.ts';
-import { withoutFlags, withScenario, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
-import type { Replay } from '../../../src/canvas/model/replay.ts';
-import type { Across } from '../../../src/canvas/model/run-state.ts';
+import { sides } from '../../../src/playback/place.ts';
+import { withoutFlags, withScenario, type PlayCommand } from '../../../src/playback/play-command.ts';
+import type { Replay } from '../../../src/playback/replay.ts';
+import type { Across } from '../../../src/playback/run-state.ts';
 import { cutBetween, roundAfterEnd, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { asSentence } from '../dom.ts';

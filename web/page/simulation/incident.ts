@@ -1,5 +1,5 @@
 /** The runs of the open incident, which has no editor beside it. */
-import { flagValue, withFlag, withoutFlags, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
+import { flagValue, withFlag, withoutFlags, type PlayCommand } from '../../../src/playback/play-command.ts';
 import { dependenciesOf } from '../../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../../protocol.ts';
 import { hasPassed } from '../testing.ts';

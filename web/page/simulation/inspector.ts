@@ -1,15 +1,15 @@
 /** The selected node, docked below the network: its beliefs, its events, and what can be done to it. */
-import { numberField, readField } from '../../../src/canvas/draw/number-field.ts';
-import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { chainTo } from '../../../src/canvas/model/causal-chain.ts';
-import { clientWrite, restartNode } from '../../../src/canvas/model/play-command.ts';
-import { arrivalsIn } from '../../../src/canvas/model/replay.ts';
+import { numberField, readField } from '../../../src/browser-viewer/number-field.ts';
+import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
+import { chainTo } from '../../../src/playback/causal-chain.ts';
+import { clientWrite, restartNode } from '../../../src/playback/play-command.ts';
+import { arrivalsIn } from '../../../src/playback/replay.ts';
 import type { NodeId } from '../../../src/gossip/types.ts';
 import type { NodeEvent } from '../../../src/recording/events/history.ts';
 import { isDownIn, toggleNode, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import { currentEvent, goTo, openRun } from '../../../src/view/events/navigation.ts';
-import { defaultSubject } from '../../../src/view/panels/explain-belief.ts';
+import { currentEvent, goTo, openRun } from '../../../src/playback/events/navigation.ts';
+import { defaultSubject } from '../../../src/view/explain-belief.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
 import type { Row } from '../../../src/view/sequence/diagram.ts';
 import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';

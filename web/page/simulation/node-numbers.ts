@@ -1,6 +1,6 @@
-import { el } from '../../../src/canvas/draw/controls.ts';
-import { LEAST_NUMBERED, NUMBERED, toScreen, viewOf } from '../../../src/canvas/draw/viewport.ts';
-import { RING, type Point } from '../../../src/canvas/model/place.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
+import { LEAST_NUMBERED, NUMBERED, toScreen, viewOf } from '../../../src/browser-viewer/viewport.ts';
+import { RING, type Point } from '../../../src/playback/place.ts';
 
 /** In pixels: the room that a number needs along the ring, and its distance from the node. */
 const SPACING = 19;

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../src/gossip/types.ts';
 import { isDown, lastTold, opinionOf, toldBy, valueIn, type Told } from '../../../src/recording/reading.ts';
 import { BELIEF_CODES, type Recording } from '../../../src/recording/recording.ts';
 import { plural } from '../../../src/platform/text/line.ts';
-import { subjectsOf } from '../../../src/view/panels/explain-belief.ts';
+import { subjectsOf } from '../../../src/view/explain-belief.ts';
 import { valueText } from '../../../src/host/node/notation.ts';
 import { describeAbsence } from '../../../src/recording/views/members.ts';
 

@@ -1,5 +1,5 @@
 import { workers } from 'generated:page';
-import { SCENARIO_FILE, type PlayCommand } from '../../../src/canvas/model/play-command.ts';
+import { SCENARIO_FILE, type PlayCommand } from '../../../src/playback/play-command.ts';
 import type { Files, RunnerApi } from '../../protocol.ts';
 import { on } from '../events.ts';
 import { currentFiles } from '../store.ts';

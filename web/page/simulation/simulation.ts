@@ -1,15 +1,15 @@
 /** The Simulation panel. Each control edits the `play` command, which a worker then runs. */
 import { lessons } from 'generated:page';
-import { button, el, knobControl, type KnobControl } from '../../../src/canvas/draw/controls.ts';
-import { slidersFor } from '../../../src/canvas/draw/sliders.ts';
+import { button, el, knobControl, type KnobControl } from '../../../src/browser-viewer/controls.ts';
+import { slidersFor } from '../../../src/browser-viewer/sliders.ts';
 import {
   flagValue,
   SCENARIO_FILE,
   withFlag,
   withoutFlags,
   type PlayCommand,
-} from '../../../src/canvas/model/play-command.ts';
-import type { Playhead } from '../../../src/canvas/model/playhead.ts';
+} from '../../../src/playback/play-command.ts';
+import type { Playhead } from '../../../src/playback/playhead.ts';
 import { featuredArguments } from '../../../src/course/content/steps.ts';
 import type { Spot } from '../../../src/course/scenario/replay.ts';
 import { isCutIn, toggleCut } from '../../../src/sim/changes.ts';
@@ -25,11 +25,11 @@ import { Inspector } from './inspector.ts';
 import { addGain, createRecorder, filesFor } from './recorder.ts';
 import { Stage } from './stage.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';
-import { plainLines } from '../../../src/view/plain.ts';
+import { plainLines } from '../../../src/terminal-viewer/plain.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
 import { Incident } from './incident.ts';
 import { describeError } from '../syntax-error.ts';
-import type { Knob } from '../../../src/canvas/draw/knobs.ts';
+import type { Knob } from '../../../src/browser-viewer/knobs.ts';
 import { isDone, type StepOutcome } from '../../../src/runner/tests/outcome.ts';
 
 const FROM_THE_START: Playhead = { position: 0, playing: true };

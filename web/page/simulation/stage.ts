@@ -1,17 +1,17 @@
 /** Plays back a recording with the deck's drawing code. The simulation and the lessons' figures each have a stage. */
-import { button, el, setText } from '../../../src/canvas/draw/controls.ts';
-import { heightsSoFar, linesOf, topOf, type Line } from '../../../src/canvas/draw/curves.ts';
-import { SceneLegend } from '../../../src/canvas/draw/legend.ts';
-import { Picture } from '../../../src/canvas/draw/picture.ts';
-import { listenToPointer, type Pointed } from '../../../src/canvas/draw/pointer.ts';
-import { Surface } from '../../../src/canvas/draw/surface.ts';
-import { Ticker } from '../../../src/canvas/draw/ticker.ts';
-import { describeFlight } from '../../../src/canvas/model/answer.ts';
-import { describeConditions } from '../../../src/canvas/model/conditions.ts';
+import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
+import { heightsSoFar, linesOf, topOf, type Line } from '../../../src/browser-viewer/curves.ts';
+import { SceneLegend } from '../../../src/browser-viewer/legend.ts';
+import { Picture } from '../../../src/browser-viewer/picture.ts';
+import { listenToPointer, type Pointed } from '../../../src/browser-viewer/pointer.ts';
+import { Surface } from '../../../src/browser-viewer/surface.ts';
+import { Ticker } from '../../../src/browser-viewer/ticker.ts';
+import { describeFlight } from '../../../src/playback/answer.ts';
+import { describeConditions } from '../../../src/playback/conditions.ts';
 import type { Gain, ViewName } from '../../../src/recording/recording.ts';
-import { stepFrom, type Playhead } from '../../../src/canvas/model/playhead.ts';
-import { nextArrival, Replay, type Arrival } from '../../../src/canvas/model/replay.ts';
-import type { Across } from '../../../src/canvas/model/run-state.ts';
+import { stepFrom, type Playhead } from '../../../src/playback/playhead.ts';
+import { nextArrival, Replay, type Arrival } from '../../../src/playback/replay.ts';
+import type { Across } from '../../../src/playback/run-state.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
 import type { PageRecording } from '../../protocol.ts';
 import { asSentence, prefersStillness } from '../dom.ts';
@@ -31,8 +31,8 @@ import {
   toggle,
   withPace,
   type Player,
-} from '../../../src/view/playing/player.ts';
-import { renderCard } from '../../../src/canvas/draw/cards.ts';
+} from '../../../src/playback/player.ts';
+import { renderCard } from '../../../src/browser-viewer/cards.ts';
 import type { Card } from '../../../src/recording/cards/card.ts';
 import { spotlightCards } from '../../../src/recording/story/spotlight.ts';
 

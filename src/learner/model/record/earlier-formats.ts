@@ -1,7 +1,7 @@
 /** Converts what releases up to 0.6.0 stored in separate places. Converting it again gives the same entries. */
 import * as v from 'valibot';
-import { Row } from '../../../canvas/playground/row.ts';
-import type { Dare } from '../../../canvas/playground/state.ts';
+import { Row } from '../../../playground/row.ts';
+import type { Dare } from '../../../playground/state.ts';
 import { experimentIdFor } from '../../../course/content/experiment-id.ts';
 import { ALL_STEPS, idOf } from '../../../course/content/steps.ts';
 import { STAGES } from '../../../course/incidents/progress.ts';

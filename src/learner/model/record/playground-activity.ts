@@ -1,6 +1,6 @@
 /** Stores a playground's rows and dares in the learner's activity. */
-import type { PlaygroundStorage } from '../../../canvas/playground/progress.ts';
-import type { Dare, Progress } from '../../../canvas/playground/state.ts';
+import type { PlaygroundStorage } from '../../../playground/progress.ts';
+import type { Dare, Progress } from '../../../playground/state.ts';
 import type { ActivityStore } from './activity-store.ts';
 import { entriesBelow, write, type Activity, type Change, type Entry } from './activity.ts';
 

@@ -7,7 +7,7 @@ import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { parse } from '../../../../src/terminal/usage.ts';
 import { attributesIn } from '../../../../slides/model/url-attributes.ts';
-import { readSettings, scenarioOf } from '../../../../src/canvas/model/settings.ts';
+import { readSettings, scenarioOf } from '../../../../src/playback/settings.ts';
 
 const play = { name: 'play', flags: RUN_FLAGS };
 const fromFlags = (flags: readonly string[]): Scenario => wantedRun(parse(play, flags), 'solutions').request.scenario;

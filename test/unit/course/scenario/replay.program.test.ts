@@ -2,7 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { play } from '../../../../src/cli/commands/play.ts';
-import { record, type RecordedRun } from '../../../../src/runner/playback/record.ts';
+import { record, type RecordedRun } from '../../../../src/runner/recording/record.ts';
 import { argumentsOf, type Spot } from '../../../../src/course/scenario/replay.ts';
 import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';

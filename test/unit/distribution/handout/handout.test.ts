@@ -128,7 +128,7 @@ describe('which files go out', () => {
 
 describe('what the files contain', () => {
   test.each(['.npmrc', 'web/.npmrc'])("an edited %s is replaced by the release's", (name) => {
-    const release = { [name]: 'fund=false\n', [`src/cli/left-out/${name}.txt`]: 'fund=false\n' };
+    const release = { [name]: 'fund=false\n', [`generated/unpacked/${name}.txt`]: 'fund=false\n' };
     const handedOut = (text: string) => new Handout(copyOf(release, { [name]: text }), NO_COURSE).text(name);
     expect(handedOut('fund=false\n//registry.example.org/:_authToken=secret\n')).toBe('fund=false\n');
     expect(handedOut(`fund=false\n${ANY_REGISTRY}\n`)).toBe(`fund=false\n${ANY_REGISTRY}\n`);

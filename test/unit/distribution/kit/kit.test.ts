@@ -149,5 +149,5 @@ test.skipIf(!registry)('it names no registry, and installs from the one of whoev
 
 test('without a lock file it says where to get one', async () => {
   const made = makeKit({ handout: new Handout(folder), page: '', file: join(folder, 'none.zip'), say: () => {} });
-  await expect(made).rejects.toThrow('copy src/cli/left-out/package-lock.json.txt to package-lock.json');
+  await expect(made).rejects.toThrow('copy generated/unpacked/package-lock.json.txt to package-lock.json');
 });

@@ -4,7 +4,7 @@ import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
 import { choicesOf, liarsOf } from '../../../../src/explore/liar/liars.ts';
 import { sideBySide } from '../../../../src/explore/liar/side-by-side.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';
-import { filmOf } from '../../view/films.ts';
+import { filmOf } from '../../terminal-viewer/films.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
 const STEPS_WITH_LIARS = STEPS.filter((step) => liarsOf(step).length > 0);

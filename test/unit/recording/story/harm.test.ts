@@ -4,8 +4,8 @@ import { ALL_STEPS, featuredScenario, type Step } from '../../../../src/course/c
 import { mistakesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { harmIn } from '../../../../src/recording/story/harm.ts';
-import { chooseHarmedRun } from '../../../../src/runner/playback/choose-run.ts';
-import { recordRun } from '../../../../src/runner/playback/record-run.ts';
+import { chooseHarmedRun } from '../../../../src/runner/recording/choose-run.ts';
+import { recordRun } from '../../../../src/runner/recording/record-run.ts';
 import type { Scenario } from '../../../../src/sim/scenario.ts';
 import { compileStep } from '../events/load-source.ts';
 import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';

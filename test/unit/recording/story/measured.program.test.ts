@@ -4,7 +4,7 @@ import { ALL_STEPS, featuredArguments } from '../../../../src/course/content/ste
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { describeGrowth } from '../../../../src/recording/story/gain.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
-import { record } from '../../../../src/runner/playback/record.ts';
+import { record } from '../../../../src/runner/recording/record.ts';
 
 async function play(args: string) {
   return (await record(runForArguments(args.split(' '), 'solutions').request)).film!;

@@ -7,11 +7,11 @@ import type { Recording } from '../../../../src/recording/recording.ts';
 import { packRecording, unpackRecording } from '../../../../src/recording/packed-motion.ts';
 import { factsOf } from '../../../../src/recording/story/facts.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
-import { plainLines } from '../../../../src/view/plain.ts';
+import { plainLines } from '../../../../src/terminal-viewer/plain.ts';
 import { inspect, solutionWith } from '../events/load-source.ts';
 import { runOf } from '../step-runs.ts';
 import { isTrue } from './facts.ts';
-import { recordRun } from '../../../../src/runner/playback/record-run.ts';
+import { recordRun } from '../../../../src/runner/recording/record-run.ts';
 import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';
 
 function sentencesOf(recording: Recording): string[] {

@@ -7,7 +7,7 @@ import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { factsOf } from '../../../../src/recording/story/facts.ts';
 import { LOOKAHEAD_ROUNDS } from '../../../../src/recording/story/moment.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';
-import { recordRun } from '../../../../src/runner/playback/record-run.ts';
+import { recordRun } from '../../../../src/runner/recording/record-run.ts';
 import { compileStep } from '../events/load-source.ts';
 import { isTrue, outcomeOf } from './facts.ts';
 import { NODE } from '../../../../src/runner/jobs/node-runtime.ts';

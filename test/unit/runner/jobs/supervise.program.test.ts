@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { RunRequest } from '../../../../src/course/scenario/wanted-run.ts';
 import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
-import { record } from '../../../../src/runner/playback/record.ts';
+import { record } from '../../../../src/runner/recording/record.ts';
 import { ROOT } from '../../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
 
@@ -57,7 +57,7 @@ describe('a run that does not come back', () => {
     const request = requestWith(`(await import('node:fs')).writeFileSync(${JSON.stringify(begun)}, '');\nwhile (true);`);
     // It would take ten seconds of the processor before it is ended by a verdict. Its output is that of the program.
     const patient = { ...request, trace: true, scenario: { ...request.scenario, nodes: 10_000_000 } };
-    writeFileSync(program, `const { record } = await import(${JSON.stringify(pathToFileURL(join(ROOT, 'src/runner/playback/record.ts')).href)});\nawait record(${JSON.stringify(patient)});\n`);
+    writeFileSync(program, `const { record } = await import(${JSON.stringify(pathToFileURL(join(ROOT, 'src/runner/recording/record.ts')).href)});\nawait record(${JSON.stringify(patient)});\n`);
     const parent = spawn(process.execPath, ['--import', import.meta.resolve('tsx'), program], { cwd: ROOT, stdio: ['ignore', 'pipe', 'ignore'] });
     const closed = once(parent.stdout.resume(), 'close');
     await expect.poll(() => existsSync(begun)).toBe(true);

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { chainTo } from '../../../../src/canvas/model/causal-chain.ts';
+import { chainTo } from '../../../../src/playback/causal-chain.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';
-import { drawWhy, whyLines } from '../../../../src/view/panels/explain-belief.ts';
-import { filmOf } from '../films.ts';
+import { drawWhy, whyLines } from '../../../../src/view/explain-belief.ts';
+import { filmOf } from '../../terminal-viewer/films.ts';
 
 const found = filmOf('detection', { nodes: 40, rounds: 15 });
 
