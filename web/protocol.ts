@@ -181,7 +181,6 @@ export interface Upload {
 /** One learner's files, by path from the workshop's root. */
 export interface Intake {
   readonly files: Readonly<Record<string, Partial<StepRecord> & { readonly source: string }>>;
-  readonly isArchive: boolean;
   /** The text of the learner's activity, if it came with them. */
   readonly activity: string | undefined;
   readonly notes: readonly string[];

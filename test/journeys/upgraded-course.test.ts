@@ -1,5 +1,5 @@
 /** A course with its own files goes from 0.6.0 through an upgrade, two publications and grading. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { SEEDS } from '../../src/course/claims/decision.ts';
@@ -40,6 +40,9 @@ function courseOfRelease(students: string): Workshop {
   old.write('README.md', old.read('README.md').replace('Node 20.19+', "the lab's Node"));
   commit(old);
   old.write('docs/exam.md', '# Exam\n');
+  old.write('steps/02-push/marking.md', '# Marking\n');
+  old.write('.git/info/exclude', '*.pdf\n');
+  old.write('docs/answers.pdf', 'Answers');
   return old;
 }
 
@@ -80,7 +83,9 @@ test("an instructor's files survive an upgrade, and each score depends only on t
   commit(instructor);
   expect(await instructor.run('publish', students)).toMatchObject({ code: 0 });
   const student = new Workshop(students);
-  expect(['docs/syllabus.md', 'docs/exam.md'].map((name) => existsSync(join(students, name)))).toEqual([true, false]);
+  const own = ['docs/syllabus.md', 'docs/exam.md', 'steps/02-push/marking.md', 'docs/answers.pdf'];
+  const ownIn = (folder: string) => own.filter((name) => existsSync(join(folder, name)));
+  expect([ownIn(instructor.root), ownIn(students)]).toEqual([own, ['docs/syllabus.md']]);
   expect(student.read('test/01-peer-selection.test.ts')).toContain(ADDED_TEST);
   const second = await instructor.run('publish', students, '--exclude', 'docs/syllabus.md');
   expect(second.stdout).toContain('Removed docs/syllabus.md from the edition.');
@@ -93,6 +98,13 @@ test("an instructor's files survive an upgrade, and each score depends only on t
   await student.run('hand-in', 'bo', '--steps', '1-3');
   const graded = await instructor.run('grade', join(students, 'ann.zip'), join(students, 'bo.zip'), '--steps', '1-3');
   expect(graded.stdout).toMatch(/^ann +\? +10 +10 +\? [^]*^bo +\? +10 +10 +\? /m);
+  // A Git submission has no packed record, and is graded after more solutions have been released.
+  const checkout = join(temporaryFolder(), 'di');
+  for (const name of ['steps', 'edition/edition.json'])
+    cpSync(join(students, name), join(checkout, name), { recursive: true });
+  rmSync(join(checkout, 'steps/submission.json'), { force: true });
+  instructor.write('course.json', JSON.stringify({ ...JSON.parse(instructor.read('course.json')), released: 3 }));
+  expect((await instructor.run('grade', checkout, '--steps', '1-3')).stdout).toMatch(/^di +\? +10 +10 +\? /m);
   const toCheck = /Check before entering grades:\n([^]*?)\n\n/.exec(graded.stdout)![1]!;
   expect([toCheck.includes('ann: 01: matches a solution'), toCheck.includes('points unchanged')]).toEqual([
     true,
@@ -112,4 +124,8 @@ test("an instructor's files survive an upgrade, and each score depends only on t
     expect(text).toMatch(/isNewer did not return/);
     expect(text).toMatch(/02 The fanout: fanout \d\./);
   }
+
+  instructor.write('docs/late-exam.md', '# Exam\n');
+  await student.run('update', '--from', instructor.root);
+  expect(['docs/exam.md', 'docs/late-exam.md'].filter((name) => existsSync(join(students, name)))).toEqual([]);
 });

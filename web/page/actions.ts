@@ -110,7 +110,8 @@ export function undo(): void {
   const passing = lessons.flatMap((lesson) =>
     passingWork(lesson).flatMap((work, index) => {
       const label = `${index === 0 ? 'The last' : 'An earlier'} version of ${lesson.file} that passed`;
-      return work.source === workOn(lesson).source ? [] : [restoreRow(label, { [lesson.path]: work })];
+      const isCurrent = work.source === workOn(lesson).source && !isCaughtUp(lesson);
+      return isCurrent ? [] : [restoreRow(label, { [lesson.path]: work })];
     }),
   );
   const replaced = backups().map(({ reason, time, steps, others, isDeclined }) => {

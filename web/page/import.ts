@@ -4,7 +4,6 @@ import type { Intake, IntakeApi } from '../protocol.ts';
 import { asSentence } from './dom.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';
 import { receive } from './receive.ts';
-import { isCaughtUp, lessonAt, workOn } from './store.ts';
 import { WorkerClient } from './worker-client.ts';
 
 const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
@@ -15,18 +14,8 @@ export function importFiles(files: readonly File[]): Promise<void> {
   return receive(`Reading ${names}…`, async () => {
     const found = await readUploads(files, names);
     const { activity, note } = readSentActivity(found.activity);
-    const code = found.isArchive ? found.files : asEdits(found.files);
-    return { code, backups: [], activity, notes: [...found.notes, note ?? []].flat().map(asSentence) };
+    return { code: found.files, backups: [], activity, notes: [...found.notes, note ?? []].flat().map(asSentence) };
   });
-}
-
-/** A loose file has lost its origin, so it counts like the same text pasted into the editor. */
-function asEdits(files: Intake['files']): Intake['files'] {
-  const edits = Object.entries(files).map(([path, file]) => {
-    const lesson = lessonAt(path);
-    return [path, lesson !== undefined && isCaughtUp(lesson) ? { ...workOn(lesson), ...file } : file] as const;
-  });
-  return Object.fromEntries(edits);
 }
 
 async function readUploads(files: readonly File[], names: string): Promise<Intake> {

@@ -2,13 +2,24 @@
 import * as v from 'valibot';
 import { lessons } from 'generated:page';
 import type { Step } from '../../src/course/content/steps.ts';
+import { continuesSolution } from '../../src/course/source/resembles-attempt.ts';
 import { restoreComments } from '../../src/course/source/withheld-comments.ts';
 import { RETRY_MS } from '../../src/learner/model/record/activity-store.ts';
 import { Backup, Code, isStillCaughtUp, mergeBackups, Work } from '../../src/learner/model/record/record.ts';
+import { notePassBeforeReplacing } from '../../src/learner/model/record/step-activity.ts';
 import { listOf } from '../../src/platform/schema.ts';
 import type { Files, Lesson } from '../protocol.ts';
-import { activityStore, onActivity } from '../record-storage.ts';
-import { isUnreadable, keepInMemory, load, loadStored, save, unsavedItems, updateWarning } from './storage.ts';
+import { activityStore, addActivity, onActivity } from '../record-storage.ts';
+import {
+  isUnreadable,
+  keepInMemory,
+  load,
+  loadStored,
+  save,
+  storedId,
+  unsavedItems,
+  updateWarning,
+} from './storage.ts';
 
 export const OTHER_FILES = 'other-files';
 export const BACKUPS = 'backups';
@@ -16,6 +27,9 @@ export const Backups = listOf(Backup);
 
 /** Items that were replaced before their backup could be stored. What is stored for them is the only durable copy. */
 const withoutBackup = new Set<string>();
+
+/** The versions of caught-up steps that the editor's own undo can bring back, by their text. */
+const caughtUpVersions = new Map<string, Work>();
 
 /** Code matters more than results, which make room for it. */
 export function saveCode(key: string, value: unknown): void {
@@ -43,6 +57,11 @@ export function hasUnsavedWork(): boolean {
   return [BACKUPS, OTHER_FILES, ...lessons.map(({ path }) => path)].some((key) => unsavedItems().has(key));
 }
 
+/** Identifies this browser in the learner's record. */
+export function copyId(): string {
+  return storedId('device').slice(0, 12);
+}
+
 export function workOn({ path, starter }: Lesson): Work {
   return load<Work>(path, { source: starter, caughtUp: false }, Work);
 }
@@ -58,8 +77,12 @@ export function isCaughtUp(lesson: Lesson): boolean {
 /** An edit keeps the step's origin, unless it puts the starter or the learner's own attempt back. */
 export function saveEdit(lesson: Lesson, source: string): void {
   const work = workOn(lesson);
+  if (work.caughtUp && continuesSolution(lesson.number, work.source, solutionsOf(lesson)) && isCaughtUp(lesson)) {
+    caughtUpVersions.set(work.source, work);
+  }
   const endsCatchUp = work.caughtUp && (source === work.attempt || isStarter(lesson, source));
-  saveCode(lesson.path, endsCatchUp ? { source, caughtUp: false } : { ...work, source });
+  const edited = work.caughtUp ? { ...work, source } : (caughtUpVersions.get(source) ?? { ...work, source });
+  saveCode(lesson.path, endsCatchUp ? { source, caughtUp: false } : edited);
 }
 
 function seenStarters({ number }: Lesson): string[] {
@@ -153,6 +176,9 @@ export function replaceWork(reason: string, basis: Files, changes: Code, others?
   addBackup({ reason, steps, others: hasHelpers ? otherFiles() : undefined });
   const keys = [...Object.keys(steps), ...(hasHelpers ? [OTHER_FILES] : [])];
   if (unsavedItems().has(BACKUPS)) for (const key of keys) withoutBackup.add(key);
+  for (const lesson of affected) {
+    addActivity(notePassBeforeReplacing(activityStore.read(), copyId(), lesson, workOn(lesson).source));
+  }
   putCode(changes, others);
   return true;
 }

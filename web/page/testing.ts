@@ -16,8 +16,8 @@ import { line } from '../../src/platform/text/line.ts';
 import { fnvHash } from '../../src/platform/text/fnv-hash.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
-import { load, save, storedId } from './storage.ts';
-import { allWork, currentFiles, isCaughtUp, lessonAt, sourcesOf, startersOf } from './store.ts';
+import { load, save } from './storage.ts';
+import { allWork, copyId, currentFiles, isCaughtUp, lessonAt, sourcesOf, startersOf } from './store.ts';
 import { codeIdOf } from '../../src/learner/model/record/code-id.ts';
 import type { Work } from '../../src/learner/model/record/record.ts';
 import { notePasses, passingVersions } from '../../src/learner/model/record/step-activity.ts';
@@ -44,7 +44,7 @@ export async function testStep(lesson: Lesson, runner = background): Promise<Tes
   // A slow result must not replace one about newer code.
   if (fingerprint !== writtenSteps()[lesson.number - 1]!.fingerprint) return report;
   save(`tested:${lesson.number}`, { of: fingerprint, passed } satisfies Tested);
-  addActivity(notePasses(activityStore.read(), storedId('device').slice(0, 12), writtenSteps(), testResults()));
+  addActivity(notePasses(activityStore.read(), copyId(), writtenSteps(), testResults()));
   emit('resultsChanged', lesson, report.outcome, report.gap);
   return report;
 }

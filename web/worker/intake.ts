@@ -20,7 +20,7 @@ serve<IntakeApi>({
     }
     if (submission === undefined) throw new Error(all[0]?.problem ?? unreadIn(all[0])[0] ?? 'it has no step files');
     const { isFolder, entries } = source.open();
-    return { ...intakeOf(submission), isArchive: !isFolder, activity: activityInArchive(entries) };
+    return { ...intakeOf(submission), activity: activityInArchive(entries) };
   },
 });
 

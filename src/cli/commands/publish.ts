@@ -4,6 +4,7 @@ import { Handout } from '../../distribution/handout/handout.ts';
 import { limitsOf } from '../../distribution/handout/limits.ts';
 import { handoutNotes } from '../../distribution/handout/notes.ts';
 import { refuseUnmerged } from '../../distribution/unmerged-files.ts';
+import { plural } from '../../platform/text/line.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { hasCourseRules, PACKAGE_RULES } from '../../distribution/handout/package-rules.ts';
 import {
@@ -96,7 +97,7 @@ export const publish: Command = {
       lines.push(`Every other handout now has these limits too. Commit ${COURSE_FILE} and ${PACKAGE_RULES}.`);
     if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     if (previous !== undefined) lines.push(...changedTests, ...describeMovedSteps(previous));
-    lines.push(...removed.map((name) => `Removed ${printableName(name)} from the edition.`));
+    lines.push(...describeRemoved(removed));
     lines.push(...handoutNotes(handout));
     for (const name of kept)
       lines.push(`Kept ${name}, which was edited there. To replace it, delete it and publish again.`);
@@ -110,6 +111,14 @@ export const publish: Command = {
     return 0;
   },
 };
+
+/** A release may move many source files, and their names would hide the instructor's own. */
+function describeRemoved(names: readonly string[]): string[] {
+  const others = names.filter((name) => !name.startsWith('src/'));
+  const count = names.length - others.length;
+  const removed = [...others.map(printableName), ...(count === 0 ? [] : [`${plural(count, 'file')} in src`])];
+  return removed.map((what) => `Removed ${what} from the edition.`);
+}
 
 function describeMovedSteps(previous: Manifest): string[] {
   return Object.keys(previous.steps).flatMap((name) => {

@@ -36,7 +36,7 @@ import { printableName } from '../../platform/text/printable.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { addMissingStarters } from '../../update/starters/refresh-starters.ts';
 import { followRenumbering, formerFolders } from '../../update/starters/renumbered-steps.ts';
-import { describeChangedTests, takeTestChanges } from '../../distribution/publish/changed-tests.ts';
+import { describeChangedTests, describePulledTests, takeTestChanges } from '../../distribution/publish/changed-tests.ts';
 import { deliverHelpers, describeDelivery, removeWithdrawn, supersededIn } from '../../update/provided-files.ts';
 import { importSession } from '../../room/session.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
@@ -92,7 +92,10 @@ export const update: Command = {
       refuseUnmerged(ROOT);
       return 0;
     }
-    report(takeTestChanges(ROOT));
+    const sinceLastUpdate = takeTestChanges(ROOT);
+    // An instructor's own changes to the tests are no news to them.
+    const isCourseUpgrade = process.env[CONTINUED_VARIABLE] !== undefined && existsSync(join(ROOT, COURSE_FILE)) && readManifest(ROOT) === undefined;
+    report(isCourseUpgrade ? describePulledTests(ROOT) : sinceLastUpdate);
     // A stash that the student made is theirs to restore, and was reported above.
     const problem = inspectRepository(ROOT).find(({ kind }) => kind !== 'stashed');
     if (problem !== undefined) throw new UsageError(problem.message);
@@ -164,7 +167,9 @@ async function copyFrom(folder: string, from = folder): Promise<Imported> {
   print([`Merged your work and results from ${from}.`, ...imported.notes]);
   print(followRenumbering(ROOT, folder));
   if (importSession(ROOT, folder)) print(['Carried over the saved room, so its addresses stay the same.']);
-  print(describeOwnFiles(existsSync(join(folder, MANIFEST_FILE)) ? undefined : carryOwnFiles(ROOT, folder)));
+  // An instructor's files must never reach a student edition this way, because it is pushed to the students.
+  const hasEdition = [ROOT, folder].some((each) => existsSync(join(each, MANIFEST_FILE)));
+  if (folder === from) print(describeOwnFiles(hasEdition ? undefined : carryOwnFiles(ROOT, folder)));
   print(describeChangedTests(folder, ROOT));
   print(describeChoices(imported));
   return imported;
@@ -207,8 +212,9 @@ async function tellFailing(from: string, imported: Imported): Promise<void> {
   );
 }
 
-function likelyCause({ step, outcome }: Far, { taken, offer }: Imported): string {
+function likelyCause({ step, outcome }: Far, { taken, declined, offer }: Imported): string {
   if (outcome?.trouble?.inGrader) return 'that is because this version also checks that a step can be graded';
+  if (`steps/${fileOf(step)}` in declined) return `run node rumor undo ${offer} to use that version`;
   if (offer === undefined || !(`steps/${fileOf(step)}` in taken)) return 'the tests may be stricter now, or a package or helper was not copied';
   return `it probably depends on the earlier steps in that folder: run node rumor undo ${offer}`;
 }

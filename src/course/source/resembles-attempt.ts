@@ -25,6 +25,14 @@ export function resemblesAttempt(step: number, text: string, attempt: string, so
     .every((reference) => shareKept(attempted, reference) > shareKept(reference, attempted));
 }
 
+/** True if `text` keeps most of what the current solution adds to the starter. Own code for a short gap may do so too. */
+export function continuesSolution(step: number, text: string, [solution]: readonly string[]): boolean {
+  if (solution === undefined) return false;
+  const [current, starter] = [phrasesIn(text), phrasesIn(starterOf(solution, step))];
+  const unique = [...phrasesIn(solution)].filter((phrase) => !starter.has(phrase));
+  return 2 * unique.filter((phrase) => current.has(phrase)).length > unique.length;
+}
+
 function phrasesIn(code: string): Set<string> {
   const words = withoutComments(code).match(/[\p{L}\p{N}_$]+/gu) ?? [];
   return new Set(words.map((_, index) => words.slice(index, index + PHRASE_WORDS).join(' ')));

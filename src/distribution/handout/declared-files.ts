@@ -57,7 +57,7 @@ export function takeInventory(root: string, include: readonly string[]): Invento
 }
 
 /** Registering a step declares these. */
-function filesOfStep(step: Step): string[] {
+export function filesOfStep(step: Step): string[] {
   const { folder } = step;
   return [
     ...['README.md', 'hints.md', 'tsconfig.json', EXAMPLES_FILE].map((name) => `steps/${folder}/${name}`),

@@ -29,21 +29,26 @@ export function describeChangedTests(from: string, root: string): string[] {
 /** Describes the changes since the previous call, or at first since the clone, and remembers the current tests. */
 export function takeTestChanges(root: string): string[] {
   const file = join(root, SEEN_FILE);
-  const before = readJson(SeenTests, readIfThere(file))?.steps ?? checksumsOf(firstCheckout(root));
+  const before = readJson(SeenTests, readIfThere(file))?.steps ?? checksumsOf(readerAt(root, FIRST_CHECKOUT));
   // A step that lacks a file keeps its checksums, so that restoring the file is no change either.
   const steps = { ...before, ...checksumsOf(readerOf(root)) };
   replaceFile(file, `${JSON.stringify({ version: VERSION, steps })}\n`);
   return describeChanges(before, steps);
 }
 
+/** Describes only what the pull that has just finished brought. */
+export function describePulledTests(root: string): string[] {
+  return describeChanges(checksumsOf(readerAt(root, 'ORIG_HEAD')), checksumsOf(readerAt(root, 'HEAD')));
+}
+
 /** Without git, this reads the current files. */
-function firstCheckout(root: string): FileReader {
-  const diff = ['diff', '--name-only', '--no-renames', '--relative', '-z', FIRST_CHECKOUT, '--', 'test', 'src'];
+function readerAt(root: string, commit: string): FileReader {
+  const diff = ['diff', '--name-only', '--no-renames', '--relative', '-z', commit, '--', 'test', 'src'];
   const changed = new Set(gitOutput(root, diff)?.split('\0'));
   const texts = new Map<string, string | undefined>();
   return (name) => {
     if (!changed.has(name)) return readIfThere(join(root, name));
-    if (!texts.has(name)) texts.set(name, gitOutput(root, ['show', `${FIRST_CHECKOUT}:./${name}`]));
+    if (!texts.has(name)) texts.set(name, gitOutput(root, ['show', `${commit}:./${name}`]));
     return texts.get(name);
   };
 }

@@ -58,8 +58,17 @@ export function phrasesOfRow(row: readonly Cell[], columns: Columns): string[] {
   return phrases.filter((phrase) => phrase.length >= MIN_PHRASE_LENGTH);
 }
 
+/**
+ * Whether a phrase may be in the upload's name by chance. A short number may be a course's, and a login that begins
+ * its owner's name, such as `will`, may be another person's name.
+ */
+export function isWeakPhrase(phrase: string, row: readonly Cell[], columns: Columns): boolean {
+  const nameWords = spellings(nameIn(row, columns)).flatMap(wordsOf);
+  return /^\d{1,4}$/.test(phrase) || nameWords.some((word) => word.startsWith(phrase));
+}
+
 /** Every run of whole words in an upload's name, with its words sorted. */
-export function phrasesOfSubmission({ name }: SubmissionResult): string[] {
+export function phrasesIn(name: string): string[] {
   return spellings(name).flatMap((spelling) => {
     const words = wordsOf(spelling);
     return words.flatMap((_, start) =>
@@ -142,7 +151,7 @@ export function normalize(text: string): string {
   return text.normalize('NFKC').toLowerCase().trim();
 }
 
-function wordsOf(text: string): string[] {
+export function wordsOf(text: string): string[] {
   return normalize(text)
     .split(/[^\p{L}\p{N}\p{M}']+/u)
     .filter(Boolean);

@@ -10,9 +10,8 @@ import {
   keysOfRow,
   nameIn,
   normalize,
-  phrasesOfRow,
-  phrasesOfSubmission,
 } from './match-keys.ts';
+import { phraseMatcher } from './match-phrases.ts';
 
 type Row = readonly Cell[];
 
@@ -45,9 +44,8 @@ export function matchRows(rows: readonly Row[], columns: Columns, results: reado
   const systems = [...new Set(results.map(({ system }) => system))];
   const byId = new Map(systems.map((system) => [system, buildLookup(rows, (row) => idsIn(row, columns, system))]));
   const byName = BY_NAME.map((kind) => ({ kind, find: buildLookup(rows, (row) => keysOfRow(row, columns)[kind]) }));
-  const byPhrase = buildLookup(rows, (row) => phrasesOfRow(row, columns));
-  // A phrase that every row has, such as the assignment's name, identifies nobody.
-  const isTelling = (phrase: string): boolean => rows.length === 1 || byPhrase([phrase]).length < rows.length;
+  const uploads = results.map(({ name }) => name);
+  const byPhrase = phraseMatcher(rows, columns, uploads);
   const byGroup = buildLookup(rows, (row) => groupsIn(row, columns));
   const candidates = new Set<Row>();
   const claims = results.map((result): Claim & { result: SubmissionResult } => {
@@ -62,11 +60,15 @@ export function matchRows(rows: readonly Row[], columns: Columns, results: reado
       rank: i + 1,
     }));
     // Where an LMS has said whose upload it is, part of a name must not contradict it.
-    const byPart = {
-      matches: result.id === undefined ? byPhrase(phrasesOfSubmission(result).filter(isTelling)) : [],
-      rank: PHRASE_RANK,
-    };
-    const named = byEachName.find(({ matches }) => matches.length > 0) ?? byPart;
+    const { matches: byPart, doubtful } = byPhrase(result.id === undefined ? result.name : '');
+    const exact = byEachName.find(({ matches }) => matches.length > 0);
+    // An exact name is compared without its suffix, which may be an ID, as in `Ann Lee (alee)`.
+    const bySuffix = byPhrase(result.id === undefined ? (/ \([^()]*\)$/.exec(result.name)?.[0] ?? '') : '').matches;
+    const named = exact === undefined || bySuffix.length > 0 ? { matches: byPart, rank: PHRASE_RANK } : exact;
+    if (exact === undefined && doubtful !== undefined) {
+      candidates.add(doubtful);
+      return { result, matches: [], rank: 0, conflict: `only part of it matches ${nameIn(doubtful, columns)}` };
+    }
     const claim = claimOf(result, withId, named, columns);
     for (const row of claim.matches.length > 0 ? claim.matches : [...withId, ...named.matches]) candidates.add(row);
     return { result, ...claim };

@@ -37,7 +37,7 @@ function scriptsIn(items: readonly Item[]): (path: string) => Entry | undefined 
   return (path) => {
     known ??= new Map(
       items
-        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || [RECORD_FILE, ACTIVITY_IN_ZIP, 'package.json'].includes(parts.at(-1)!)) && isSeen(parts))
+        .filter(({ parts, entry }) => entry.kind === 'file' && (/\.[cm]?[jt]s$/.test(parts.at(-1)!) || [RECORD_FILE, ACTIVITY_IN_ZIP, 'package.json', 'edition.json'].includes(parts.at(-1)!)) && isSeen(parts))
         .map(({ parts, entry }) => [parts.join('/'), entry]),
     );
     return known.get(path);

@@ -1,3 +1,6 @@
+import * as v from 'valibot';
+import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
+import { readJson } from '../../platform/schema.ts';
 import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
@@ -89,11 +92,14 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   notes.push(...fenced.map((name) => `${name} was read from inside its Markdown code fence`));
   const recordEntry = other?.([found[0]?.root, RECORD_FILE].filter(Boolean).join('/'));
   const recordText = (recordEntry && textOfRecord(recordEntry)) ?? '';
-  const { steps: record, solutions, learner, release: packedBy } = readRecord(recordText) ?? {};
+  const { steps: record, solutions: recorded, learner, release: packedBy } = readRecord(recordText) ?? {};
   if (recordEntry !== undefined && record === undefined) notes.push(`${RECORD_FILE} is invalid and was ignored`);
-  // A Git submission has no packed record, but comes with its package.json.
+  // A Git submission has no packed record, but comes with its package.json and its edition's manifest.
   const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
   const release = releaseInPackage(manifest && textOfRecord(manifest)) ?? packedBy;
+  const edition = other?.((found[0]?.root ?? '').replace(/(steps)?$/, `${EDITION_FOLDER}/edition.json`));
+  const released = readJson(v.object({ released: v.number() }), edition && textOfRecord(edition))?.released;
+  const solutions = released === undefined ? recorded : ALL_STEPS.slice(0, Math.max(0, released)).map(fileOf);
   const activityEntry = other?.((found[0]?.root ?? '').replace(/(steps)?$/, ACTIVITY_IN_ZIP));
   const activity = activityEntry && textOfRecord(activityEntry);
   return { files, unread, notes, record, solutions, release, ...(activity && { activity }), originals, copy: learner?.copy };

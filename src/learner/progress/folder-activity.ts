@@ -12,7 +12,9 @@ import { readJson } from '../../platform/schema.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { ActivityStore, type TextStorage } from '../model/record/activity-store.ts';
 import { activityInFiles } from '../model/record/earlier-formats.ts';
-import { notePasses } from '../model/record/step-activity.ts';
+import type { Step } from '../../course/content/steps.ts';
+import { pathOf } from '../model/record/record.ts';
+import { notePassBeforeReplacing, notePasses } from '../model/record/step-activity.ts';
 import type { Results, Written } from '../model/standing.ts';
 
 export const ACTIVITY_FILE = '.workshop/record.json';
@@ -56,7 +58,19 @@ export function keepPassingVersions(
   tested: Results,
   store: ActivityStore = activityIn(root),
 ): void {
-  // A copied folder has the same files as its original, so only its place can tell the two apart.
-  const copy = createHash('sha256').update(`${hostname()}\0${root}`).digest('hex').slice(0, 12);
-  store.add(notePasses(store.read(), copy, files, tested));
+  store.add(notePasses(store.read(), copyOf(root), files, tested));
+}
+
+export function keepPassesOfReplaced(root: string, steps: readonly Step[]): void {
+  const store = activityIn(root);
+  for (const step of steps) {
+    const current = readIfThere(join(root, pathOf(step))) ?? '';
+    const change = notePassBeforeReplacing(store.read(), copyOf(root), step, current);
+    if (change.passes !== undefined) store.add(change);
+  }
+}
+
+/** A copied folder has the same files as its original, so only its place can tell the two apart. */
+function copyOf(root: string): string {
+  return createHash('sha256').update(`${hostname()}\0${root}`).digest('hex').slice(0, 12);
 }

@@ -25,7 +25,7 @@ export function restorablePasses(root: string): PassingVersion[] {
         step,
         name: `passed-${labelOf(step.number)}${index === 0 ? '' : `.${index + 1}`}`,
       }))
-      .filter(({ source }) => source !== files[step.number - 1]!.source),
+      .filter(({ source }) => source !== files[step.number - 1]!.source || files[step.number - 1]!.isCaughtUp),
   );
 }
 

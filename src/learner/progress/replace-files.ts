@@ -14,6 +14,7 @@ import { UsageError } from '../../platform/refusal.ts';
 import { ABOUT } from './backup-folders.js';
 import { backUp, dropBackup, type Reason } from './backups.ts';
 import { addRecordToGit, catchUpHistory, trackChange } from './catch-up-history.ts';
+import { keepPassesOfReplaced } from './folder-activity.ts';
 import { loadProgress, moveTo, STATE_FILE } from './store.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
@@ -98,15 +99,16 @@ export function replace(root: string, steps: readonly Step[], wanted: (step: Ste
   for (const step of steps) refuseMisnamed(root, step);
   const files = steps.map((step) => [step, wanted(step)] as const);
   const origins = history && catchUpHistory(root);
-  function hasOtherAttempt(step: Step): boolean {
+  function hasOtherOrigin(step: Step): boolean {
     const [next, current] = [history?.get(fileOf(step)), origins?.get(fileOf(step))];
-    return next?.caughtUp === true && current !== undefined && (!current.caughtUp || current.attempt !== next.attempt);
+    return next !== undefined && current !== undefined && (current.caughtUp !== next.caughtUp || current.attempt !== next.attempt);
   }
-  const different = files.filter(([step, content]) => !isThere(root, step, content) || hasOtherAttempt(step));
+  const different = files.filter(([step, content]) => !isThere(root, step, content) || hasOtherOrigin(step));
   const others = [...otherFiles].filter(([name, bytes]) => bytesOf(join(root, name))?.equals(bytes) !== true).map(([name]) => name);
   if (different.length + others.length === 0) return { changed: [] };
   const changed = different.map(([step]) => step);
   const before = [...changed.map((step) => fileIn(root, step)), ...others.map((name) => join(root, name))].map((file) => ({ file, bytes: bytesOf(file) }));
+  keepPassesOfReplaced(root, changed);
   let backup: string | undefined;
   function change(): void {
     backup = backUp(root, changed, now, reason, others);

@@ -57,13 +57,17 @@ export function importActivity(root: string, from: string, takesPlace: boolean):
 
 /** If this copy has backups of its own, the imported ones get names that sort before them. */
 export function importBackups(root: string, from: string, hasOwn: boolean): void {
-  const prefix = hasOwn ? IMPORTED_PREFIX : '';
+  // A backup that has been to another copy and back is still the same one.
+  const originalOf = (name: string): string => name.replace(new RegExp(`^(${IMPORTED_PREFIX})+`), '');
+  const known = new Map(backupsIn(root).map(({ name }) => [originalOf(name), name]));
+  const nameHere = (name: string): string =>
+    known.get(originalOf(name)) ?? (hasOwn ? IMPORTED_PREFIX + originalOf(name) : name);
   for (const { name, undid, why } of backupsIn(from)) {
-    if ([name, IMPORTED_PREFIX + name].some((each) => existsSync(join(root, BACKUPS, each, ABOUT)))) continue;
-    const target = join(root, BACKUPS, prefix + name);
+    if (known.has(originalOf(name))) continue;
+    const target = join(root, BACKUPS, nameHere(name));
     copyFolder(join(from, BACKUPS, name), target);
     if (!hasOwn) continue;
-    const references = { undid: undid && prefix + undid, why: why.replace(/^undo to /, `$&${prefix}`) };
+    const references = { undid: undid && nameHere(undid), why: why.replace(/(?<=^undo to ).+/, nameHere) };
     replaceFile(join(target, ABOUT), `${JSON.stringify({ ...readAbout(from, name), ...references }, null, 2)}\n`);
   }
 }

@@ -1,11 +1,17 @@
 /** Carrying a file over must not change whether it is handed out. */
 import { join } from 'node:path';
+import { ALL_STEPS } from '../../course/content/steps.ts';
+import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { readCourse, saveCourse } from '../../distribution/course.ts';
-import { takeInventory } from '../../distribution/handout/declared-files.ts';
+import { filesOfStep, takeInventory } from '../../distribution/handout/declared-files.ts';
 import { Handout } from '../../distribution/handout/handout.ts';
 import { limitsOf } from '../../distribution/handout/limits.ts';
+import { filesAt } from '../../distribution/repository-files.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
+
+const RECORD = `steps/${RECORD_FILE}`;
 
 /** Declares here what `from` had declared, and excludes what it had not. Returns the newly excluded files. */
 export function keepDeclarations(root: string, from: string): string[] {
@@ -21,10 +27,22 @@ export function keepDeclarations(root: string, from: string): string[] {
   const { include = [], exclude = [] } = course;
   const included = unstaged.filter((name) => before.has(name));
   // Left undeclared, they would go out after the next `git add -A`.
-  const excluded = before.undeclared.filter(
-    (name) => isHere(name) && !exclude.includes(name) && !name.startsWith('steps/'),
-  );
+  const ofOwnSteps = filesOfOwnSteps(from);
+  const excluded = before.undeclared.filter((name) => {
+    const isDeclaredSince = hasGit && isDeclared(name);
+    return isHere(name) && !exclude.includes(name) && !isDeclaredSince && !ofOwnSteps.includes(name) && name !== RECORD;
+  });
   if (included.length + excluded.length === 0) return [];
   saveCourse(root, { ...course, include: [...include, ...included], exclude: [...exclude, ...excluded] });
   return excluded;
+}
+
+/** This process loaded its list of steps before the instructor's own were carried over, so it reads their folders. */
+function filesOfOwnSteps(from: string): string[] {
+  const registered = readIfThere(join(from, 'src/course/content/steps.ts')) ?? '';
+  return filesAt(from, ['solutions']).flatMap((name) => {
+    const [, folder, file] = /^solutions\/(\d\d-[^/]+)\/([^/]+\.ts)$/.exec(name) ?? [];
+    if (folder === undefined || file === undefined || ALL_STEPS.some((step) => step.folder === folder)) return [];
+    return registered.includes(folder) ? filesOfStep({ ...ALL_STEPS[0]!, folder, file }) : [];
+  });
 }

@@ -5,12 +5,13 @@ import * as v from 'valibot';
 import { releaseFiles } from '../../course/source/file-lists.ts';
 import { isFile, PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { isBelow, readCourse } from '../../distribution/course.ts';
-import { changesLeftIn, checksumOf, type LeftChange } from '../../distribution/release-files.ts';
+import { changesLeftIn, checksumOf, isShipped, type LeftChange } from '../../distribution/release-files.ts';
 import { filesAt, KNOWN, trackedFiles } from '../../distribution/repository-files.ts';
 import { UNMERGED_FOLDER } from '../../distribution/unmerged-files.ts';
 import { changeTogether } from '../../platform/fs/change-together.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
+import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { deleteFile, replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
 import { readJson } from '../../platform/schema.ts';
@@ -50,7 +51,7 @@ export function carryOwnFiles(root: string, from: string): CarriedFiles | undefi
     const { kind, name } = change;
     if (kind === 'deleted') {
       if (!isFile(join(root, name))) return;
-      if (course === undefined || !DELETABLE.test(name)) return void left.push(change);
+      if (course === undefined || !DELETABLE.test(name) || !isShipped(root, name)) return void left.push(change);
       deleteFile(join(root, name));
       return void carried.push(change);
     }
@@ -73,7 +74,7 @@ export function carryOwnFiles(root: string, from: string): CarriedFiles | undefi
   }
 
   // Git lists an untracked folder as a whole. The learner's record has already brought the code in steps/.
-  const changes = found
+  const changes = [...found, ...ignoredChanges(root, from, course?.include ?? [], found)]
     .flatMap((change) => {
       const folder = change.name.replace(/\/$/, '');
       const isFolder = change.kind === 'added' && !isFile(join(from, folder));
@@ -83,6 +84,21 @@ export function carryOwnFiles(root: string, from: string): CarriedFiles | undefi
     .filter(({ name }) => !name.startsWith('steps/') || PROVIDED_FILES.test(basename(name)));
   changeTogether(root, () => changes.forEach(carry));
   return { carried, conflicts, left, excluded: keepDeclarations(root, from) };
+}
+
+/** Git hides an ignored file from `changesLeftIn`, but it is the instructor's too. */
+function ignoredChanges(
+  root: string,
+  from: string,
+  include: readonly string[],
+  found: readonly LeftChange[],
+): LeftChange[] {
+  const [shipped, tracked] = [releaseFiles(from), trackedFiles(from)];
+  const listed = found.map(({ name }) => name.replace(/\/$/, ''));
+  return filesAt(from, tracked === undefined ? include : [...KNOWN, ...include])
+    .filter((name) => !shipped.has(name) && tracked?.has(name) !== true && !isBelow(name, listed))
+    .filter((name) => !JUNK_FILES.test(basename(name)) && checksumOf(from, name) !== checksumOf(root, name))
+    .map((name) => ({ kind: 'added', name }));
 }
 
 /** Undefined for a conflict. `original` is the checksum of the file in the older copy's release. */

@@ -9,6 +9,9 @@ import { activityInArchive } from '../../learner/model/record/activity-file.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
+/** What a zip of a whole workshop folder also carries. */
+const BESIDE_STEPS = /^(course\.json$|\.workshop\/(backups\/|(record|state|incidents)\.json$))/;
+
 /** Unpacks one learner's work, and any course settings, from a zip that the grader reads. It rejects unsafe paths. */
 export function unpackSteps(zip: string, folder: string): void {
   try {
@@ -21,7 +24,8 @@ export function unpackSteps(zip: string, folder: string): void {
       const top = steps.slice(0, -'steps'.length);
       for (const { parts, entry } of items) {
         const name = parts.join('/');
-        const isWanted = name.startsWith(`${steps}/`) || name === `${top}course.json`;
+        const isWanted =
+          name.startsWith(`${steps}/`) || (name.startsWith(top) && BESIDE_STEPS.test(name.slice(top.length)));
         if (isWanted) replaceFile(join(folder, name.slice(top.length)), entry.bytes(MOST_FILE));
       }
     }

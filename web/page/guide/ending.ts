@@ -18,7 +18,7 @@ export function renderActions(): HTMLElement[] {
   const { skip, detour, onward, review } = currentActions()!;
   const { page, experiment, finished } = currentVisit().flow;
   if (skip !== undefined) return [renderAction(skip, 'link')];
-  const isBusy = (page === 'decision' || page === 'prediction') && !finished.includes(experiment!.title);
+  const isBusy = (page === 'decision' || page === 'prediction') && !finished.includes(experiment!.id);
   const main = detour?.isRecommended === true && page !== 'decision' ? detour : onward;
   const actions = [detour, onward].filter((each) => each !== undefined);
   const buttons = actions.map((each) => renderAction(each, each === main && !isBusy ? 'primary' : ''));

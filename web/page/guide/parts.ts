@@ -352,7 +352,7 @@ function predictionParts(_phase: Pass, _material: Material, { experiment, finish
   const onFinished = (): void =>
     advanceFlow((flow) => (flow.experiments.includes(prediction) ? withFinished(flow, prediction) : flow));
   const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderPrediction(prediction, onFinished));
-  return [{ key: prediction.title, render }, ...(finished.includes(prediction.title) ? [actionsPart()] : [])];
+  return [{ key: prediction.title, render }, ...(finished.includes(prediction.id) ? [actionsPart()] : [])];
 }
 
 function finishParts(): Part[] {

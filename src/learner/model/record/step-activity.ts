@@ -15,6 +15,16 @@ export function notePasses(activity: Activity, copy: string, files: readonly Wri
   return write(activity, 'passes', Object.fromEntries(passes));
 }
 
+/**
+ * Call this before replacing a step's code. What replaces it may pass too, and would then overwrite this copy's last
+ * pass, which no backup has unless it is `current`.
+ */
+export function notePassBeforeReplacing(activity: Activity, copy: string, step: Step, current: string): Change {
+  const pass = activity.passes[`${idOf(step)}/${copy}`];
+  if (pass === undefined || pass.source === current) return {};
+  return { passes: { [`${idOf(step)}/${copy}-${pass.time}`]: pass } };
+}
+
 /** The distinct versions that last passed in some copy, the latest first. */
 export function passingVersions(activity: Activity, step: Step): Entry<'passes'>[] {
   const all = entriesBelow(activity, 'passes', idOf(step)).map(([, entry]) => entry);

@@ -1,5 +1,6 @@
 /** Chooses the current code when another copy's record arrives. The other parts of a record merge without a choice. */
 import { ALL_STEPS, dependenciesOf, type Step } from '../../../course/content/steps.ts';
+import { continuesSolution } from '../../../course/source/resembles-attempt.ts';
 import { isDone, type StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Written } from '../standing.ts';
 import { isSameWork, isStillCaughtUp, pathOf, type Code, type LearnerRecord, type Work } from './record.ts';
@@ -13,7 +14,7 @@ export interface Course {
   test(step: Step, code: Code): Promise<StepOutcome>;
 }
 
-/** A file that comes without its origin was not caught up, as far as anyone knows. */
+/** A loose file has lost its origin. */
 export type IncomingCode = Readonly<Record<string, Pick<Work, 'source'> & Partial<Work>>>;
 
 export interface TransferPlan {
@@ -35,14 +36,29 @@ export function sortIncoming(here: Code, incoming: IncomingCode, course: Course)
       continue;
     }
     if (!isBegun(step, file, course)) continue;
-    const work = { caughtUp: false, ...file };
-    if (own === undefined || !isBegun(step, own, course)) taken[path] = work;
-    else if (own.source !== work.source) declined[path] = work;
-    // The same text cannot be the learner's own in one copy, and a catch-up in the other.
-    else if (work.caughtUp && isCaughtUp(step, work, course) && !isSameWork(own, work))
-      (own.caughtUp ? declined : taken)[path] = work;
+    const work = withOrigin(step, file, own, course);
+    if (own === undefined || !isBegun(step, own, course)) {
+      taken[path] = work;
+    } else if (own.source !== work.source) {
+      declined[path] = work;
+    } else if (continuesSolution(step.number, work.source, course.solutionsOf(step))) {
+      // A solution is nobody's own work, and a recorded catch-up may bring an attempt that earns points.
+      if (work.caughtUp && isCaughtUp(step, work, course) && !isSameWork(own, work))
+        (own.caughtUp ? declined : taken)[path] = work;
+    } else if (!isSameWork(own, work) && (isCaughtUp(step, own, course) || isCaughtUp(step, work, course))) {
+      declined[path] = work;
+    }
   }
   return { taken, declined };
+}
+
+/** A loose file that continues the solution counts as an edit of the step that was caught up here. */
+function withOrigin(step: Step, file: IncomingCode[string], own: Work | undefined, course: Course): Work {
+  const isEdit =
+    file.caughtUp === undefined &&
+    own?.caughtUp === true &&
+    continuesSolution(step.number, file.source, course.solutionsOf(step));
+  return isEdit ? { ...own, source: file.source } : { caughtUp: false, ...file };
 }
 
 /** Takes the incoming code where the step here is untouched or clearly behind. */

@@ -33,3 +33,23 @@ test.each([
 ])('the upload %s is listed instead of guessed', (name, listed) => {
   expect(fillIn(ROSTER, name)).toEqual({ rows: ['alee,Lee,Ann,', 'bstone2,Stone,Bo,'], unmatched: [listed] });
 });
+
+const SIMILAR = [
+  'ID,Username,Last Name,First Name,grade',
+  ...['101,jdoe,Doe,Jo,', '102,will,Adams,William,', '103,cwu,Wu,Cy,', '104,bst,Stone,Bo,'],
+  ...['105,alee,Lee,Ann,', '106,alee2,Lee,Ann,', '107,kim,Kimball,Di,', '108,kpark,Park,Kim,', ''],
+].join('\n');
+
+test.each([
+  ['Will Turner', undefined],
+  ['cs-101-zed', undefined],
+  ['Bo Stone (cwu)', undefined],
+  ['Bo Stone (bst)', '104'],
+  ['will hw2 final', '102'],
+  ['Lee, Ann(alee2)', '106'],
+  ['Park, Kim(kpark)', '108'],
+])('among similar names, %s is entered for ID %s', (name, id) => {
+  const { rows, unmatched } = fillIn(SIMILAR, name);
+  expect(rows.filter((row) => row.endsWith(',10')).map((row) => row.slice(0, 3))).toEqual(id ? [id] : []);
+  expect(unmatched).toHaveLength(id ? 0 : 1);
+});

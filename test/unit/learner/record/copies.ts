@@ -28,7 +28,8 @@ export interface Copy {
   /** A terminal's folder, which another terminal can import. */
   readonly root?: string;
   read(step: Step): { source: string; isCaughtUp: boolean };
-  edit(step: Step, source: string): void;
+  /** Several versions are edits in one sitting. */
+  edit(step: Step, ...versions: string[]): void;
   test(step: Step): Promise<void>;
   /** Moves on from the step with its solution. */
   catchUp(step: Step): Promise<void>;
@@ -43,17 +44,22 @@ export interface Copy {
   import(from: Copy, asZip: boolean): Promise<void>;
 }
 
+let copyCount = 0;
+
 export function terminalCopy(): Copy {
   const root = temporaryFolder();
   for (const folder of ['steps', 'solutions']) cpSync(join(ROOT, 'solutions'), join(root, folder), { recursive: true });
   putStarters(root);
-  const now = new Date(0);
+  // A backup's name has its time, which tells it from another copy's.
+  const now = new Date(copyCount++);
   return {
     root,
     read: (step) => lookAt(root, 'steps')[step.number - 1]!,
-    edit(step, source) {
-      replaceFile(join(root, pathOf(step)), source);
-      syncHistory(root);
+    edit(step, ...versions) {
+      for (const source of versions) {
+        replaceFile(join(root, pathOf(step)), source);
+        syncHistory(root);
+      }
     },
     async test({ number }) {
       const files = lookAt(root, 'steps');
@@ -148,7 +154,7 @@ export function browserCopy(): Copy {
   }
   return {
     read: (step) => page.writtenSteps()[step.number - 1],
-    edit: (step, source) => act(step, (lesson) => page.saveEdit(lesson, source)),
+    edit: (step, ...versions) => act(step, (lesson) => versions.forEach((source) => page.saveEdit(lesson, source))),
     test: (step) => act(step, (lesson) => page.testStep(lesson)),
     async catchUp(step) {
       await act(step, (lesson) => page.catchUp(lesson));
