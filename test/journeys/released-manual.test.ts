@@ -70,7 +70,7 @@ test('JSON output has every key that the release prints', async () => {
     'play 7 --code solutions --write 0=a@1 --kill 17@2 --restart 17@9 --loss 0.3 --duplicate 0.1 --rounds 12',
     'lab push-pull --code solutions --trials 1',
     'cluster --code solutions --nodes 2 --round 100 --rounds 2',
-    'grade solutions --steps 1 --shard 1/1',
+    'grade steps --steps 1 --shard 1/1',
     'bench sim --nodes 10',
   ];
   for (const command of commands) {

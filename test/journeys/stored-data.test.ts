@@ -53,9 +53,10 @@ const ZIPS = (['submission', 'download'] as const).flatMap((kind) =>
 test.each(ZIPS)('a $kind from $commit is graded and imported', async ({ kind, commit }) => {
   const zip = archivePath(kind, commit);
   const graded = await rumorHere(['grade', zip, '--steps', '1-3', '--json']);
-  const [{ steps, problem }] = JSON.parse(graded.stdout).submissions;
+  const [{ steps, problem, total }] = JSON.parse(graded.stdout).submissions;
   expect([problem, steps[0].own.points, steps[2].state]).toEqual([undefined, 10, 'graded']);
-  expect(steps[1].own.points).toBeLessThan(10);
+  // Step 02 was caught up. The first zips did not record that, so they have no final score.
+  expect(commit === '640c0a90' ? total === null : steps[1].own.points < 10).toBe(true);
 
   const workshop = Workshop.fresh();
   expect(await workshop.run('update', '--from', zip)).toMatchObject({ code: 0 });
