@@ -4,6 +4,7 @@ import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
 import { questions, repository, sections, timetables } from 'virtual:course';
+import { prefersStillness } from '../src/browser-viewer/ticker.ts';
 import { partOf, planClass } from '../src/deck/timetable.ts';
 import { Act, type Part } from '../src/room/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
@@ -288,7 +289,7 @@ function enter(): void {
   void deck.getCurrentSlide()?.querySelector<GossipDecision>('gossip-decision')?.run();
   if (isCopy || onPaper || deck.isOverview()) return;
   updateCountdowns();
-  const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const still = prefersStillness();
   for (const sim of currentSims()) {
     if (sim.hasAttribute('autoplay')) void (still ? standStill(sim) : sim.ready.then(() => sim.autoplay()));
   }

@@ -3,7 +3,6 @@ import type { Round, RoundInput } from '../src/playground/cluster.ts';
 import type { CodeAuthor } from '../src/playground/step-code.ts';
 import type { Trial } from '../src/runner/quick/run-tests.ts';
 import type { Experiment } from '../src/course/content/experiments.ts';
-import type { Conclusion, Prediction } from '../src/course/claims/prediction.ts';
 import type { Hint } from '../src/course/content/hints.ts';
 import type { Incident } from '../src/course/content/incidents.ts';
 import type { Observation, Query } from '../src/course/incidents/investigation.ts';
@@ -148,8 +147,6 @@ export interface RunnerApi {
   observe: (files: Files, query: Query, isReference: boolean) => Promise<Observation | undefined>;
   /** Compares a step's standard run with the previous step's code. Undefined for any other run. */
   compare: (files: Files, args: string) => Promise<Gain | undefined>;
-  /** Repeats an experiment's run to measure it, with `flags` added to its command. */
-  conclude: (files: Files, experiment: Prediction, prediction: string) => Promise<Conclusion>;
   tryApplication: (files: Files, request: TryJob['request']) => Promise<TryJob['result']>;
   /** `args` is what follows `node rumor play`. */
   measure: (files: Files, args: string, readings: readonly Reading[]) => Promise<Figure[]>;

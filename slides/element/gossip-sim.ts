@@ -7,14 +7,14 @@ import { codeWanted, loadNode, loadStandalone, whenCodeChanges } from '../model/
 import type { Frame, Recording } from '../../src/recording/recording.ts';
 import type { Playhead } from '../../src/playback/playhead.ts';
 import { Run } from '../../src/playback/run.ts';
-import type { Across, RunState } from '../../src/playback/run-state.ts';
+import type { RunState } from '../../src/playback/run-state.ts';
 import { readSettings, type Stop } from '../../src/playback/settings.ts';
 import { el, keepKeys } from '../../src/browser-viewer/controls.ts';
 import { heightsSoFar } from '../../src/browser-viewer/curves.ts';
 import { countWords, Layout, type Actions } from '../../src/browser-viewer/layout.ts';
 import { Picture } from '../../src/browser-viewer/picture.ts';
-import { listenToPointer } from '../../src/browser-viewer/pointer.ts';
-import { Ticker } from '../../src/browser-viewer/ticker.ts';
+import { CanvasPlayer } from '../../src/browser-viewer/canvas-player.ts';
+import { prefersStillness } from '../../src/browser-viewer/ticker.ts';
 
 /** A run was used by hand; a run has moved on. Whoever shows the same run listens. */
 export const USED = 'gossip-used';
@@ -29,7 +29,7 @@ export type SimState = RunState & { readonly stops?: readonly Stop[] };
  * Gossip one can touch: plays the workshop's own simulator and step code, and draws the recording.
  *
  * The {@link Run} knows nothing of the page; the {@link Layout} nothing of the run's code. This element
- * brings them together, and keeps the time.
+ * brings them together.
  */
 export class GossipSim extends HTMLElement {
   /** Resolves when the code of the step is there and the first picture is drawn. */
@@ -44,27 +44,18 @@ export class GossipSim extends HTMLElement {
   #picture!: Picture;
   #loading = false;
   readonly #answers = new Answers();
-  #dragged: Across | undefined;
   /** What was shown beside the drawings in the last frame. */
   #beside: readonly unknown[] = [];
-  readonly #ticker = new Ticker((seconds) => this.#tick(seconds));
+  #player: CanvasPlayer | undefined;
   #watching: (() => void)[] = [];
 
   connectedCallback(): void {
     if (this.shadowRoot === null && !this.#build()) return;
     if (this.#run === undefined) return;
-    const remeasure = (): void => {
-      this.#layout.network.measureAgain();
-      this.#layout.chart.measureAgain();
-      this.#paint();
-    };
-    const observer = new ResizeObserver(remeasure);
-    observer.observe(this.#layout.network.canvas);
-    observer.observe(this.#layout.chart.canvas);
     // Reveal scales the slide after it has heard of the new size itself.
-    const resized = (): number => requestAnimationFrame(remeasure);
+    const resized = (): number => requestAnimationFrame(() => this.#player!.remeasure());
     addEventListener('resize', resized);
-    this.#watching = [() => observer.disconnect(), () => removeEventListener('resize', resized), whenCodeChanges(() => this.#load())];
+    this.#watching = [() => removeEventListener('resize', resized), whenCodeChanges(() => this.#load())];
     if (this.#run.createNode === undefined) this.#load();
     else this.#paint();
   }
@@ -113,9 +104,8 @@ export class GossipSim extends HTMLElement {
     if (run === undefined) return;
     // What code was being loaded for is out of date.
     if (run.adopt(state) || this.#loading) this.#load(state);
-    else this.#go();
     run.stops = state.stops ?? run.stops;
-    this.#paint();
+    this.#player!.update();
   }
 
   /** Shows what the same picture shows in another window. */
@@ -130,7 +120,6 @@ export class GossipSim extends HTMLElement {
   }
 
   pause(): void {
-    this.#ticker.stop();
     if (this.playing) this.#use((run) => run.pause());
   }
 
@@ -167,8 +156,7 @@ export class GossipSim extends HTMLElement {
   restoreBeat(index: number): void {
     if (this.#run === undefined) return;
     showBeat(this.#run, this.beats, Math.min(index, this.beats.length - 1));
-    this.#go();
-    this.#paint();
+    this.#player!.update();
   }
 
   hasReached(index: number): boolean {
@@ -220,8 +208,22 @@ export class GossipSim extends HTMLElement {
 
   #listen(): void {
     const layout = this.#layout;
+    this.#player = new CanvasPlayer({
+      surfaces: [layout.network, layout.chart],
+      head: () => (this.led || this.#loading || this.film === undefined ? undefined : this.#run!.head),
+      advance: (seconds) => {
+        this.#run!.advance(seconds);
+        return true;
+      },
+      paint: (isFrame) => {
+        this.#paint(isFrame);
+        if (isFrame) this.dispatchEvent(new CustomEvent(MOVED, { bubbles: true }));
+      },
+      onStop: () => this.#announce(),
+      pause: () => this.pause(),
+    });
     if (!this.hasAttribute('bare')) {
-      listenToPointer(layout.network.canvas, {
+      this.#player.listen({
         places: () => this.#run!.places,
         flights: () => this.#picture.flightsAt(this.#shown()),
         cuts: layout.tools.cuts,
@@ -229,10 +231,6 @@ export class GossipSim extends HTMLElement {
         message: ({ flight }) => this.#use((run) => {
           run.asked = { node: flight.from, message: run.frame?.motion?.flights.indexOf(flight) ?? -1 };
         }),
-        drag: (line) => {
-          this.#dragged = line;
-          this.#paint();
-        },
         cut: (line) => this.#use((run) => run.cut(line)),
       });
     }
@@ -268,9 +266,8 @@ export class GossipSim extends HTMLElement {
     if (run === undefined) return;
     act(run);
     run.touched = true;
-    this.#go();
     if (!this.playing) this.#announce();
-    this.#paint();
+    this.#player!.update();
     this.dispatchEvent(new CustomEvent(USED, { bubbles: true }));
   }
 
@@ -303,8 +300,7 @@ export class GossipSim extends HTMLElement {
         if (this.hasAttribute('bare') && !this.hasAttribute('stops') && !run.touched) this.showPoster();
         if (then !== undefined) run.adopt(then);
         run.stops = then?.stops ?? run.stops;
-        this.#go();
-        this.#paint();
+        this.#player!.update();
       },
       (error: Error) => {
         if (this.ready !== loading) return;
@@ -316,24 +312,6 @@ export class GossipSim extends HTMLElement {
     );
     // Two loads may end in the other order. Only the one that began last counts.
     this.ready = loading;
-  }
-
-  /** Keeps the time while it plays, unless somebody else does. */
-  #go(): void {
-    if (this.playing && !this.led && this.film !== undefined) this.#ticker.start();
-    else this.#ticker.stop();
-  }
-
-  #tick(seconds: number): void {
-    // Reveal keeps the slides beside the present one laid out, with no opacity.
-    if (!this.checkVisibility({ visibilityProperty: true, opacityProperty: true })) return this.pause();
-    this.#run!.advance(seconds);
-    if (!this.playing) {
-      this.#ticker.stop();
-      this.#announce();
-    }
-    this.#paint(true);
-    this.dispatchEvent(new CustomEvent(MOVED, { bubbles: true }));
   }
 
   /** The position that is drawn: nothing moves within a round where stillness is wanted. */
@@ -351,7 +329,7 @@ export class GossipSim extends HTMLElement {
     if (this.offsetWidth === 0) return;
     const position = this.#shown();
     const answer = this.#answers.to(run);
-    this.#layout.network.paint((ctx, width, height) => this.#picture.paintNetwork(ctx, width, height, position, this.#dragged, answer?.chain));
+    this.#layout.network.paint((ctx, width, height) => this.#picture.paintNetwork(ctx, width, height, position, this.#player!.dragged, answer?.chain));
     for (const sim of [this, ...this.#partners()]) sim.#paintChart();
     const beside = [run.film, run.now.round, run.head.playing, run.said, this.#picture.looksAt(position), run.film.fault];
     if (inFrames && run.asked === undefined && beside.every((each, i) => each === this.#beside[i])) return;
@@ -388,8 +366,4 @@ export class GossipSim extends HTMLElement {
     const { round, phase } = run.now;
     this.#layout.announce(`${phase < 1 ? `In round ${round}` : `Round ${round}`}: ${countWords(this.#picture, run.head.position)}`);
   }
-}
-
-function prefersStillness(): boolean {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -6,7 +6,7 @@ import type { Crowd, Row, RowEvent, Walkthrough } from '../recording/walkthrough
 import { renderEntries } from './cards.ts';
 import { el } from './controls.ts';
 import { lookOf } from './looks.ts';
-import { Ticker } from './ticker.ts';
+import { prefersStillness, Ticker } from './ticker.ts';
 import { places, type Point } from '../playback/place.ts';
 import { LINE_HEIGHT, notesOf, pointOn, RADIUS, SceneLayout } from '../walkthrough/layout.ts';
 import type { Box, Line, Size } from '../walkthrough/layout.ts';
@@ -56,7 +56,7 @@ export class Scene {
   /** Plays a row up to that frame, unless the viewer prefers reduced motion. */
   play(index: number): void {
     this.show(index);
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    if (prefersStillness()) return;
     const row = this.#rows[index]!;
     let time = 0;
     const tick = (seconds: number): void => {

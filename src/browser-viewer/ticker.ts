@@ -29,3 +29,7 @@ export class Ticker {
     this.#tick(seconds);
   };
 }
+
+export function prefersStillness(): boolean {
+  return matchMedia('(prefers-reduced-motion: reduce)').matches;
+}

@@ -4,13 +4,6 @@ export interface Playhead {
   readonly playing: boolean;
 }
 
-/** Moves on by `seconds` at `speed` rounds a second; stops at `end`. */
-export function advance(head: Playhead, seconds: number, speed: number, end: number): Playhead {
-  if (!head.playing) return head;
-  const position = head.position + seconds * speed;
-  return position >= end ? { position: end, playing: false } : { position, playing: true };
-}
-
 /** The next settled moment after `position`, or before it. */
 export function stepFrom(position: number, direction: 1 | -1): number {
   return direction === 1 ? Math.floor(position + 1e-9) + 1 : Math.max(0, Math.ceil(position - 1e-9) - 1);

@@ -2,7 +2,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import type { Flight, Frame, Recording } from '../recording/recording.ts';
 import { roundAt, warpOf } from '../recording/warp.ts';
-import { cueOf, type Cue, type Player } from './player.ts';
+import { advance, cueOf, stillFor, type Cue, type Player } from './player.ts';
 import { places, type Point } from './place.ts';
 import type { Playhead } from './playhead.ts';
 import { pendingIn, type Pending } from './run-state.ts';
@@ -33,6 +33,13 @@ export class Replay implements RunView {
     // The chart spans the scenario's rounds, and should end where the run did.
     this.film = { ...player.recording, scenario: { ...scenario, rounds: Math.max(1, this.end) } };
     this.places = places(scenario.nodes);
+  }
+
+  /** Returns false if the picture stays as it is. */
+  advance(seconds: number): boolean {
+    const isStill = stillFor(this.player) > seconds * 1000;
+    this.player = advance(this.player, seconds * 1000);
+    return !isStill;
   }
 
   get cue(): Cue {

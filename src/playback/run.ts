@@ -6,7 +6,7 @@ import type { Scenario } from '../sim/scenario.ts';
 import type { Frame, Recording } from '../recording/recording.ts';
 import { border, places, sides, type Point } from './place.ts';
 import { roundAt } from '../recording/warp.ts';
-import { advance, stepFrom, type Playhead } from './playhead.ts';
+import { stepFrom, type Playhead } from './playhead.ts';
 import { describeOutcome, resultOf, type Outcome } from './result.ts';
 import { isSame, pendingIn, type Across, type Asked, type Click, type Pending, type RunState } from './run-state.ts';
 import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from './settings.ts';
@@ -206,14 +206,15 @@ export class Run {
     this.head = { ...this.head, playing: false };
   }
 
-  /** Moves on by so much time on screen. */
-  advance(seconds: number): void {
-    if (this.source === undefined) return;
-    const { speed } = this.settings;
-    this.source.record(Math.ceil(this.head.position + seconds * speed + 1e-9));
+  /** Moves on at `speed` rounds a second, up to the position `until` or else to its next stop. */
+  advance(seconds: number, speed = this.settings.speed, until?: number): void {
+    if (this.source === undefined || !this.head.playing) return;
+    const wanted = Math.min(this.head.position + seconds * speed, until ?? Infinity);
+    this.source.record(Math.ceil(wanted + (until === undefined ? 1e-9 : 0)));
     const result = this.isImprovised ? this.result : undefined;
-    const stop = (result === undefined ? this.stops : [result]).find(({ round }) => round > this.head.position)?.round ?? Infinity;
-    this.head = advance(this.head, seconds, speed, Math.min(stop, this.finalRound ?? Infinity));
+    const stop = until ?? (result === undefined ? this.stops : [result]).find(({ round }) => round > this.head.position)?.round ?? Infinity;
+    const end = Math.min(stop, this.finalRound ?? Infinity);
+    this.head = { position: Math.min(wanted, end), playing: wanted < end };
   }
 
   /** Shows the end of `round`, or of the last one there is. */

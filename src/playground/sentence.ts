@@ -1,7 +1,8 @@
-/** The playground's sentence. It is worked out from the state alone. */
+/** The playground's sentence: the narrator's account of its state, and what a visitor can do about it. */
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
 import { counted } from '../recording/story/moment.ts';
+import { narrate, type Fact } from '../recording/story/narrator.ts';
 import { believedBy, believersOf, mistakenNodes, isEstranged, marksOf, sidesOf } from './beliefs.ts';
 import { defeatIn, diedWithHolders, survivorsOf, type Defeat } from './outcome.ts';
 import { holdersOf, missedBy } from './spread.ts';
@@ -44,6 +45,10 @@ export function verdictOf(state: PlaygroundState): string | undefined {
   return defeat && aboutDefeat(state, defeat);
 }
 
+function say(fact: Fact): string {
+  return narrate(fact, 'everyday');
+}
+
 function aboutSpread(state: PlaygroundState): string | undefined {
   const { spread, nodes, down } = state;
   const pending = state.writes.findLast(({ node }) => !down.includes(node));
@@ -56,17 +61,21 @@ function aboutSpread(state: PlaygroundState): string | undefined {
 
   const values = [...new Set(survivors.map(({ value }) => value))].sort();
   const isQuiet = workingNodes(state).every((node) => !nodes[node]!.isHot);
-  const stalled = isQuiet ? 'The gossip has stopped' : 'Gossip goes on, but changes nothing';
+  const live = workingNodes(state).length;
   if (values.length > 1) {
     if (!spread.isOver) return `${listText(values.map((value) => `“${value}”`))} race each other.`;
     const holders = (value: string): number =>
       survivors.flatMap((each) => (each.value === value ? holdersOf(each, nodes, down) : [])).length;
-    return `${stalled}: ${listText(values.map((value) => `“${value}” has ${counted(holders(value), 'node')}`))}.`;
+    const held = values.map((value) => ({ value: `“${value}”`, count: holders(value) }));
+    const empty = workingNodes(state).filter((node) => nodes[node]!.update === undefined).length;
+    return say({ kind: 'disagreement', held, empty });
   }
   const news = `“${values[0]}”`;
   const missed = missedBy(survivors, nodes, down).filter((node) => nodes[node]!.update?.value !== values[0]);
   if (missed.length === 0) return aboutSuccess(state, news);
-  if (spread.isOver) return `${stalled}: ${news} has missed ${counted(missed.length, 'node')}.`;
+  if (spread.isOver) {
+    return say({ kind: isQuiet ? 'cooled' : 'stalled', subject: news, live, reached: live - missed.length });
+  }
   if (spread.repaired > 0) return `${news} spreads as a rumor, and also through repair (green).`;
   if (isQuiet) return `No node is spreading ${news} anymore, but repair may still find those that lack it.`;
   if (state.code.ignoresFanout === true) return `${news} is spreading.`;
@@ -76,11 +85,9 @@ function aboutSpread(state: PlaygroundState): string | undefined {
 
 function aboutSuccess(state: PlaygroundState, news: string): string {
   const { writes, rounds, repaired } = state.spread!;
-  const working = workingNodes(state).length;
-  const all =
-    working === 1 ? 'The only working node has' : `All ${working} ${state.down.length > 0 ? 'working ' : ''}nodes have`;
-  const time = writes > 0 ? `, after ${counted(rounds, 'round')}` : ' now';
-  return `${all} ${news}${time}.${repaired > 0 ? ` Repair reached ${repaired} of them.` : ''}`;
+  const when = writes > 0 ? `after ${counted(rounds, 'round')}` : 'now';
+  const all = say({ kind: 'reached all', subject: news, live: workingNodes(state).length, when });
+  return repaired > 0 ? `${all} Repair reached ${repaired} of them.` : all;
 }
 
 function aboutDeath(state: PlaygroundState): string | undefined {
@@ -116,9 +123,10 @@ function aboutCrash(state: PlaygroundState): string | undefined {
   if (working === 0) return 'Every node has crashed. Tap one to revive it.';
   if (!state.code.features.includes('probes')) return `Node ${node} has crashed. These nodes have no way to notice.`;
   const aware = believersOf(state, node, 'dead').length;
-  if (aware === working) return `Every working node now knows that node ${node} is down.`;
-  if (aware > 0) return `The news that node ${node} is down is a rumor too. It has reached ${aware} of ${working}.`;
-  if (believersOf(state, node, 'suspect').length === 0) return `Node ${node} has crashed. No other node knows yet.`;
+  if (aware === working) return say({ kind: 'detected', nodes: [node], live: working });
+  const undetected = say({ kind: 'undetected', node, aware, live: working, isUnderWay: true });
+  if (aware > 0) return `${undetected} That news is a rumor too.`;
+  if (believersOf(state, node, 'suspect').length === 0) return undetected;
   return `Node ${node} does not answer pings, so the others suspect it. They wait before they declare it down.`;
 }
 
@@ -129,7 +137,10 @@ function aboutRevival(state: PlaygroundState): string {
 }
 
 function aboutCut(state: PlaygroundState): string {
-  if (isEstranged(state, 0.9)) return 'Each side thinks that the other is down. Both are wrong, and neither can tell.';
+  if (isEstranged(state, 0.9)) {
+    const split = say({ kind: 'split', state: 'partitioned', isComplete: isEstranged(state, 1) });
+    return `${split} Both are wrong, and neither can tell.`;
+  }
   const isNoticed = marksOf(state).some((mark) => mark !== undefined);
   if (isNoticed)
     return 'No answer crosses the cut, so nodes suspect those on the other side, and then declare them down.';

@@ -233,7 +233,7 @@ test('step 10 leads from the lost likes, through a failure and moves by hand, to
   for (const name of ['Next', 'Next', 'Try 8 replicas']) await press(name);
   await press('a) 200');
   await press('Skip to the result');
-  await expectText(own, '#guide', 'It counts 57 of 200 likes. The answer is c)');
+  await expectText(own, '#guide', 'It counts 57 of 200 likes. You guessed');
 
   await replaceCode(own, starter.replace(/throw new Error.*/, counter("'likes'")));
   await expectText(own, '#guide .history', 'so one like is lost');

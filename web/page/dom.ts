@@ -9,6 +9,14 @@ export function isShown(element: Element): boolean {
   return element.getClientRects().length > 0;
 }
 
+/** Unlike `replaceChildren`, it never detaches a child that stays, which would take the focus from it. */
+export function showChildren(parent: Element, children: readonly Element[]): void {
+  for (const child of Array.from(parent.children)) if (!children.includes(child)) child.remove();
+  for (const [index, child] of children.entries()) {
+    if (parent.children[index] !== child) parent.insertBefore(child, parent.children.item(index));
+  }
+}
+
 export function showDialog(title: string, ...content: (Node | string)[]): void {
   byId('dialog-title').textContent = title;
   byId('dialog-body').replaceChildren(...content.map((part) => (typeof part === 'string' ? el('p', {}, part) : part)));
@@ -60,10 +68,6 @@ export function onPress(name: string, listener: (value: string) => void): void {
 
 export function saveFile(name: string, content: Blob): void {
   el('a', { href: URL.createObjectURL(content), download: name }).click();
-}
-
-export function prefersStillness(): boolean {
-  return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
 export function withInlineCode(text: string): (string | Node)[] {

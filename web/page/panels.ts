@@ -149,13 +149,7 @@ function renderSuccess(lesson: Lesson, phase: Pass): HTMLElement {
     { class: 'success' },
     row,
     takeaway,
-    guess &&
-      el(
-        'p',
-        {},
-        lesson.questions.guess.text,
-        ` You guessed ${guess}). ${explainAnswer(lesson.questions.guess, guess)}`,
-      ),
+    guess && el('p', {}, lesson.questions.guess.text, ` ${explainAnswer(lesson.questions.guess, guess)}`),
   );
 }
 

@@ -3,12 +3,12 @@ import { el, setText } from '../../src/browser-viewer/controls.ts';
 import { curveItem, Legend } from '../../src/browser-viewer/legend.ts';
 import { listenToTaps } from '../../src/browser-viewer/pointer.ts';
 import { Surface } from '../../src/browser-viewer/surface.ts';
-import { Ticker } from '../../src/browser-viewer/ticker.ts';
+import { CanvasPlayer } from '../../src/browser-viewer/canvas-player.ts';
 import { NUMBERED } from '../../src/browser-viewer/viewport.ts';
 import type { Run } from '../../src/playback/run.ts';
 import { clipOf, isDecided, resultOf, scriptAttack, type Clip } from '../../src/playback/tour-clip.ts';
 import type { Attributes, Screen } from '../../src/playback/tour.ts';
-import { prefersStillness } from '../page/dom.ts';
+import { prefersStillness } from '../../src/browser-viewer/ticker.ts';
 import { TourChart } from './chart.ts';
 import { TourPicture } from './picture.ts';
 
@@ -42,7 +42,13 @@ export class TourFigure {
   readonly #key = el('ul', { class: 'legend lines' });
   readonly #title = el('strong');
   readonly #round = el('span', { class: 'dim' });
-  readonly #ticker = new Ticker((seconds) => this.#advance(seconds));
+  readonly #player = new CanvasPlayer({
+    surfaces: [this.#surface, this.#chart.surface],
+    head: () => this.#shown?.run.head,
+    advance: (seconds) => this.#advance(seconds),
+    paint: () => this.#paint(),
+    onStop: () => this.#shown!.onChange(),
+  });
   #shown: Shown | undefined;
 
   constructor() {
@@ -55,13 +61,6 @@ export class TourFigure {
       () => this.#shown?.run.places ?? [],
       (node) => this.#shown?.screen.attributes.tap === 'crash' && this.crash(node),
     );
-    const observer = new ResizeObserver(() => {
-      this.#surface.measureAgain();
-      this.#chart.surface.measureAgain();
-      this.#paint();
-    });
-    observer.observe(network);
-    observer.observe(chart);
   }
 
   get isPlaying(): boolean {
@@ -141,30 +140,22 @@ export class TourFigure {
   }
 
   clear(): void {
-    this.#ticker.stop();
     this.#shown = undefined;
   }
 
   #moveTo(position: number): void {
     this.#shown!.run.moveTo({ position, playing: true });
-    this.#ticker.start();
     this.#advance(0);
-    if (this.isPlaying) this.#shown!.onChange();
+    this.#player.update();
+    this.#shown!.onChange();
   }
 
-  #advance(seconds: number): void {
-    const { run, clip, attacker, onChange } = this.#shown!;
+  #advance(seconds: number): boolean {
+    const { run, clip, attacker } = this.#shown!;
     // A reader who has stopped tapping is waiting for the answer.
     const speed = attacker === 'reader' && run.head.position > clip.start + IDLE_ATTACK.rounds ? IDLE_ATTACK.speed : 1;
-    const position = Math.min(
-      clip.end,
-      run.head.position + ((speed * seconds) / clip.seconds) * (clip.end - clip.start),
-    );
-    run.moveTo({ position, playing: position < Math.min(clip.end, run.end) });
-    this.#paint();
-    if (run.head.playing) return;
-    this.#ticker.stop();
-    onChange();
+    run.advance(seconds, (speed * (clip.end - clip.start)) / clip.seconds, clip.end);
+    return true;
   }
 
   #paint(): void {

@@ -19,7 +19,7 @@ serve<IntakeApi>({
       throw new Error(`it has the work of several people, such as ${submission!.name} and ${another.name}`);
     }
     if (submission === undefined) throw new Error(all[0]?.problem ?? unreadIn(all[0])[0] ?? 'it has no step files');
-    const { isFolder, entries } = source.open();
+    const { entries } = source.open();
     return { ...intakeOf(submission), activity: activityInArchive(entries) };
   },
 });

@@ -1,7 +1,5 @@
 /** The only place where learner code runs. */
 import { stepExports, versions } from 'generated:tests';
-import type { Figure } from '../../src/course/claims/measures.ts';
-import { conclude, type Conclusion, type Prediction } from '../../src/course/claims/prediction.ts';
 import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
@@ -49,7 +47,6 @@ serve<RunnerApi>(
     locate,
     play: withFiles(record),
     observe: withFiles(observe),
-    conclude: withFiles(concludeExperiment),
     measure: withFiles(measure),
     trial: withFiles(trial),
     tryApplication: withFiles((request: TryJob['request']) => tryApplication(BROWSER, request)),
@@ -63,12 +60,6 @@ serve<RunnerApi>(
   },
   cancel,
 );
-
-async function concludeExperiment(experiment: Prediction, prediction: string): Promise<Conclusion> {
-  const figures: Figure[] = [];
-  for (const { run, readings } of experiment.measurements) figures.push(...(await measure(run.join(' '), readings)));
-  return conclude(experiment, prediction, figures);
-}
 
 function cancel(): void {
   isCancelled = true;

@@ -2,6 +2,7 @@
 import type { Control } from '../../playground/dares.ts';
 import { Playground, type PlaygroundOptions } from '../../playground/playground.ts';
 import { StoredProgress, type PlaygroundStorage } from '../../playground/progress.ts';
+import { prefersStillness } from '../ticker.ts';
 import { PlaygroundView } from './view.ts';
 
 export interface MountOptions extends Omit<PlaygroundOptions, 'onChange'> {
@@ -15,7 +16,7 @@ export interface MountOptions extends Omit<PlaygroundOptions, 'onChange'> {
 export function mountPlayground(parent: HTMLElement, options: MountOptions): Playground {
   const { controls, storage, rumors = 0 } = options;
   const view = new PlaygroundView((action) => playground.act(action), controls);
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const isStill = prefersStillness();
   const stored = storage && new StoredProgress(storage);
   const playground: Playground = new Playground({
     ...options,

@@ -4,7 +4,7 @@ import { el, setText } from '../controls.ts';
 import { Legend } from '../legend.ts';
 import { listenToPointer } from '../pointer.ts';
 import { Surface } from '../surface.ts';
-import { Ticker } from '../ticker.ts';
+import { prefersStillness, Ticker } from '../ticker.ts';
 import { nearest, type Point } from '../../playback/place.ts';
 import type { Across } from '../../playback/run-state.ts';
 import { PLACES } from '../../playground/cluster.ts';
@@ -77,7 +77,7 @@ export class PlaygroundView {
     if (state.flight?.id !== before.flight?.id) this.#progress = 0;
     if (state.flight?.hasLanded === true) this.#progress = 1;
     if (state.flight === undefined || this.#progress === 1) this.#ticker.stop();
-    else if (this.#progress === 0 && !matchMedia('(prefers-reduced-motion: reduce)').matches) this.#ticker.start();
+    else if (this.#progress === 0 && !prefersStillness()) this.#ticker.start();
     this.#controls.show(state);
     this.#dare.show(state);
     showSides(this.#sides, state);

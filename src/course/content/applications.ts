@@ -26,9 +26,6 @@ export interface Application {
 }
 
 export const SYNC: Move = { type: 'sync' };
-/** Each move by hand plays all the earlier ones again. */
-export const MAX_MOVES = 100;
-export const TOO_MANY_MOVES = `The limit is ${MAX_MOVES} events. Undo one, or start over.`;
 const PARTITION = '--partition 4@10-30';
 
 export const APPLICATIONS: readonly Application[] = [

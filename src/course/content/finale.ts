@@ -17,9 +17,9 @@ export const FINALE = {
   baseline: `${STORE_STEP.number - 1} ${CLUSTER} ${FAULTS}`,
 } as const;
 
-export function concludeFinale(run: Recording, baseline: Recording): string {
+export function concludeFinale(run: Recording, baseline: Recording | undefined): string {
   const result = `With anti-entropy, the update reached ${reach(run)} live nodes.`;
-  if (baseline.fault !== undefined) return result;
+  if (baseline === undefined || baseline.fault !== undefined) return result;
   const comparison = `${result} Without it, the update reached ${reach(baseline)} live nodes.`;
   return reachesAll(baseline) ? `${comparison} That was luck: rumors alone usually miss some.` : comparison;
 }

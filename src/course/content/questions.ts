@@ -26,3 +26,12 @@ export const PLACES = {
 export function labeledAnswer({ answers }: Question, letter: string): string {
   return `${letter}) ${answers[LETTERS.indexOf(letter)]}`;
 }
+
+/** A guess may be a sentence, from a release that asked for one. */
+export function judgeGuess(question: Question, guess: string | undefined): string {
+  const right = labeledAnswer(question, question.right);
+  if (guess === undefined) return `The answer is ${right}.`;
+  if (guess === question.right) return `You guessed ${right}, which is correct.`;
+  const guessed = LETTERS.includes(guess) ? labeledAnswer(question, guess) : `"${guess}"`;
+  return `You guessed ${guessed}. The answer is ${right}.`;
+}

@@ -25,7 +25,7 @@ export function resemblesAttempt(step: number, text: string, attempt: string, so
     .every((reference) => shareKept(attempted, reference) > shareKept(reference, attempted));
 }
 
-/** True if `text` keeps most of what the current solution adds to the starter. Own code for a short gap may do so too. */
+/** True if `text` keeps most of what the solution adds to the starter. Own code for a short gap may do so too. */
 export function continuesSolution(step: number, text: string, [solution]: readonly string[]): boolean {
   if (solution === undefined) return false;
   const [current, starter] = [phrasesIn(text), phrasesIn(starterOf(solution, step))];

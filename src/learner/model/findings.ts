@@ -9,7 +9,6 @@ import type { Written } from './standing.ts';
 export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
 export const FINDINGS_METHOD =
   'Each figure is the average of 20 runs of your code, or of the solution where you caught up.';
-export const FINDINGS_FILE = 'findings.md';
 
 export interface Finding {
   readonly step: number;

@@ -1,13 +1,5 @@
 /** The summary after the core course, and the page that ends the whole one. Both editions present them. */
-import {
-  ALL_STEPS,
-  APPLICATIONS_STEP,
-  CHALLENGE,
-  labelOf,
-  nextStep,
-  STEPS,
-  type Step,
-} from '../../course/content/steps.ts';
+import { ALL_STEPS, APPLICATIONS_STEP, CHALLENGE, nextStep, STEPS, type Step } from '../../course/content/steps.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import { isFinished, type Standing } from './standing.ts';
 
@@ -82,8 +74,4 @@ function offerOf(step: Step): Offer {
   if (step === CHALLENGE) return { step, goal: 'write a whole node, in a dozen lines', topic: 'a whole node' };
   const topic = step.title.toLowerCase();
   return { step, goal: step.optional === true ? `try "${step.title}"` : `add ${topic}`, topic };
-}
-
-export function describeOffer({ step, goal }: Offer): string {
-  return `step ${labelOf(step.number)}: ${goal}`;
 }

@@ -4,7 +4,8 @@ import { holdsSince, isDown, latestHolders, liveNodes, sharesOf } from '../readi
 import type { FalseDeath, Frame, Recording } from '../recording.ts';
 import { pageVerdict } from '../views/clients.ts';
 import { factsOf, type RunFacts } from './facts.ts';
-import { counted, nameNodes, outOf } from './moment.ts';
+import { counted, outOf } from './moment.ts';
+import { narrate } from './narrator.ts';
 import { findCrossing } from './values.ts';
 
 const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
@@ -53,7 +54,8 @@ export function describeCrossing(recording: Recording): string[] {
 }
 
 function describeReach(recording: Recording): string {
-  const { live, reached, missed, lost, hot, reachedAllIn, needsMoreRounds, isPartitioned } = factsOf(recording);
+  const subject = 'the rumor';
+  const { live, reached, lost, hot, reachedAllIn, needsMoreRounds, isPartitioned } = factsOf(recording);
   if (reachedAllIn !== undefined) {
     const { round } = recording.frames.at(-1)!;
     if (hot === live && recording.features.includes('decay') && round >= reachedAllIn + ROUNDS_TO_COOL) {
@@ -62,7 +64,7 @@ function describeReach(recording: Recording): string {
     const spreading = hot === 0 ? '' : ` ${counted(hot, 'node is', 'nodes are')} still spreading it.`;
     const isLate = recording.scenario.writes.every(({ round }) => round > 1);
     const when = isLate ? `by round ${reachedAllIn}` : `after ${counted(reachedAllIn, 'round')}`;
-    return `All ${counted(live, 'live node')} know the rumor ${when}.${spreading}`;
+    return narrate({ kind: 'reached all', subject, live, when }) + spreading;
   }
   const share = outOf(reached, live, 'node');
   if (lost > 0)
@@ -71,10 +73,8 @@ function describeReach(recording: Recording): string {
   if (isPartitioned) return `The run ends with the rumor on ${share}, and the network still partitioned.`;
   // A later sync can still carry a rumor that has cooled.
   if (needsMoreRounds || recording.features.includes('sync')) return `The run ends with the rumor on ${share}.`;
-  if (reached > 1 && hot === 0 && recording.features.includes('decay')) {
-    return `The rumor reached ${share} before they all stopped spreading it. It missed ${counted(missed, 'node')}.`;
-  }
-  return `The rumor stalls: it reaches only ${share}.`;
+  const hasCooled = reached > 1 && hot === 0 && recording.features.includes('decay');
+  return narrate({ kind: hasCooled ? 'cooled' : 'stalled', subject, live, reached });
 }
 
 export function valuesEnding(recording: Recording): string {
@@ -97,12 +97,8 @@ function describeAgreement(recording: Recording): string {
       ? `Other keys still differ, but ${agreement}.`
       : `The nodes end up agreeing: ${agreement}.`;
   }
-  const groups =
-    held.length > 2
-      ? [`they hold ${held.length} different values`]
-      : held.map(({ value, count }) => `${counted(count, 'node holds', 'nodes hold')} ${valueText(value, values)}`);
-  if (missed > 0) groups.push(`${counted(missed, 'node holds', 'nodes hold')} nothing`);
-  return `The nodes still disagree: ${groups.join(', and ')}.`;
+  const shown = held.map(({ value, count }) => ({ value: valueText(value, values), count }));
+  return narrate({ kind: 'disagreement', held: shown, empty: missed });
 }
 
 function describeLostWrite(recording: Recording): string[] {
@@ -134,9 +130,8 @@ function membershipFailures(recording: Recording): string[] {
 function describeFalseDeaths(recording: Recording): string[] {
   const { falseDeaths, stillDead, mostDoubted, split, isPartitioned, isCutShort, healedIn } = factsOf(recording);
   if (split !== undefined) {
-    const healed = isCutShort ? 'is still split' : 'stays split';
-    const state = isPartitioned ? 'is partitioned' : healed;
-    return [`The cluster ${state}: each side considers ${split.isComplete ? '' : 'most of '}the other dead.`];
+    const afterward = isCutShort ? 'healing' : 'healed';
+    return [narrate({ kind: 'split', state: isPartitioned ? 'partitioned' : afterward, isComplete: split.isComplete })];
   }
   const peers = counted(mostDoubted?.peers ?? 0, 'peer');
   const bound = mostDoubted?.peers === 1 ? peers : `up to ${peers}`;
@@ -174,11 +169,7 @@ export function explainFalseDeaths({ falseDeaths }: RunFacts): string | undefine
 function describeUndetected({ crashes, live, isCutShort }: RunFacts): string[] {
   const [worst, ...others] = crashes.filter(({ aware }) => aware < live);
   if (worst === undefined) return [];
-  const share = outOf(worst.aware, live, 'live node');
-  const first =
-    worst.aware === 0
-      ? `Node ${worst.node} is down, but no live node considers it dead${isCutShort ? ' yet' : ''}.`
-      : `${isCutShort ? `So far, only ${share} have` : `Only ${share}`} found out that node ${worst.node} is dead.`;
+  const first = narrate({ kind: 'undetected', node: worst.node, aware: worst.aware, live, isUnderWay: isCutShort });
   if (others.length === 0) return [first];
   return [first, `${counted(others.length, 'other crash is', 'other crashes are')} not known to every node either.`];
 }
@@ -188,8 +179,7 @@ function describeDetected({ crashes, live }: RunFacts): string[] {
   if (crashes.length === 0 || crashes.some(({ aware }) => aware < live)) return [];
   const round = Math.max(...crashes.map(({ knownIn }) => knownIn!));
   const nodes = crashes.map(({ node }) => node).sort((a, b) => a - b);
-  const names = nodes.length > 3 ? `the ${nodes.length} crashed nodes` : nameNodes(nodes);
-  return [`By round ${round}, all ${live} live nodes know that ${names} ${nodes.length === 1 ? 'is' : 'are'} dead.`];
+  return [narrate({ kind: 'detected', nodes, live, round })];
 }
 
 function describeSurvival({ followed: [subject], frames, refutations, hidesCauses, scenario }: Recording): string {

@@ -3,7 +3,7 @@ import { el } from '../../browser-viewer/controls.ts';
 import { Legend } from '../../browser-viewer/legend.ts';
 import { lookOf } from '../../browser-viewer/looks.ts';
 import { drawArrow, drawShape, svg } from '../../browser-viewer/scene.ts';
-import { Ticker } from '../../browser-viewer/ticker.ts';
+import { prefersStillness, Ticker } from '../../browser-viewer/ticker.ts';
 import { pointOn } from '../../walkthrough/layout.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { Role } from '../../recording/views/roles.ts';
@@ -51,7 +51,7 @@ export class ClassPicture {
   show(view: View): void {
     const isForward = (view.replay?.position ?? 0) > (this.#view?.replay?.position ?? 0);
     this.#view = view;
-    if (isForward && !matchMedia('(prefers-reduced-motion: reduce)').matches) {
+    if (isForward && !prefersStillness()) {
       this.#progress = 0;
       this.#ticker.start();
     }

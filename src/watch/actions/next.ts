@@ -61,18 +61,6 @@ export const leaveRun: Shortcut = {
   label: (state) => actionsIn(state)!.skip?.name ?? 'takeaway',
 };
 
-/** An experiment is about the code that passed, so a save ends it. */
-export function experimentPage(bindings: readonly Shortcut[], content: Page['content']): Page {
-  const back = pageKey(['q'], undefined, (session) => session.show(undefined));
-  return {
-    bindings: [...bindings, next, back],
-    isModal: true,
-    isInFlow: true,
-    staysOpen: (state) => isRewarded(state) && !state.tests.isRunning,
-    content,
-  };
-}
-
 /**
  * During the first run, a key that leads on stops at the next page. Plain mode has printed the takeaway, and a learner
  * who has written nothing in this visit is only passing through.

@@ -1,11 +1,11 @@
 /** The lesson's questions: a guess that is revealed once the step passes, and a review of the previous step. */
 import { answerTo, noteAnswer } from '../../learner/model/record/step-activity.ts';
-import { labeledAnswer, LETTERS, type Question } from '../../course/content/questions.ts';
+import { judgeGuess, LETTERS, type Question } from '../../course/content/questions.ts';
 import { line, type Line } from '../../platform/text/line.ts';
-import { wrap } from '../../platform/text/wrap.ts';
 import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { isPassing, isUntouched, stepOf, type WatchState } from '../session/state.ts';
+import { optionLines } from '../shared/pictures.ts';
 
 const KEY = 'p';
 
@@ -32,14 +32,10 @@ function storedGuess(state: WatchState): string | undefined {
   return answerTo(state.activity, stepOf(state), 'guess');
 }
 
-export function noteGuess(session: Session, letter: string): void {
-  const { state } = session;
-  session.dispatch({ type: 'activity', change: noteAnswer(state.activity, stepOf(state), 'guess', letter) });
-}
-
 function storeGuess(session: Session, letter: string): void {
   session.show(undefined);
-  noteGuess(session, letter);
+  const { state } = session;
+  session.dispatch({ type: 'activity', change: noteAnswer(state.activity, stepOf(state), 'guess', letter) });
   session.notify(`You guessed ${letter}. Once this step passes, press ${KEY} for the answer.`);
 }
 
@@ -47,23 +43,19 @@ function reviewPage(question: Question): Page {
   return questionPage('From last time', question, (session, letter) => session.show(answerPage(question, letter)));
 }
 
-export function questionPage(heading: string, question: Question, onAnswer: Shortcut['run']): Page {
+function questionPage(heading: string, question: Question, onAnswer: Shortcut['run']): Page {
   return {
     key: KEY,
     bindings: [pageKey(LETTERS, 'answer', onAnswer)],
     content: (_state, { columns }) => [
       textBlock([line(`  ${heading}: ${question.text}`, 'bold')]),
-      { priority: 'essential', lines: optionLines(question, columns) },
+      { priority: 'essential', lines: optionLines(question.answers, columns) },
     ],
   };
 }
 
 function answerPage(question: Question, guess: string | undefined): Page {
   return { key: KEY, content: () => [textBlock(answerLines(question, guess))] };
-}
-
-export function optionLines({ answers }: Question, columns: number): Line[] {
-  return answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3)).map((text) => line(text));
 }
 
 /** For plain mode, which has no menu to say that the answer to a guess is ready. */
@@ -74,13 +66,6 @@ export function guessLines(state: WatchState): Line[] {
 }
 
 /** An answer never appears without its question. */
-export function answerLines(question: Question, guess: string | undefined): Line[] {
-  const right = labeledAnswer(question, question.right);
-  let verdict = `The answer is ${right}.`;
-  if (guess === question.right) {
-    verdict = `You guessed ${right}, which is correct.`;
-  } else if (guess !== undefined) {
-    verdict = `You guessed ${LETTERS.includes(guess) ? labeledAnswer(question, guess) : `"${guess}"`}. ${verdict}`;
-  }
-  return [line(`  ${question.text}`, 'bold'), line(`  ${verdict}`), line(`  ${question.because}`)];
+function answerLines(question: Question, guess: string | undefined): Line[] {
+  return [line(`  ${question.text}`, 'bold'), line(`  ${judgeGuess(question, guess)}`), line(`  ${question.because}`)];
 }

@@ -1,7 +1,8 @@
 import type { Layout } from '../screen/layout.ts';
 import type { Host, Page, Prompt, Request, Session, Shortcut, Wait } from './page.ts';
 import { withPage } from '../../learner/model/flow.ts';
-import { FLOW_PAGES } from '../pages/flow-pages.ts';
+import { pageOf } from '../../learner/pages/flow-pages.ts';
+import { showFlowPage } from '../shared/show-flow-page.ts';
 import { openingPage } from '../pages/walkthrough.ts';
 import { resultPage } from '../pages/result.ts';
 import { reduce, type WatchEvent } from './reduce.ts';
@@ -75,8 +76,7 @@ export class WatchSession implements Session {
     this.#update({ state, ...this.#pagesAfter(event, state) }, reasonToCancel(event));
     const { page, experiment } = this.state.flow;
     const hasMoved = page !== before.flow.page || experiment !== before.flow.experiment;
-    const open = FLOW_PAGES[page];
-    if (hasMoved && open !== undefined) open(this);
+    if (hasMoved && pageOf(this.state.flow) !== undefined) showFlowPage(this);
     else if (hasMoved && this.page?.isInFlow === true) this.show(undefined);
     const startCluster = this.whileCurrent(() => this.#startCluster());
     for (const listener of this.#listeners) listener(event);
@@ -261,7 +261,7 @@ export class WatchSession implements Session {
     const shown = this.page ?? this.#view.home;
     const hasLeftFlowPage = this.page?.isInFlow === true && 'page' in changes && changes.page?.isInFlow !== true;
     this.#view = { ...this.#view, ...changes };
-    if (hasLeftFlowPage && FLOW_PAGES[this.state.flow.page] !== undefined) {
+    if (hasLeftFlowPage && pageOf(this.state.flow) !== undefined) {
       const flow = withPage(this.state.flow, 'takeaway');
       this.#view = { ...this.#view, state: reduce(this.state, { type: 'flow', flow }) };
     }

@@ -86,7 +86,7 @@ describe.each([
 
   test('the news of a crash reaches every node, and a revived one is cleared', async () => {
     const { play } = open(createNode, { settings: { hasRepair: true } });
-    expect(await play('crash=9', 22)).toMatch(/No other node knows yet[^]*Every working node now knows/);
+    expect(await play('crash=9', 22)).toMatch(/considers it down yet[^]*All 63 working nodes know/);
     expect(await play('revive=9', 14)).toMatch(/think that a working node is down[^]*with what it knew before\.$/);
   });
 });
@@ -222,7 +222,7 @@ test.each([0, 5, 20])("the deck's script tells its story with a press every %i r
   expect(values().size).toBe(2);
   expect(await play(repair, 10)).toContain('Repair reached');
   expect(values().size).toBe(1);
-  expect(await play(trouble, 20)).toContain('All 62 working nodes have');
+  expect(await play(trouble, 20)).toContain('All 62 working nodes know');
 });
 
 test('after many quick taps, no value is said to be lost while a node shows it', async () => {
@@ -241,7 +241,9 @@ test('after many quick taps, no value is said to be lost while a node shows it',
 
 test("step 02's nodes are seen to disagree, and to ignore a write", async () => {
   const { play } = open(solutionWith(2), { code: { features: [] } });
-  expect(await play('tell=40 tell=44', 20)).toMatch(/changes nothing: “pizza” has \d+ nodes and “sushi” has/);
+  expect(await play('tell=40 tell=44', 20)).toMatch(
+    /still disagree: \d+ nodes hold “pizza”, and \d+ nodes hold “sushi”/,
+  );
   expect(await play('tell=40', 5)).toContain('That node ignored “tacos”');
 });
 

@@ -17,16 +17,18 @@ test('the invitation names the tool that is selected', () => {
 });
 
 test('a spread credits repair with the nodes that it reached', () => {
-  expect(say(allHave)).toBe('All 64 nodes have “pizza”, after 6 rounds.');
+  expect(say(allHave)).toBe('All 64 working nodes know “pizza” after 6 rounds.');
   expect(say({ ...allHave, down: [1], spread: spreadWith({ contenders: [pizza], repaired: 20 }) })).toBe(
-    'All 63 working nodes have “pizza”, after 6 rounds. Repair reached 20 of them.',
+    'All 63 working nodes know “pizza” after 6 rounds. Repair reached 20 of them.',
   );
 });
 
 test('a crashed node is not missed, until it is revived', () => {
   const state = { ...allHave, nodes: nodesWith((node) => (node === 7 ? undefined : pizza)) };
   expect(say({ ...state, down: [7] })).toContain('All 63 working nodes');
-  expect(say({ ...state, topic: 'revive' })).toBe('The gossip has stopped: “pizza” has missed 1 node.');
+  expect(say({ ...state, topic: 'revive' })).toBe(
+    '“pizza” reached 63 of 64 nodes before they all stopped spreading it. It missed 1 node.',
+  );
 });
 
 test('two values race until the spread is over', () => {
@@ -36,7 +38,7 @@ test('two values race until the spread is over', () => {
     '“pizza” and “sushi” race each other.',
   );
   expect(say({ nodes, spread: spreadWith({ contenders }) })).toContain(
-    '“pizza” has 24 nodes and “sushi” has 40 nodes.',
+    '24 nodes hold “pizza”, and 40 nodes hold “sushi”.',
   );
 });
 
@@ -64,7 +66,7 @@ test('a write dies with its holders, whether or not its round has been played', 
   const played = { lastWrite, nodes, spread: allHave.spread, topic: 'crash' } as const;
   expect(say({ lastWrite, writes: [lastWrite], down: [4], topic: 'crash' })).toContain('the only node that had it');
   expect(say({ lastWrite, writes: [{ ...lastWrite, isSent: true }], down: [4], topic: 'crash' })).not.toContain('lost');
-  expect(say({ ...played, down: [4] })).toBe('Node 4 has crashed. No other node knows yet.');
+  expect(say({ ...played, down: [4] })).toBe('Node 4 has crashed, but no working node considers it down yet.');
   expect(say({ ...played, down: [4, 5] })).toBe('“pizza” is lost: all 2 nodes that had it have crashed.');
   expect(say({ ...played, down: [4, 5, 6] })).toContain('Node 6 has crashed');
 });
@@ -80,10 +82,10 @@ test('the news of a crash is counted among working nodes, and marks those that b
       ),
     });
   expect(sentenceOf(believing(0))).toContain('suspect it');
-  expect(sentenceOf(believing(3))).toContain('reached 2 of 62');
+  expect(sentenceOf(believing(3))).toContain('only 2 of 62');
   expect(marksOf(believing(3)).slice(0, 4)).toEqual([undefined, 'dead', 'dead', 'suspect']);
   expect(marksOf({ ...believing(3), topic: 'spread' })).not.toContain('dead');
-  expect(sentenceOf(believing(63))).toBe('Every working node now knows that node 63 is down.');
+  expect(sentenceOf(believing(63))).toBe('All 62 working nodes know that node 63 is down.');
 });
 
 const cut = [
@@ -154,7 +156,7 @@ test('a cut is told from its first moment to the reunion, and never by an earlie
   const split = { ...allHave, cut, lastCut: cut, topic: 'cut' } as const;
   const healed = { ...split, cut: undefined, wasEstranged: true };
   expect(say(split)).toBe(`The network is cut into ${top} and ${64 - top} nodes. No message can cross.`);
-  expect(say({ ...split, nodes: estranged })).toContain('Each side thinks that the other is down');
+  expect(say({ ...split, nodes: estranged })).toContain('each side considers the other down');
   expect(say({ ...healed, nodes: estranged, topic: 'heal' })).toContain('the sides stay apart');
   expect(say({ ...healed, nodes: estranged, topic: 'repair', hasRepair: true })).toContain(
     'answer that they are alive',

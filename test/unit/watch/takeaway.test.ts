@@ -130,7 +130,7 @@ describe('the summary', () => {
 
 test("the course ends on a run of the learner's cluster", () => {
   const watch = justPassed(8).after('return', 'n', 'n');
-  expect(watch.words()).toMatch(/This is your cluster.*enter your findings a counting likes 9 your own design/);
+  expect(watch.words()).toMatch(/This is your cluster.*enter skip to the result n findings/);
   expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 

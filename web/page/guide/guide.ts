@@ -5,7 +5,7 @@ import { afterFailure } from '../../../src/learner/model/flow.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import { replayOfFailure } from '../../../src/runner/tests/failed-input.ts';
 import type { Lesson, TestReport } from '../../protocol.ts';
-import { byId, isShown } from '../dom.ts';
+import { byId, isShown, showChildren } from '../dom.ts';
 import { on } from '../events.ts';
 import { selectPanel, sidePanel } from '../layout.ts';
 import { partsOf, type Material } from './parts.ts';
@@ -129,12 +129,7 @@ function render(): boolean {
   if (!shown.has(parts[0]!.key)) panel.scrollTop = 0;
   const hadTakeaway = panel.querySelector('.takeaway') !== null;
   shown = new Map(parts.map((part) => [part.key, shown.get(part.key) ?? part.render()]));
-  // Detaching a part that stays would take the focus from it.
-  const elements: Element[] = [...shown.values()];
-  for (const child of Array.from(panel.children)) if (!elements.includes(child)) child.remove();
-  for (const [index, element] of elements.entries()) {
-    if (panel.children[index] !== element) panel.insertBefore(element, panel.children.item(index));
-  }
+  showChildren(panel, [...shown.values()]);
   if (!hadTakeaway && panel.querySelector('.run ~ .takeaway') !== null) panel.scrollTop = panel.scrollHeight;
   return true;
 }

@@ -1,9 +1,14 @@
 /** What the guide shows in each phase of a step. */
-import { lessons } from 'generated:page';
 import { renderCard } from '../../../src/browser-viewer/cards.ts';
 import { button, el } from '../../../src/browser-viewer/controls.ts';
-import { APPLICATIONS, COUNTER, runOf, type Application } from '../../../src/course/content/applications.ts';
-import type { Prediction } from '../../../src/course/claims/prediction.ts';
+import {
+  APPLICATIONS,
+  COUNTER,
+  openingFrames,
+  runOf,
+  type Application,
+} from '../../../src/course/content/applications.ts';
+import type { Experiment } from '../../../src/course/content/experiments.ts';
 import {
   dependenciesOf,
   featuredArguments,
@@ -14,7 +19,11 @@ import {
   type Step,
 } from '../../../src/course/content/steps.ts';
 import type { Takeaway } from '../../../src/course/content/takeaways.ts';
-import { finishOf } from '../../../src/learner/model/finish.ts';
+import { byHandPage } from '../../../src/learner/pages/by-hand.ts';
+import { pageOf } from '../../../src/learner/pages/flow-pages.ts';
+import type { OpenPage } from '../../../src/learner/pages/page.ts';
+import { counterGuessPage } from '../../../src/learner/pages/prediction.ts';
+import type { Move } from '../../../src/sim/histories/history.ts';
 import {
   afterRun,
   leadsToDecision,
@@ -22,7 +31,6 @@ import {
   withFinished,
   withPage,
   type Flow,
-  type FlowPage,
 } from '../../../src/learner/model/flow.ts';
 import { applicationOf, isPass, type Pass, type Phase } from '../../../src/learner/model/phase.ts';
 import { takeawayFor } from '../../../src/learner/model/takeaway.ts';
@@ -36,20 +44,18 @@ import type { Lesson, PageRecording, TestReport } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { focusEditor } from '../editor/editor.ts';
 import { replayRun } from '../lesson/commands.ts';
-import { renderDecision } from '../lesson/decision.ts';
-import { renderFinale, renderPrediction } from '../lesson/experiment.ts';
 import { addFigure, renderFigure, type Figure } from '../lesson/figure.ts';
 import { renderExcerpt } from '../lesson/lesson.ts';
 import { renderExample, renderWalkthrough } from '../lesson/walkthrough.ts';
-import { renderActions, renderOffers, renderSummary, renderTakeaway } from './ending.ts';
-import { advanceFlow, currentPhase, currentVisit, moveOn } from './visit.ts';
-import { renderApplicationOpening, renderByHand, renderFrames } from './replicas.ts';
+import { renderActions, renderTakeaway } from './ending.ts';
+import { advanceFlow, currentActions, currentPhase, currentVisit, moveOn } from './visit.ts';
+import { renderFrames } from './replicas.ts';
 import { renderTraffic } from './traffic.ts';
 import { catchUp } from '../actions.ts';
 import { lessonOf } from '../store.ts';
-import { hasPassed, shownStanding } from '../testing.ts';
+import { hasPassed } from '../testing.ts';
 import { linkToTour } from '../route.ts';
-import { renderFindings } from './findings.ts';
+import { renderPage } from '../shared/shared-page.ts';
 
 export interface Material {
   readonly lesson: Lesson;
@@ -72,23 +78,12 @@ const SMALL_SCREEN = matchMedia('(max-width: 1000px)');
 
 const MOSTLY_IN_VIEW = 0.7;
 
-const FLOW_PAGES: Readonly<Record<FlowPage, (phase: Pass, material: Material, flow: Flow) => Part[]>> = {
-  run: runParts,
-  decision: decisionParts,
-  takeaway: runParts,
-  prediction: predictionParts,
-  summary: (_, { lesson }) => [{ key: 'summary', render: () => renderSummary(lesson) }],
-  finish: finishParts,
-  findings: () => [
-    { key: 'findings', render: renderFindings },
-    { key: 'offers', render: renderOffers },
-  ],
-};
+const movesByHand = new Map<Application, readonly Move[]>();
 
 export function partsOf(phase: Phase, material: Material): Part[] {
   const { lesson } = material;
   const { byHand, showsAll, flow } = currentVisit();
-  if (byHand !== undefined) return [...byHandParts(byHand), onwardPart('Go to the code', () => focusEditor())];
+  if (byHand !== undefined) return [...byHandParts(byHand, lesson), onwardPart('Go to the code', () => focusEditor())];
   switch (phase.kind) {
     case 'opening':
       return [{ key: `opening ${showsAll === true}`, render: () => renderOpening(lesson) }];
@@ -99,8 +94,10 @@ export function partsOf(phase: Phase, material: Material): Part[] {
         { key: phase.awaited.folder, render: () => renderWaiting(lesson, phase.awaited) },
       ];
     case 'milestone':
-    case 'passed':
-      return FLOW_PAGES[flow.page](phase, material, flow);
+    case 'passed': {
+      const page = pageOf(flow);
+      return page === undefined ? runParts(phase, material, flow) : flowPageParts(page, lesson, flow);
+    }
     default:
       // The task comes first in every phase, so that no test result moves it.
       return [
@@ -209,17 +206,15 @@ function applicationHeading(text: string): Part {
   return { key: text, render };
 }
 
-function byHandParts(application: Application): Part[] {
-  const others = APPLICATIONS.filter((each) => each !== application);
+function byHandParts(application: Application, lesson: Lesson): Part[] {
   const render = (): HTMLElement =>
     titleRow(
-      el('h2', {}, `Try the ${application.name}`),
-      ...others.map((byHand) => button(byHand.name, () => moveOn({ byHand }), 'link')),
+      el('h2', {}, 'Try it by hand'),
       button('Close', () => moveOn({})),
     );
   return [
-    { key: `try ${application.name}`, render },
-    { key: `by hand ${application.name}`, render: () => renderByHand(application) },
+    { key: 'try it', render },
+    { key: `by hand ${application.name}`, render: () => renderPage(byHandPage(application, movesByHand), lesson) },
   ];
 }
 
@@ -254,7 +249,7 @@ function renderOpening(lesson: Lesson): HTMLElement {
       'div',
       { class: 'opening' },
       titleRow(name, skip),
-      renderApplicationOpening(currentApplication(), lesson, goToTask),
+      renderApplicationOpening(currentApplication(), lesson),
     );
   }
   const problem = renderExcerpt(opening, lesson);
@@ -267,6 +262,17 @@ function renderOpening(lesson: Lesson): HTMLElement {
   const shown = currentVisit().showsAll ? walkthrough : openingOf(walkthrough);
   const scene = renderWalkthrough(shown, { onward: { label: 'Your turn', run: goToTask }, alternative });
   return el('div', { class: 'opening' }, titleRow(name, skip), problem, scene);
+}
+
+function renderApplicationOpening(application: Application, lesson: Lesson): HTMLElement {
+  function askGuess(): void {
+    const guess = renderPage(counterGuessPage(lesson.questions.guess), lesson);
+    frames.replaceWith(guess, el('div', { class: 'onward row' }, button('Your turn', goToTask, 'primary')));
+    guess.querySelector('button')?.focus();
+  }
+  const extra = application === COUNTER ? button('Try 8 replicas', askGuess) : undefined;
+  const frames = renderFrames(openingFrames(application), goToTask, extra);
+  return frames;
 }
 
 export function renderWaiting(lesson: Lesson, awaited: Step): HTMLElement {
@@ -337,30 +343,14 @@ function takeawayParts(phase: Pass, lesson: Lesson): Part[] {
   return [{ key: JSON.stringify(takeaway), render }];
 }
 
-function decisionParts(_phase: Pass, _material: Material, { decision: model }: Flow): Part[] {
-  const onResult = (): void =>
-    advanceFlow((flow) => (flow.decision === model && model!.isWon ? withFinished(flow, model!.decision) : flow));
+function flowPageParts(open: OpenPage, lesson: Lesson, { page, experiment, finished }: Flow): Part[] {
+  const finish = (each: Experiment): void =>
+    advanceFlow((flow) => (flow.experiments.includes(each) ? withFinished(flow, each) : flow));
+  const isAsking = page === 'prediction' && !finished.includes(experiment!.id);
   return [
-    subheading('Your decision'),
-    { key: model!.decision.title, render: () => renderDecision(model!, onResult) },
-    actionsPart(),
-  ];
-}
-
-function predictionParts(_phase: Pass, _material: Material, { experiment, finished }: Flow): Part[] {
-  const prediction = experiment as Prediction;
-  const onFinished = (): void =>
-    advanceFlow((flow) => (flow.experiments.includes(prediction) ? withFinished(flow, prediction) : flow));
-  const render = (): HTMLElement => el('div', { class: 'experiment' }, ...renderPrediction(prediction, onFinished));
-  return [{ key: prediction.title, render }, ...(finished.includes(prediction.id) ? [actionsPart()] : [])];
-}
-
-function finishParts(): Part[] {
-  const { title } = finishOf(lessons.map(shownStanding));
-  return [
-    subheading(title),
-    { key: 'finale', render: renderFinale },
-    onwardPart('See your findings', () => moveOn({ flow: withPage(currentVisit().flow, 'findings') })),
+    ...(page === 'decision' ? [subheading('Your decision')] : []),
+    { key: `${page} ${experiment?.id}`, render: () => renderPage(open, lesson, finish) },
+    ...(isAsking || currentActions()?.onward === undefined ? [] : [actionsPart()]),
   ];
 }
 

@@ -1,10 +1,14 @@
 import { el } from '../../../src/browser-viewer/controls.ts';
-import type { Question } from '../../../src/course/content/questions.ts';
+import { isDecision } from '../../../src/course/claims/decision.ts';
+import { decisionPage } from '../../../src/learner/pages/decision.ts';
+import { predictionPage } from '../../../src/learner/pages/prediction.ts';
+import { judgeGuess, LETTERS, type Question } from '../../../src/course/content/questions.ts';
 import type { Article, Lesson } from '../../protocol.ts';
 import { answerTo, noteAnswer, type QuestionKind } from '../../../src/learner/model/record/step-activity.ts';
 import { activityStore, addActivity } from '../../record-storage.ts';
 import { adaptCode } from './commands.ts';
-import { renderExperiment } from './experiment.ts';
+import { renderPage } from '../shared/shared-page.ts';
+import { decisionPageOf } from './decision-store.ts';
 import { renderMarkdown } from './markdown.ts';
 import { renderWalkthrough } from './walkthrough.ts';
 
@@ -25,7 +29,9 @@ export function renderLesson(lesson: Lesson): HTMLElement {
   if (last) optionsUnder(root, 'From last time')?.replaceWith(renderChoices(last, lesson, 'review'));
   optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, lesson, 'guess'));
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
-    place.append(...renderExperiment(lesson.experiments[index]!));
+    const experiment = lesson.experiments[index]!;
+    const page = isDecision(experiment) ? decisionPage(decisionPageOf(experiment)) : predictionPage(experiment);
+    place.replaceWith(renderPage(page, lesson));
   }
   if (lesson.walkthrough) root.querySelector('.diagram')?.replaceWith(renderWalkthrough(lesson.walkthrough));
   return root;
@@ -38,14 +44,14 @@ function optionsUnder(root: HTMLElement, heading: string): Element | undefined {
   return start === -1 ? undefined : elements.slice(start).find(({ innerHTML }) => innerHTML.startsWith('a) '));
 }
 
-export function explainAnswer({ right, because }: Question, chosen: string): string {
-  return `${chosen === right ? 'Correct.' : `The answer is ${right}).`} ${because}`;
+export function explainAnswer(question: Question, chosen: string): string {
+  return `${judgeGuess(question, chosen)} ${question.because}`;
 }
 
 function renderChoices(question: Question, lesson: Lesson, kind: QuestionKind): HTMLElement {
   const feedback = el('p', { class: 'dim', role: 'status' });
   const options = question.answers.map((answer, index) => {
-    const letter = 'abc'[index]!;
+    const letter = LETTERS[index]!;
     const input = el('input', { type: 'radio', name: kind });
     input.checked = answerTo(activityStore.read(), lesson, kind) === letter;
     input.onchange = () => {

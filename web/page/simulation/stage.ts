@@ -3,35 +3,25 @@ import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
 import { heightsSoFar, linesOf, topOf, type Line } from '../../../src/browser-viewer/curves.ts';
 import { SceneLegend } from '../../../src/browser-viewer/legend.ts';
 import { Picture } from '../../../src/browser-viewer/picture.ts';
-import { listenToPointer, type Pointed } from '../../../src/browser-viewer/pointer.ts';
+import type { Pointed } from '../../../src/browser-viewer/pointer.ts';
 import { Surface } from '../../../src/browser-viewer/surface.ts';
-import { Ticker } from '../../../src/browser-viewer/ticker.ts';
+import { CanvasPlayer } from '../../../src/browser-viewer/canvas-player.ts';
 import { describeFlight } from '../../../src/playback/answer.ts';
 import { describeConditions } from '../../../src/playback/conditions.ts';
 import type { Gain, ViewName } from '../../../src/recording/recording.ts';
 import { stepFrom, type Playhead } from '../../../src/playback/playhead.ts';
 import { nextArrival, Replay, type Arrival } from '../../../src/playback/replay.ts';
-import type { Across } from '../../../src/playback/run-state.ts';
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
 import type { PageRecording } from '../../protocol.ts';
-import { asSentence, prefersStillness } from '../dom.ts';
+import { prefersStillness } from '../../../src/browser-viewer/ticker.ts';
+import { asSentence } from '../dom.ts';
 import { describeFault, showAuthor } from './author.ts';
 import { NodeNumbers } from './node-numbers.ts';
 import { summaryOf, VIEWS } from '../../../src/recording/views/views.ts';
 import { isApplication } from '../../../src/sim/clients/workloads.ts';
 import { plural } from '../../../src/platform/text/line.ts';
 import { roundAt } from '../../../src/recording/warp.ts';
-import {
-  advance,
-  isAtEnd,
-  openPlayer,
-  seek,
-  SPEEDS,
-  stillFor,
-  toggle,
-  withPace,
-  type Player,
-} from '../../../src/playback/player.ts';
+import { isAtEnd, openPlayer, seek, SPEEDS, toggle, withPace, type Player } from '../../../src/playback/player.ts';
 import { renderCard } from '../../../src/browser-viewer/cards.ts';
 import type { Card } from '../../../src/recording/cards/card.ts';
 import { spotlightCards } from '../../../src/recording/story/spotlight.ts';
@@ -78,10 +68,15 @@ export class Stage {
   readonly #toggle = button('Play', () => this.toggle(), 'toggle primary');
   readonly #slider = el('input', { type: 'range', min: '0', max: '0', 'aria-label': 'Round' });
   readonly #round = el('span', { class: 'round' });
-  readonly #ticker = new Ticker((seconds) => this.#tick(seconds));
+  readonly #player = new CanvasPlayer({
+    surfaces: [this.network, this.#chart],
+    head: () => this.run?.head,
+    advance: (seconds) => this.run!.advance(seconds),
+    paint: () => this.#paint(),
+    pause: () => this.pause(),
+  });
   #picture: Picture | undefined;
   #arrows: readonly Arrow[] = [];
-  #dragged: Across | undefined;
   #reported: readonly unknown[] = [];
   #shownCards = '';
 
@@ -107,14 +102,7 @@ export class Stage {
     this.#speed.value = '1';
     this.#speed.onchange = () => this.#move((player) => ({ ...player, speed: Number(this.#speed.value) }));
     this.#views.onchange = () => options.changeView(this.#views.value as ViewName);
-    const observer = new ResizeObserver(() => {
-      this.network.measureAgain();
-      this.#chart.measureAgain();
-      this.#paint();
-    });
-    observer.observe(network);
-    observer.observe(chart);
-    listenToPointer(this.network.canvas, {
+    this.#player.listen({
       places: () => this.run?.places ?? [],
       flights: () => this.#picture?.flightsAt(this.run!.head.position) ?? [],
       cuts: options.cut !== undefined,
@@ -122,10 +110,6 @@ export class Stage {
       node: options.node,
       cut: (line) => options.cut?.(line),
       message: ({ flight }) => this.#move(paused, { flight, position: this.run!.head.position }),
-      drag: (line) => {
-        this.#dragged = line;
-        this.#paint();
-      },
     });
   }
 
@@ -164,7 +148,7 @@ export class Stage {
     this.element.classList.remove('empty', 'loading');
     this.element.classList.toggle('bars', recording.view === 'calls');
     this.element.classList.toggle('application', isApplication(recording.view));
-    this.#update();
+    this.#player.update();
   }
 
   showProblem(text: string): void {
@@ -181,7 +165,6 @@ export class Stage {
     this.recording = undefined;
     this.run = undefined;
     this.#picture = undefined;
-    this.#ticker.stop();
     this.#views.hidden = true;
     showAuthor(this.#author, undefined);
     setText(this.#problem, text);
@@ -250,22 +233,7 @@ export class Stage {
     this.run.message = message;
     this.#arrows = arrows;
     this.said = '';
-    this.#update();
-  }
-
-  #update(): void {
-    if (this.run?.player.isPlaying) this.#ticker.start();
-    else this.#ticker.stop();
-    this.#paint();
-  }
-
-  #tick(seconds: number): void {
-    const run = this.run!;
-    const before = run.player;
-    const milliseconds = seconds * 1000;
-    run.player = this.element.offsetParent === null ? paused(before) : advance(before, milliseconds);
-    if (!run.player.isPlaying) this.#ticker.stop();
-    if (!run.player.isPlaying || stillFor(before) <= milliseconds) this.#paint();
+    this.#player.update();
   }
 
   #paint(): void {
@@ -287,7 +255,7 @@ export class Stage {
     // Between two rounds, the picture shows the conditions of the next one.
     const inEffect = playing || phase < 1 ? round : round + 1;
     this.network.paint((context, width, height) => {
-      picture.paintNetwork(context, width, height, position, this.#dragged, this.#highlight());
+      picture.paintNetwork(context, width, height, position, this.#player.dragged, this.#highlight());
       this.#numbers.show(
         run.places,
         width,

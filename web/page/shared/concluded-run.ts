@@ -1,25 +1,19 @@
 /** A figure that ends on a measured conclusion, after which the learner can change the run. */
 import { button, el } from '../../../src/browser-viewer/controls.ts';
-import type { Files, PageRecording } from '../../protocol.ts';
-import type { LinkedRun } from '../route.ts';
+import type { RunBlock } from '../../../src/learner/pages/page.ts';
+import { addFigure, type Figure } from '../lesson/figure.ts';
 import { describeError } from '../syntax-error.ts';
-import { addFigure, type Figure } from './figure.ts';
 
-interface Options {
-  /** The round that the conclusion is about, if it is not the last. */
-  readonly round?: number | undefined;
-  readonly conclude: (files: Files, recording: PageRecording) => Promise<(Node | string)[]>;
-}
-
-/** It shows a still picture of the network until `start`. */
+/** While it is held, it shows a still picture of the network. */
 export class ConcludedRun {
   readonly figure: Figure;
   readonly conclusion = el('p', { class: 'conclusion', role: 'status', tabindex: '-1' });
-  readonly #options: Options;
+  #block: RunBlock;
+  #hasStarted = false;
 
-  constructor(run: LinkedRun, options: Options) {
-    this.#options = options;
-    this.figure = addFigure(run, '', {
+  constructor(block: RunBlock) {
+    this.#block = block;
+    this.figure = addFigure({ args: block.args.join(' ') }, '', {
       isHeld: true,
       allowsChanges: true,
       // After an edit, the figure records the run again, and reaches its end at once.
@@ -28,10 +22,20 @@ export class ConcludedRun {
     });
   }
 
-  start(): void {
+  show(block: RunBlock): HTMLElement[] {
+    this.#block = block;
+    if (block.isHeld !== true && !this.#hasStarted) this.#start();
+    return [this.figure.element, this.conclusion];
+  }
+
+  #start(): void {
+    this.#hasStarted = true;
+    this.figure.caption.textContent = this.#block.caption ?? '';
     this.conclusion.append(button('Skip to the result', () => this.figure.skipToEnd(), 'link'));
     this.conclusion.querySelector('button')?.focus({ preventScroll: true });
     this.figure.release();
+    // The question stays in view above its run.
+    queueMicrotask(() => this.#block.caption && this.figure.element.previousElementSibling?.scrollIntoView());
   }
 
   #followFigure(): void {
@@ -50,13 +54,14 @@ export class ConcludedRun {
     if (recording.fault !== undefined) return;
     const isCurrent = (): boolean => figure.stage.recording === recording && !figure.isChanged;
     try {
-      const sentences = await this.#options.conclude(figure.files, recording);
+      const { result, verdict, explanation } = await this.#block.conclude(recording, new AbortController().signal);
+      this.#block.onConcluded?.();
       if (!isCurrent()) return;
-      figure.showResult(this.#options.round ?? Infinity);
+      figure.showResult(this.#block.round ?? Infinity);
       this.#followFigure();
       // The question is about the run as it is, so changes wait for its answer.
       figure.openToChanges();
-      conclusion.replaceChildren(...sentences);
+      conclusion.replaceChildren(el('strong', {}, result), ['', verdict, explanation].join(' ').trimEnd());
       if (conclusion.closest('#guide')) conclusion.scrollIntoView({ block: 'nearest' });
     } catch (error) {
       const message = await describeError(error);

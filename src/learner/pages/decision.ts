@@ -1,0 +1,75 @@
+/** A decision: the learner chooses a value, and twenty runs of their code judge it. */
+import { conditionsOf, trialArguments } from '../../course/claims/decision.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
+import { capitalized } from '../../recording/story/moment.ts';
+import type { DecisionPage, TrialRunner } from '../model/decision.ts';
+import type { Action, Block, OpenPage, PageHost } from './page.ts';
+
+export function decisionPage(model: DecisionPage): OpenPage {
+  const { decision } = model;
+  const index = Number(decision.run[0]) - 1;
+  return (host) => {
+    function save(): void {
+      const change = model.takeChange(host.activity());
+      // Runs of the reference solution, or of code that is broken for an experiment, are not the learner's findings.
+      host.addActivity(host.standings()[index] === 'open' ? { choices: change.choices } : change);
+      if (model.isWon) host.finish(decision);
+      host.redraw();
+    }
+
+    function start(): void {
+      model.useActivity(host.activity());
+      model.useCode(host.files()[index]!.codeId());
+      save();
+      if (model.isPending) host.work((signal) => model.run(runnerOf(model, host, signal), signal, save));
+    }
+
+    function select(chosen: number): void {
+      if (model.select(chosen)) host.restart();
+    }
+
+    function blocks(): Block[] {
+      const { text, tone } = model.message;
+      const isReference = host.files()[index]!.file === 'starter';
+      const replay: Action = {
+        name: model.isTouched ? `view ${model.replayLabel}` : undefined,
+        label: `Watch ${model.replayLabel}`,
+        key: 'v',
+        run() {
+          const { args, caption } = model.nextReplay();
+          host.watch(args, caption);
+        },
+      };
+      return [
+        { kind: 'question', title: capitalized(decision.title), text: decision.prompt },
+        { kind: 'trials', model, select },
+        {
+          kind: 'answer',
+          tone,
+          text: tone === 'dim' && isReference ? `${text} This is the reference solution.` : text,
+        },
+        // A withheld solution has published results, but no code to replay.
+        { kind: 'buttons', actions: isReference && !host.hasSolution(ALL_STEPS[index]!) ? [] : [replay] },
+      ];
+    }
+
+    return { name: 'decision', leadsOn: true, blocks, start };
+  };
+}
+
+function runnerOf({ decision }: DecisionPage, host: PageHost, signal: AbortSignal): TrialRunner {
+  return {
+    async measure(value, seeds, onRun) {
+      const runs = seeds.map((seed) => ({
+        args: trialArguments(decision, value, seed),
+        trial: { decision, value, seed },
+      }));
+      await host.measure(runs, conditionsOf(decision), signal, onRun);
+    },
+    async explain(args, error) {
+      const { fault } = await host.record(args).catch(() => ({ fault: undefined }));
+      const { sentence = (error as Error).message, place } = fault ?? {};
+      return place === undefined ? sentence : `${sentence} (${place})`;
+    },
+  };
+}

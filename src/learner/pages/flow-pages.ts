@@ -1,0 +1,22 @@
+import type { Prediction } from '../../course/claims/prediction.ts';
+import type { Flow, FlowPage } from '../model/flow.ts';
+import { decisionPage } from './decision.ts';
+import { finishPage, summaryPage } from './ending.ts';
+import { findingsPage } from './findings.ts';
+import type { OpenPage } from './page.ts';
+import { predictionPage } from './prediction.ts';
+
+/** The run and its takeaway are part of the test result, and not pages of their own. */
+const FLOW_PAGES: Readonly<Record<FlowPage, ((flow: Flow) => OpenPage) | undefined>> = {
+  run: undefined,
+  takeaway: undefined,
+  decision: ({ decision }) => decisionPage(decision!),
+  prediction: ({ experiment }) => predictionPage(experiment as Prediction),
+  summary: () => summaryPage,
+  finish: () => finishPage,
+  findings: () => findingsPage,
+};
+
+export function pageOf(flow: Flow): OpenPage | undefined {
+  return FLOW_PAGES[flow.page]?.(flow);
+}

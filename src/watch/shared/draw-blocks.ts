@@ -1,0 +1,141 @@
+/** Turns the blocks of a page of `src/learner/pages` into those of the terminal's layout. */
+import { labelOf } from '../../course/content/steps.ts';
+import type { Action, Block } from '../../learner/pages/page.ts';
+import { inline, join, line, type Line } from '../../platform/text/line.ts';
+import { listText } from '../../platform/text/list.ts';
+import { wrap, wrapLine } from '../../platform/text/wrap.ts';
+import { frameBlock, optionLines, trialLines } from './pictures.ts';
+import { textBlock, type Block as Drawn } from '../screen/layout.ts';
+import { drawTakeaway } from '../screen/takeaway.ts';
+import type { Viewport } from '../session/page.ts';
+import type { WatchState } from '../session/state.ts';
+import type { PlayedRun } from './played-run.ts';
+
+/** In a low window, a question has this many rows above its picture or table. */
+const QUESTION_ROWS = 2;
+/** A low window keeps this many items of a list, and leaves the others for scrolling. */
+const MIN_ITEMS = 3;
+
+interface Details {
+  readonly title: string | undefined;
+  readonly run: PlayedRun | undefined;
+  /** The replica that the keys act on. */
+  readonly replica: number;
+  readonly fileNote: string;
+  /** Plain mode has printed the page before. */
+  readonly isRepeat: boolean;
+}
+
+export function drawBlocks(blocks: readonly Block[], details: Details, state: WatchState, viewport: Viewport): Drawn[] {
+  const { title, run, isRepeat } = details;
+  const drawn: Drawn[] = [];
+  /** Consecutive lines are read from top to bottom, so they make one block. */
+  let lines: Line[] = title !== undefined && viewport.plain && !isRepeat ? [line(title, 'bold')] : [];
+  for (const block of blocks) {
+    const parts = block.kind === 'run' ? run?.draw(state, viewport) : drawBlock(block, blocks, details, viewport);
+    for (const part of parts ?? []) {
+      if ('priority' in part) {
+        drawn.push(textBlock(lines), part);
+        lines = [];
+      } else {
+        lines.push(part);
+      }
+    }
+  }
+  return [...drawn, textBlock(lines)];
+}
+
+function drawBlock(block: Block, all: readonly Block[], details: Details, viewport: Viewport): (Line | Drawn)[] {
+  const { columns, compact, plain } = viewport;
+  const gap: Line[] = compact ? [] : [[]];
+  switch (block.kind) {
+    case 'question':
+      return drawQuestion(block, all, details, viewport);
+    case 'answer': {
+      const answer = line(`  ${block.text}`, block.tone);
+      if (plain) return block.tone === 'dim' ? [] : [answer];
+      return compact ? [] : [textBlock([[], answer, []])];
+    }
+    case 'text':
+      if (block.tone === 'warning') return [...gap, line(` ${block.text}`, 'suspect'), ...gap];
+      if (block.isExtra !== true) return [line(` ${block.text}`, block.tone)];
+      return details.isRepeat || details.run?.stage === 'result' ? [] : [extra(line(` ${block.text}`))];
+    case 'list':
+      return [{ priority: 'high', lines: block.items.map(itemLine), minRows: MIN_ITEMS }];
+    case 'points':
+      return drawTakeaway(block.takeaway, columns);
+    case 'choices':
+      return [
+        { priority: 'low', lines: [[]] },
+        { priority: 'essential', lines: optionLines(block.choices, columns) },
+      ];
+    case 'offers':
+      return offerLines(block.actions);
+    case 'reading': {
+      const reading = line(` Further reading: ${listText(block.documents.map(({ path }) => path))}`, 'dim');
+      return block.isExtra === true ? [extra(...gap, reading)] : [reading];
+    }
+    case 'command':
+      return [line(` ${block.label}: ${block.command}`)];
+    case 'file':
+      return [[], line(` ${block.note} ${details.fileNote}`, 'dim')];
+    case 'trials':
+      return [textBlock(trialLines(block.model, viewport))];
+    case 'replicas': {
+      const keys = block.others.map(({ key, name }) => `${key} ${name}`).join('  ');
+      const heading = line(` ${block.title}, replica ${details.replica}.  left/right switch  ${keys}`);
+      return [heading, frameBlock(block.frame, viewport, details.replica)];
+    }
+    default:
+      return [];
+  }
+}
+
+function extra(...lines: Line[]): Drawn {
+  return { priority: 'normal', isExtra: true, lines };
+}
+
+function drawQuestion(
+  { title, text }: Extract<Block, { kind: 'question' }>,
+  all: readonly Block[],
+  { run, isRepeat }: Details,
+  { columns, compact, plain }: Viewport,
+): (Line | Drawn)[] {
+  const question = line(`  ${text}`, 'bold');
+  if (all.some(({ kind }) => kind === 'choices')) {
+    return [{ priority: 'normal', lines: [line(`  ${title}`, 'good')] }, question];
+  }
+  const played = all.find((block) => block.kind === 'run');
+  if (played !== undefined) {
+    if (run !== undefined && run.stage !== 'playing') return [];
+    const whole = plain ? [] : wrap(`  ${text}`, columns);
+    // A longer question loses its introduction.
+    const rows = compact && whole.length > QUESTION_ROWS ? [`  ${text.split(/(?<=\.) /).at(-1)}`] : whole;
+    return [...rows.map((row) => line(row, 'good')), ...(compact ? [] : [line(`  ${played.caption}`)])];
+  }
+  if (plain) return isRepeat ? [] : [question];
+  if (!compact) return [question, []];
+  // The answer takes the question's place, and what follows stays where it is.
+  const answer = all.find((block) => block.kind === 'answer');
+  const rows = wrapLine(answer && answer.tone !== 'dim' ? line(`  ${answer.text}`, answer.tone) : question, columns);
+  return rows.length < QUESTION_ROWS ? [...rows, []] : rows;
+}
+
+function itemLine(item: string): Line {
+  const end = item.indexOf(':') + 1;
+  return join(line(`  ${inline(item.slice(0, end))}`, 'bold'), line(inline(item.slice(end))));
+}
+
+function offerLines(actions: readonly Action[]): Line[] {
+  const press = ({ key, label, isPrimary }: Action): string =>
+    `Press ${isPrimary === true ? 'enter' : key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+  const primary = actions.find(({ isPrimary }) => isPrimary);
+  if (primary === undefined) return [line(` ${actions.map(press).join(' ')}`, 'good')];
+  const others = actions
+    .filter((action) => action !== primary)
+    .map(
+      ({ key, name, run }) => `${key} for ${typeof run === 'object' ? `step ${labelOf(run.number)} (${name})` : name}`,
+    );
+  const alternatives = others.length === 0 ? [] : [line(` Or press ${others.join(', or ')}.`, 'dim')];
+  return [line(` ${press(primary)}`, 'good'), ...alternatives];
+}

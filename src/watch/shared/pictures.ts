@@ -1,0 +1,74 @@
+/** The blocks of a page that the terminal draws in its own way: answers, replicas, and a decision's table. */
+import { describeRow, SEEDS, type GoalRow } from '../../course/claims/decision.ts';
+import { LETTERS } from '../../course/content/questions.ts';
+import type { DecisionPage } from '../../learner/model/decision.ts';
+import { inline, join, line, type Line, type Style } from '../../platform/text/line.ts';
+import { wrap } from '../../platform/text/wrap.ts';
+import { describeFrame, type ReplicaFrame } from '../../recording/replicas/frame.ts';
+import { drawReplicaFrame, MIN_REPLICA_ROWS } from '../../terminal-viewer/close-up/replicas.ts';
+import { textBlock, type Block } from '../screen/layout.ts';
+import type { Viewport } from '../session/page.ts';
+
+const MARKS = { unicode: { met: '◉', failed: '✘' }, ascii: { met: 'o', failed: 'x' } };
+const AVERAGE_COLUMNS = 9;
+/** The marks of one goal, their average, and a gap. */
+const GOAL_COLUMNS = SEEDS.length + AVERAGE_COLUMNS + 2;
+
+export function optionLines(answers: readonly string[], columns: number): Line[] {
+  return answers.flatMap((answer, i) => wrap(`    ${LETTERS[i]}  ${answer}`, columns, 3)).map((text) => line(text));
+}
+
+export function frameBlock(frame: ReplicaFrame, { columns, unicode, plain }: Viewport, selected?: number): Block {
+  const text = describeFrame(frame).map((each) => line(`  ${inline(each)}`));
+  if (plain) return textBlock(text);
+  const draw = (rows: number): Line[] => drawReplicaFrame(frame, { columns, rows, unicode, selected });
+  return { priority: 'essential', minRows: MIN_REPLICA_ROWS + 2, fallback: text, draw };
+}
+
+/** One row for each value, with a mark for each run of the learner's code. Plain mode has only the chosen value. */
+export function trialLines(model: DecisionPage, viewport: Viewport): Line[] {
+  if (!viewport.plain) return tableOf(model, viewport);
+  const { option, trials, message } = model;
+  const texts =
+    message.tone !== 'dim' || model.hasRuns(option.value)
+      ? [`With ${option.label}:`, ...trials.rows(option.value).map(describeRow), trials.describePrice()]
+      : [`Trying ${option.label}, in ${SEEDS.length} runs.`];
+  return texts.filter(Boolean).map((text) => line(`  ${text}`));
+}
+
+function tableOf({ decision: { options, goals }, trials, option }: DecisionPage, viewport: Viewport): Line[] {
+  const width = Math.max(...options.map(({ label }) => label.length)) + 4;
+  const hasMarks = width + goals.length * GOAL_COLUMNS <= viewport.columns + 2;
+  const cellWidth = hasMarks ? GOAL_COLUMNS : Math.floor((viewport.columns - width) / goals.length);
+  const { met, failed } = viewport.unicode ? MARKS.unicode : MARKS.ascii;
+  const cellOf = ({ marks, count, average, isMet }: GoalRow, index: number): Line => {
+    const drawn = SEEDS.map((_, run) =>
+      line(run < marks.length ? (marks[run] ? met : failed) : '.', styleOf(marks[run])),
+    );
+    const tally = isMet === undefined || hasMarks ? '' : `${count} of ${SEEDS.length}`;
+    const figure = (marks.length === 0 ? '' : average).padStart(AVERAGE_COLUMNS);
+    return join(
+      line(index === 0 ? '' : '  '),
+      ...(hasMarks ? drawn : []),
+      line(tally.padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), styleOf(isMet)),
+      line(figure, 'bold'),
+    );
+  };
+  const headingOf = (label: string): string =>
+    label.length + 6 > cellWidth ? label.padEnd(cellWidth - 2) : `${label.padEnd(cellWidth - 5)}avg`;
+  const headings = goals.map(({ label }) => headingOf(label)).join('  ');
+  return [
+    line(' '.repeat(width) + headings),
+    ...options.map((each) =>
+      join(
+        line(`${each === option ? ' > ' : '   '}${each.label}`.padEnd(width), each === option ? 'bold' : 'plain'),
+        ...trials.rows(each.value).map(cellOf),
+      ),
+    ),
+  ];
+}
+
+function styleOf(isMet: boolean | undefined): Style {
+  if (isMet === undefined) return 'dim';
+  return isMet ? 'good' : 'bad';
+}

@@ -1,0 +1,154 @@
+/** The pages that both editions show. Their wording is pinned once, in the snapshot. */
+import { expect, test, vi } from 'vitest';
+import { isDecision, SEEDS } from '../../../src/course/claims/decision.ts';
+import type { Prediction } from '../../../src/course/claims/prediction.ts';
+import { APPLICATIONS, COUNTER } from '../../../src/course/content/applications.ts';
+import { decisionsOf, experimentsOf } from '../../../src/course/content/experiments.ts';
+import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { DecisionPage } from '../../../src/learner/model/decision.ts';
+import { mergeActivity, NO_ACTIVITY } from '../../../src/learner/model/record/activity.ts';
+import type { Standing, Written } from '../../../src/learner/model/standing.ts';
+import { byHandPage } from '../../../src/learner/pages/by-hand.ts';
+import { decisionPage } from '../../../src/learner/pages/decision.ts';
+import { finishPage, summaryPage } from '../../../src/learner/pages/ending.ts';
+import { findingsPage } from '../../../src/learner/pages/findings.ts';
+import type { Action, Block, OpenPage, PageHost } from '../../../src/learner/pages/page.ts';
+import { counterGuessPage, predictionPage } from '../../../src/learner/pages/prediction.ts';
+import { faultFrame } from '../../../src/recording/replicas/frame.ts';
+import type { Recording } from '../../../src/recording/recording.ts';
+import { ROOT } from '../support/cli.ts';
+
+const DECISION = decisionsOf(ROOT)[2]!;
+const PREDICTION = experimentsOf(ROOT, ALL_STEPS[1]!).find((each) => !isDecision(each)) as Prediction;
+const GUESS = { text: 'How many?', answers: ['all', 'half', 'few'], right: 'c', because: 'Writes collide.' } as const;
+const SIGNAL = new AbortController().signal;
+
+/** The first `passed` steps are done. Every reading of every run is 1. */
+function open(page: OpenPage, { step = 2, passed = step, file = 'own', hasSolution = true }: Record<string, any> = {}) {
+  let activity = NO_ACTIVITY;
+  let work = Promise.resolve();
+  const host = {
+    step: ALL_STEPS[step - 1]!,
+    standings: () => ALL_STEPS.map(({ number }): Standing => (number <= passed ? 'done' : 'open')),
+    files: () => ALL_STEPS.map(() => ({ file, codeId: () => 'code' }) as Written),
+    takeaways: () => [],
+    decisions: () => [DECISION],
+    hasSolution: () => hasSolution,
+    activity: () => activity,
+    addActivity: (change) => void (activity = mergeActivity(activity, change)),
+    finish: vi.fn(),
+    redraw: vi.fn(),
+    restart: () => model.start?.(),
+    work: (run) => void (work = run(SIGNAL)),
+    notify: vi.fn(),
+    watch: vi.fn(),
+    measure: vi.fn<PageHost['measure']>(async (runs, readings, _signal, onRun) => {
+      const results = runs.map(() => readings.map(() => 1));
+      for (const figures of results) onRun?.(figures);
+      return results;
+    }),
+    record: async () => ({ recording: undefined, fault: undefined }),
+    tryApplication: vi.fn<PageHost['tryApplication']>(async () => ({ frame: faultFrame(''), isObvious: false })),
+  } satisfies PageHost;
+  const model = page(host);
+  model.start?.();
+  const block = <Kind extends Block['kind']>(kind: Kind) =>
+    model.blocks().find((each) => each.kind === kind) as Extract<Block, { kind: Kind }>;
+  return { host, model, block, settled: () => work };
+}
+
+function press(actions: readonly Action[], key: string): void {
+  (actions.find((action) => action.key === key)!.run as () => void)();
+}
+
+test('a prediction holds its run until the answer, and is finished by its conclusion', async () => {
+  const { host, block } = open(predictionPage(PREDICTION));
+  expect(block('run').isHeld).toBe(true);
+  block('choices').choose('b');
+  expect([block('choices'), block('run').isHeld, block('run').args]).toEqual([undefined, undefined, PREDICTION.run]);
+  await block('run').conclude({} as Recording, SIGNAL);
+  expect(host.measure).toHaveBeenCalledTimes(PREDICTION.measurements.length);
+  expect(host.finish).not.toHaveBeenCalled();
+  block('run').onConcluded!();
+  expect(host.finish).toHaveBeenCalledWith(PREDICTION);
+});
+
+test("the guess about the counter is stored as its step's guess", () => {
+  const { host, block } = open(counterGuessPage(GUESS), { step: 10 });
+  block('choices').choose('a');
+  expect(Object.values(host.activity().guesses)).toMatchObject([{ answer: 'a' }]);
+});
+
+test.each([
+  ['passing code', { passed: 2 }, true],
+  ['an open step', { passed: 1 }, false],
+])('a decision on %s stores its choice, and its runs only if they are findings', async (_, setup, keepsRuns) => {
+  const { host, block, settled } = open(decisionPage(new DecisionPage(DECISION)), setup);
+  await settled();
+  block('trials').select(DECISION.options.findIndex(({ value }) => value === DECISION.answer));
+  await settled();
+  expect(host.measure.mock.calls[0]![0]).toHaveLength(SEEDS.length);
+  expect(host.activity().choices[DECISION.id]?.value).toBe(DECISION.answer);
+  expect(Object.keys(host.activity().runs).length > 0).toBe(keepsRuns);
+  expect(host.finish).toHaveBeenCalledWith(DECISION);
+});
+
+test('a decision offers a run to watch, unless it shows a withheld solution', () => {
+  const page = decisionPage(new DecisionPage(DECISION));
+  const { host, block } = open(page);
+  press(block('buttons').actions, 'v');
+  expect(host.watch.mock.lastCall![0]).toContain(DECISION.flag);
+  expect(open(page, { file: 'starter', hasSolution: false }).block('buttons').actions).toEqual([]);
+});
+
+test('the summary leads to the next step first, and the findings link to an open decision', () => {
+  const offers = open(summaryPage, { step: 5 }).block('offers').actions;
+  expect(offers.map(({ run, isPrimary }) => [run, isPrimary])).toEqual([
+    [ALL_STEPS[5], true],
+    [ALL_STEPS[8], undefined],
+    [ALL_STEPS[9], undefined],
+  ]);
+  expect(open(findingsPage, { step: 8 }).block('points').step).toBe(ALL_STEPS[1]);
+});
+
+test('an estimate is stored, and becomes part of the file', async () => {
+  const { block } = open(findingsPage, { step: 8 });
+  const answer = await block('form').submit([30, 2, 50], SIGNAL);
+  expect([block('form').answer, block('form').fields.map(({ example }) => example)]).toEqual([answer, [30, 2, 50]]);
+  expect(block('file').content).toContain(answer[0]);
+});
+
+test("each application's moves outlast the page, up to a limit", async () => {
+  const history = new Map();
+  const { host, block, settled } = open(byHandPage(COUNTER, history));
+  await settled();
+  for (let count = 0; count <= 100; count++) press(block('replicas').actions[1]!, 'l');
+  expect(host.notify).toHaveBeenCalledOnce();
+  press(block('replicas').shared, 'u');
+  press(block('replicas').others, 'tab');
+  expect(host.tryApplication.mock.lastCall!.slice(0, 2)).toEqual([APPLICATIONS[1], []]);
+  expect(open(byHandPage(COUNTER, history)).host.tryApplication.mock.lastCall![1]).toHaveLength(99);
+});
+
+test('the wording of every page', async () => {
+  const pages = [
+    open(predictionPage(PREDICTION)),
+    open(counterGuessPage(GUESS)),
+    open(decisionPage(new DecisionPage(DECISION))),
+    open(summaryPage, { step: 5 }),
+    open(finishPage, { step: 8 }),
+    open(findingsPage, { step: 8 }),
+    open(byHandPage(COUNTER, new Map())),
+  ];
+  const wording = [];
+  for (const { model, settled } of pages) {
+    await settled();
+    const words: string[] = [];
+    JSON.stringify([{ title: model.title }, model.blocks()], (key, value) => {
+      if (/^(title|text|label|note|caption|headline|command)$/.test(key) && value) words.push(value);
+      return /^(model|run|step)$/.test(key) ? undefined : value;
+    });
+    wording.push([`# ${model.name}`, ...words].join('\n'));
+  }
+  await expect(`${wording.join('\n\n')}\n`).toMatchFileSnapshot('golden/pages.txt');
+});
