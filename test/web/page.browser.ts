@@ -76,7 +76,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   for (const step of STEPS.slice(0, 5)) {
     await expectText(page, '#status', 'Next: write');
     await page.click('[data-panel=lesson]');
-    await page.locator(`[name="guess:${step.number}"]`).first().check();
+    await page.locator('[name=guess]').first().check();
     await replaceCode(page, solutionOf(ROOT, step));
     await expectText(page, '#tests', 'You guessed a)');
     await expectText(page, '#compare', 'Yours');
@@ -99,7 +99,8 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   const zip = await downloadAs(page, 'ann');
 
   const grades = execFileSync(process.execPath, ['rumor.js', 'grade', zip], { cwd: ROOT, encoding: 'utf8' });
-  expect(grades).toMatch(/^ann +(10 +){5}c += += +50 /m);
+  // Pasted solutions have no final score.
+  expect(grades).toMatch(/^ann +(\? +){5}c += += +\? /m);
 
   const terminal = join(folder, 'terminal');
   for (const part of ['steps', 'solutions']) copyFolder(join(ROOT, part), join(terminal, part));
@@ -138,7 +139,7 @@ test('the tests open read-only, and Import ignores test files', async () => {
   ];
   const buffer = Buffer.concat([...writeZip(entries)]);
   await page.setInputFiles('#file', { name: 'ann.zip', mimeType: 'application/zip', buffer });
-  await expectText(page, '#tests', 'Step 1 was caught up');
+  await expectText(page, '#tests', 'Step 1 is done');
   expect(await page.textContent('dialog')).not.toContain('mine.test.ts');
 });
 

@@ -4,7 +4,7 @@ import { walkthroughsIn } from '../../src/walkthrough/script.ts';
 import { loadClusterCode } from '../../src/cluster/code.ts';
 import { traceWalkthrough } from '../../src/walkthrough/trace.ts';
 import { EXPERIMENT, parseExperiments } from '../../src/course/content/experiments.ts';
-import { parseIncident } from '../../src/course/content/incidents.ts';
+import { parseIncident, SIZING_FILE } from '../../src/course/content/incidents.ts';
 import { hasSolutions } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/read-questions.ts';
 import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
@@ -57,12 +57,15 @@ export async function lessonOf(handout: Handout, step: Step): Promise<Lesson> {
 }
 
 export function articlesIn(handout: Handout): Article[] {
+  const sizing = handout.has(SIZING_FILE) ? handout.text(SIZING_FILE) : '';
   return handout.names
     .flatMap((name) => ARTICLE.exec(name)?.[1] ?? [])
     .map((id, index) => {
       const markdown = handout.text(`${id}/README.md`);
       const number = Number(/^# Incident (\d+)/m.exec(markdown)?.[1] ?? index + 1);
-      const incident = /^## Diagnose$/m.test(markdown) ? parseIncident(`${id}/README.md`, markdown, number) : undefined;
+      const incident = /^## Diagnose$/m.test(markdown)
+        ? parseIncident(`${id}/README.md`, markdown, number, sizing)
+        : undefined;
       return { id, markdown, incident, title: /^# (.+)/m.exec(markdown)?.[1] ?? id };
     });
 }

@@ -1,5 +1,7 @@
 /** Reads the pages in `incidents/`. The Markdown is the only source of an incident's text and of its runs. */
+import { join } from 'node:path';
 import type { NodeId } from '../../gossip/types.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseReading, type Condition, type Reading } from '../claims/claims.ts';
 import { incidentIdOf, incidentPages } from './incident-pages.ts';
@@ -55,19 +57,24 @@ export interface Incident extends IncidentRun {
   readonly comparison: readonly { readonly label: string; readonly reading: Reading }[];
   /** The sizing exercise follows it. */
   readonly hasSizing: boolean;
+  /** The paragraphs of each of its questions, by name. */
+  readonly sizing: Readonly<Record<string, readonly string[]>>;
   /** What happened in the real system. */
   readonly explanation: readonly string[];
 }
 
 export const INCIDENT_INDEX = 'incidents/README.md';
+/** It has each question of the sizing exercise and its answer, under the question's name. */
+export const SIZING_FILE = 'incidents/sizing.md';
 
 export function readIncidents(root: string): Incident[] {
   const pages = incidentPages(root);
   if (pages.length === 0) throw new UsageError('the incidents folder is missing; download the workshop again');
-  return pages.map((page, index) => parseIncident(page, readText(root, page), index + 1));
+  const sizing = readIfThere(join(root, SIZING_FILE));
+  return pages.map((page, index) => parseIncident(page, readText(root, page), index + 1, sizing));
 }
 
-export function parseIncident(page: string, markdown: string, number: number): Incident {
+export function parseIncident(page: string, markdown: string, number: number, sizing = ''): Incident {
   const sections = new Map(sectionsOf(markdown).map(({ title, body }) => [title, body]));
   const section = (heading: string): string => {
     const body = sections.get(heading);
@@ -87,6 +94,7 @@ export function parseIncident(page: string, markdown: string, number: number): I
     };
   };
   const [title = '', ...headings] = sections.keys();
+  const hasSizing = sections.has('Size a cluster');
   return {
     id: incidentIdOf(page),
     number,
@@ -99,7 +107,10 @@ export function parseIncident(page: string, markdown: string, number: number): I
     comparison: [...section('Choose a remedy').matchAll(/^<!-- compare (\S+): (.+) -->/gm)].map(
       ([, reading, label]) => ({ label: label!, reading: parseReading(reading!) }),
     ),
-    hasSizing: sections.has('Size a cluster'),
+    hasSizing,
+    sizing: Object.fromEntries(
+      sectionsOf(hasSizing ? sizing : '').map(({ title, body }) => [title, paragraphsOf(body)]),
+    ),
     remedies: headings
       .filter((heading) => /^[a-h]\) /.test(heading))
       .map((heading) => ({

@@ -5,13 +5,15 @@ import { NOT_PUBLISHED, type Investigation, type Query } from './investigation.t
 import { HEADINGS, type IncidentPage } from './pages.ts';
 import type { Table } from './tables.ts';
 
+type Range = readonly [number, number];
+
 export interface SizingQuestion {
   /** The release record keeps each question's number under this name. */
   readonly name: string;
   readonly text: string;
   readonly quantity: Quantity;
   /** The answers that count as right, both included. */
-  readonly range: readonly [number, number];
+  readonly range: Range;
   readonly working: string;
   /** For a prediction, the runs that test it. */
   readonly measure?: () => Promise<Table>;
@@ -61,107 +63,68 @@ export async function sizingQuestions(investigation: Investigation): Promise<Siz
   const [busy = 0] = await figuresOf(NODES, 1);
   const ceiling = (BANDWIDTH - idle) / (busy - idle);
   const doubled = idle + 2 * (busy - idle);
+  const large = memberlistFigures();
+  const calculated = { perWrite: busy - idle, ceiling, doubled, ...large };
+  const figures: Record<string, number | string> = {
+    ...Object.fromEntries(Object.entries(calculated).map(([name, value]) => [name, Math.round(value * 10) / 10])),
+    ...MEMBERLIST,
+    nodes: NODES,
+    moreNodes: MORE_NODES,
+    bandwidth: BANDWIDTH,
+    idle,
+    busy,
+    members: MEMBERS.toLocaleString('en-US'),
+    updateBytes: UPDATE_BYTES,
+    spread: SPREAD_SECONDS,
+  };
+  async function doubling(): Promise<Table> {
+    const [after] = await figuresOf(MORE_NODES, 2);
+    const rows = [
+      [NODES, 1, busy],
+      [MORE_NODES, 2, after],
+    ];
+    return { headings: ['Nodes', 'Writes/s', 'kB/s per node'], rows: rows.map((row) => row.map(String)) };
+  }
+  function question(name: string, quantity: Quantity, range: Range, measure?: () => Promise<Table>): SizingQuestion {
+    const [text, working] = (investigation.attempt.incident.sizing[name] ?? []).map((paragraph) =>
+      paragraph.replaceAll(/\{(\w+)\}/g, (placeholder, figure: string) => String(figures[figure] ?? placeholder)),
+    );
+    if (text === undefined || working === undefined) {
+      throw new UsageError(`incidents/sizing.md needs a question and its answer under "${name}"`);
+    }
+    return { name, text, working, quantity, range, ...(measure && { measure }) };
+  }
   return [
-    {
-      name: 'write ceiling',
-      text:
-        `In a healthy cluster of ${NODES}, each node sends ${idle} kB/s with no writes, and ${busy} kB/s at one ` +
-        `write per second. A link carries ${BANDWIDTH} kB/s. How many writes per second can the whole cluster take?`,
-      quantity: PER_SECOND,
-      range: [0.45 * ceiling, 1.1 * ceiling],
-      working:
-        `Each write costs every node ${rounded(busy - idle)} kB, so the links are full at (${BANDWIDTH} - ${idle}) / ` +
-        `${rounded(busy - idle)} = ${rounded(ceiling)} writes per second, at most.`,
-      measure: () => ladder(NODES),
-    },
-    {
-      name: 'write ceiling after doubling',
-      text: `You double the cluster to ${MORE_NODES} nodes. How many writes per second can it take now?`,
-      quantity: PER_SECOND,
-      range: [0.4 * ceiling, 1.1 * ceiling],
-      working:
-        `Every node passes on every write, so more nodes add no capacity: the bound is still ${rounded(ceiling)}. ` +
-        "It assumes that no queue ever fills. Below it, one full queue can start the incident's feedback " +
-        'loop, so the table overloads sooner. To raise the bound, shrink the values, or ' +
-        'shard the keys so that each write reaches only a few nodes.',
-      measure: () => ladder(MORE_NODES),
-    },
-    ...memberlistQuestions(),
-    {
-      name: 'traffic after doubling',
-      text:
-        `Back to your ${NODES} nodes. Each publishes its own CPU load every ${NODES} s, and sends ${busy} kB/s, of ` +
-        `which ${idle} are idle traffic. The cluster doubles, and the new nodes publish too. How many kB/s does each ` +
-        'node send now?',
-      quantity: KILOBYTES_PER_SECOND,
-      range: around(doubled),
-      working:
-        'Twice the nodes make twice the writes, and every node passes on every write. So the traffic of each node ' +
-        `about doubles, to ${idle} + 2 x ${rounded(busy - idle)} = ${rounded(doubled)} kB/s, and that of the ` +
-        'cluster quadruples. memberlist also repeats each update more often at every power of ten.',
-      async measure() {
-        const [after] = await figuresOf(MORE_NODES, 2);
-        const rows = [
-          [NODES, 1, busy],
-          [MORE_NODES, 2, after],
-        ];
-        return { headings: ['Nodes', 'Writes/s', 'kB/s per node'], rows: rows.map((row) => row.map(String)) };
-      },
-    },
+    question('write ceiling', PER_SECOND, [0.45 * ceiling, 1.1 * ceiling], () => ladder(NODES)),
+    question('write ceiling after doubling', PER_SECOND, [0.4 * ceiling, 1.1 * ceiling], () => ladder(MORE_NODES)),
+    question('memberlist spread', SECONDS, [0.6 * SPREAD_SECONDS, 1.4 * large.spreadInRounds]),
+    question('memberlist timeout', SECONDS, around(large.timeout)),
+    question('memberlist ceiling', PER_SECOND, around(large.updateCeiling)),
+    question('traffic after doubling', KILOBYTES_PER_SECOND, around(doubled), doubling),
   ];
 }
 
-function memberlistQuestions(): SizingQuestion[] {
+type MemberlistFigure = 'growing' | 'finishing' | 'spreadInRounds' | 'timeout' | 'budget' | 'copies';
+
+function memberlistFigures(): Record<MemberlistFigure | 'updateCost' | 'updateCeiling', number> {
   const { peers, interval, packet, retransmitMult, suspicionMult } = MEMBERLIST;
-  const members = MEMBERS.toLocaleString('en-US');
   const growing = Math.log(MEMBERS) / Math.log(peers + 1);
   const finishing = Math.log(MEMBERS) / peers;
-  const spread = (growing + finishing) * interval;
+  const spreadInRounds = (growing + finishing) * interval;
   const timeout = suspicionMult * Math.log10(MEMBERS);
   const budget = (peers * packet) / interval;
   const copies = retransmitMult * Math.ceil(Math.log10(MEMBERS + 1));
-  const ceiling = budget / (copies * UPDATE_BYTES);
-  return [
-    {
-      name: 'memberlist spread',
-      text:
-        `Now size ${members} members with memberlist's defaults. Each gossips to ${peers} peers every ` +
-        `${interval} s. About how many seconds does an update take to reach all of them?`,
-      quantity: SECONDS,
-      range: [0.6 * SPREAD_SECONDS, 1.4 * spread],
-      working:
-        `It takes about ${SPREAD_SECONDS} s. In shared rounds, as in your simulator, it would be ` +
-        `${rounded(spread)} s: log4(${members}) = ${rounded(growing)} rounds of fourfold growth, and ` +
-        `${rounded(finishing)} for the last few. But real members have their own timers, so an update waits only ` +
-        'half an interval for its first send.',
-    },
-    {
-      name: 'memberlist timeout',
-      text:
-        `memberlist waits at least ${suspicionMult} probe intervals of 1 s for a refutation in a cluster of 10, ` +
-        `and scales that by log10 of the size. What is its minimum wait with ${members} members, in seconds?`,
-      quantity: SECONDS,
-      range: around(timeout),
-      working:
-        `${suspicionMult} x log10(${members}) x 1 s = ${rounded(timeout)} s. That applies once two other members ` +
-        'confirm the suspicion. One that no other member confirms lasts six times as long.',
-    },
-    {
-      name: 'memberlist ceiling',
-      text:
-        `A member sends at most ${peers} packets of ${packet} bytes every ${interval} s, and sends each update ` +
-        `${copies} times at this size. How many ${UPDATE_BYTES}-byte updates per second can the whole cluster gossip?`,
-      quantity: PER_SECOND,
-      range: around(ceiling),
-      working:
-        `A member can send ${peers} x ${packet} / ${interval} = ${budget} bytes per second. Each update costs it ` +
-        `${copies} x ${UPDATE_BYTES} = ${copies * UPDATE_BYTES} bytes, so the ceiling is ${rounded(ceiling)} updates ` +
-        'per second, even with a fast network or compression. Beyond it, updates wait. ' +
-        "memberlist queues at most one per member, but Serf's own queues grow: every 30 s it cuts them to 4,096 " +
-        "messages, or in Consul to twice the members if that is more. Consul's key-value writes are not gossiped: " +
-        'they go through Raft.',
-    },
-  ];
+  const updateCost = copies * UPDATE_BYTES;
+  return {
+    growing,
+    finishing,
+    spreadInRounds,
+    timeout,
+    budget,
+    copies,
+    updateCost,
+    updateCeiling: budget / updateCost,
+  };
 }
 
 export function isEstimate(value: number): boolean {
@@ -188,10 +151,6 @@ export async function checkSizing(
   return { paragraphs: [`${answer} ${verdict}. ${working}`], table };
 }
 
-function around(answer: number): [number, number] {
+function around(answer: number): Range {
   return [answer * (1 - TOLERANCE), answer * (1 + TOLERANCE)];
-}
-
-function rounded(value: number): number {
-  return Math.round(value * 10) / 10;
 }

@@ -26,8 +26,6 @@ export function encodingOf(bytes: Uint8Array): Encoding {
 
 /** Keeps the byte order mark and the line endings, so that `encodeAs` gives the same bytes again. */
 export function decodeExactly(bytes: Uint8Array, encoding: Encoding = encodingOf(bytes)): string {
-  // Node 20's own decoder reads Windows-1252 as Latin-1.
-  if (encoding === 'windows-1252') return windows1252toString(bytes);
   return new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
 }
 

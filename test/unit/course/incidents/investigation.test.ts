@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { parseCondition, parseReading } from '../../../../src/course/claims/claims.ts';
-import type { Incident } from '../../../../src/course/content/incidents.ts';
+import { readIncidents, type Incident } from '../../../../src/course/content/incidents.ts';
 import { EvidenceCollector } from '../../../../src/course/incidents/evidence.ts';
 import { investigate, type Observe } from '../../../../src/course/incidents/investigation.ts';
 import { incidentStorage } from '../../../../src/learner/model/record/incident-activity.ts';
+import { ROOT } from '../../support/cli.ts';
 import { memoryStore } from '../../learner/record/support.ts';
 import { checkSizing, sizingQuestions } from '../../../../src/course/incidents/sizing.ts';
 import { defineScenario } from '../../../../src/sim/scenario.ts';
@@ -37,6 +38,7 @@ const INCIDENT: Incident = {
   followUp: { question: 'Why?', choices },
   remedies: [RESTART],
   hasSizing: false,
+  sizing: {},
   explanation: [],
 };
 
@@ -138,7 +140,7 @@ describe('progress', () => {
 
 describe('a cluster that sends 2 kB/s idle, 4 at one write per second, and overloads at 3', async () => {
   const observe = async ({ run }: { run: string[] }) => ({ figures: [[2, 4, 6, 12, 14][Number(run.at(-1))], 0] });
-  const questions = await sizingQuestions({ observe } as never);
+  const questions = await sizingQuestions({ observe, attempt: { incident: readIncidents(ROOT)[5] } } as never);
 
   test.each([
     // The bound is (10 - 2) / 2 = 4 writes per second.

@@ -79,7 +79,10 @@ test('an error below a greeting is reported on its line of the message', async (
 });
 
 test("a greeting does not make the reference solution the learner's own", async () => {
-  expect((await grade(`Hello there\n${solutionOf(STEP)}`)).steps[0]!.state).toBe('caught-up');
+  expect(await grade(`Hello there\n${solutionOf(STEP)}`)).toMatchObject({
+    total: null,
+    note: expect.stringContaining('matches a solution'),
+  });
 });
 
 test.each(ALL_STEPS)('correct files for $folder are left alone', async (step) => {
