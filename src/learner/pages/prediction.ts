@@ -8,8 +8,9 @@ import type { Block, OpenPage, Page, PageHost, RunBlock } from './page.ts';
 
 export function predictionPage(experiment: Prediction): OpenPage {
   const { title, question, run: args, round, measurements } = experiment;
-  return (host) =>
-    askThenRun(host, `Experiment: ${title}`, question, (letter) => ({
+  return (host) => {
+    const runFor = (letter: string): RunBlock => ({
+      kind: 'run',
       args,
       round,
       async conclude(_recording, signal) {
@@ -20,48 +21,40 @@ export function predictionPage(experiment: Prediction): OpenPage {
         return conclude(experiment, letter, figures);
       },
       onConcluded: () => host.finish(experiment),
-    }));
-}
-
-export function counterGuessPage(question: Question): OpenPage {
-  return (host) => {
-    const runFor = (letter: string): Omit<RunBlock, 'kind'> => ({
-      args: runOf(COUNTER, 'obvious').split(' '),
-      async conclude({ frames }) {
-        const { shown, truth } = frames.at(-1)!.clients!;
-        const result = `It counts ${shown[0]} of ${truth} likes.`;
-        return { result, verdict: judgeGuess(question, letter), explanation: question.because };
-      },
     });
-    const store = (letter: string): void => host.addActivity(noteAnswer(host.activity(), host.step, 'guess', letter));
-    return askThenRun(host, 'Guess first', question, runFor, store);
+    return askThenRun(host, `Experiment: ${title}`, question, runFor, [{ ...runFor(''), isHeld: true }]);
   };
 }
 
+export function counterGuessPage(question: Question): OpenPage {
+  return (host) =>
+    askThenRun(host, 'Guess first', question, (letter) => {
+      host.addActivity(noteAnswer(host.activity(), host.step, 'guess', letter));
+      return {
+        kind: 'run',
+        args: runOf(COUNTER, 'obvious').split(' '),
+        async conclude({ frames }) {
+          const { shown, truth } = frames.at(-1)!.clients!;
+          const result = `It counts ${shown[0]} of ${truth} likes.`;
+          return { result, verdict: judgeGuess(question, letter), explanation: question.because };
+        },
+      };
+    });
+}
+
+/** `preview` is shown with the choices. */
 function askThenRun(
   host: PageHost,
   title: string,
   question: Question,
-  runFor: (letter: string) => Omit<RunBlock, 'kind'>,
-  onAnswer?: (letter: string) => void,
+  onAnswer: (letter: string) => RunBlock,
+  preview: readonly Block[] = [],
 ): Page {
-  let answer: string | undefined;
+  const { text, answers } = question;
+  let rest: Block[] = [{ kind: 'choices', label: text, choices: answers, choose }, ...preview];
   function choose(letter: string): void {
-    answer = letter;
-    onAnswer?.(letter);
+    rest = [{ ...onAnswer(letter), caption: `You predicted ${labeledAnswer(question, letter)}.` }];
     host.restart();
   }
-  function blocks(): Block[] {
-    const { text, answers } = question;
-    const asked: Block = { kind: 'question', title, text };
-    if (answer !== undefined) {
-      return [asked, { kind: 'run', ...runFor(answer), caption: `You predicted ${labeledAnswer(question, answer)}.` }];
-    }
-    return [
-      asked,
-      { kind: 'choices', label: text, choices: answers, choose },
-      { kind: 'run', ...runFor(''), isHeld: true },
-    ];
-  }
-  return { name: 'experiment', blocks };
+  return { name: 'experiment', blocks: () => [{ kind: 'question', title, text }, ...rest] };
 }

@@ -45,7 +45,8 @@ function render(block: Block): HTMLElement[] {
       return [el('ul', {}, ...block.items.map((item) => el('li', {}, item)))];
     case 'points': {
       const { takeaway, step } = block;
-      return [el('h3', {}, step ? linkTo(step, takeaway.headline) : takeaway.headline), renderPoints(takeaway)];
+      const [name = '', outcome = ''] = takeaway.headline.split(/(?<=^[^:]*: )/);
+      return [el('h3', {}, name, step ? linkTo(step, outcome) : outcome), renderPoints(takeaway)];
     }
     case 'choices': {
       const buttons = block.choices.map((text, index) =>
