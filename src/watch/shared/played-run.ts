@@ -77,26 +77,22 @@ export class PlayedRun {
 
   keys(): Shortcut[] {
     const outcome = this.#outcome;
-    const view = (label: string | undefined): Shortcut =>
-      pageKey(['v'], label, (session) => {
-        const spot = { round: this.#block.round ?? Infinity };
-        viewRun(session, () => ({ request: requestOf(this.#block.args, session), spot, which: 'experiment' }));
-      });
     if (this.stage === 'playing' || outcome === undefined) {
       const skip = pageKey(['return'], 'skip to the result', () => this.#skip());
       // A repeated answer must not start the catch-up or another experiment.
-      return [
-        ...(this.#session.host.plain ? [] : [skip]),
-        pageKey(LETTERS, undefined, () => undefined),
-        view(undefined),
-      ];
+      return [...(this.#session.host.plain ? [] : [skip]), pageKey(LETTERS, undefined, () => undefined)];
     }
-    if ('sentence' in outcome) return [view('view the run')];
-    const why = pageKey(['return'], 'why?', () => this.#conclude('explanation'));
-    return [
-      ...(this.stage === 'result' && outcome.verdict !== undefined ? [why] : []),
-      view('rewind or change faults'),
-    ];
+    const hasMore = this.stage === 'result' && 'verdict' in outcome;
+    return hasMore ? [pageKey(['return'], 'why?', () => this.#conclude('explanation'))] : [];
+  }
+
+  viewKey(): Shortcut {
+    const label =
+      this.#outcome !== undefined && 'sentence' in this.#outcome ? 'view the run' : 'rewind or change faults';
+    return pageKey(['v'], this.stage === 'playing' ? undefined : label, (session) => {
+      const spot = { round: this.#block.round ?? Infinity };
+      viewRun(session, () => ({ request: requestOf(this.#block.args, session), spot, which: 'experiment' }));
+    });
   }
 
   draw(state: WatchState, viewport: Viewport): Block[] {

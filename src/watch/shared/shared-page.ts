@@ -116,7 +116,11 @@ export class SharedPage {
     const file = this.#blocks.find((block) => block.kind === 'file');
     if (file !== undefined) this.#fileNote = saveFile(file.name, file.content);
     const own = this.#blocks.flatMap((block) => this.#keysOf(block));
-    this.#bindings.splice(0, Infinity, ...own, ...this.#placement.bindings(this));
+    const placed = this.#placement.bindings(this);
+    // What leads on comes before the viewer in the menu.
+    const leading = placed.filter(({ isHighlighted }) => isHighlighted);
+    const view = this.run === undefined ? [] : [this.run.viewKey()];
+    this.#bindings.splice(0, Infinity, ...new Set([...own, ...leading, ...view, ...placed]));
   }
 
   #keysOf(block: Block): Shortcut[] {
