@@ -1,4 +1,5 @@
 /** A question of a lesson, as src/course/content/questions.ts reads it. */
+import { escapeMarkup } from '../src/platform/text/markup.ts';
 export interface Question {
   readonly text: string;
   /** Answers a, b and c. Empty if the question was removed from the lesson. */
@@ -27,24 +28,20 @@ export function withQuestion(markdown: string, questions: Questions): string {
   const { text, answers, right, because } = question;
   const { before, asked } = splitQuestion(text);
   const items = answers.map(
-    (answer, i) => `<li${'abc'[i] === right ? ' class="right"' : ''}>${escapeHtml(answer)}</li>`,
+    (answer, i) => `<li${'abc'[i] === right ? ' class="right"' : ''}>${escapeMarkup(answer)}</li>`,
   );
   const parts = [
-    ...(before === '' ? [] : [`<p class="before">${escapeHtml(before)}</p>`]),
-    `<h2>${escapeHtml(asked)}</h2>`,
+    ...(before === '' ? [] : [`<p class="before">${escapeMarkup(before)}</p>`]),
+    `<h2>${escapeMarkup(asked)}</h2>`,
     `<ol class="answers">${items.join('')}</ol>`,
     '<p class="eyebrow">Vote by raising your hand.</p>',
   ];
   return markdown
     .replace(PLACEHOLDER, () => parts.join('\n\n'))
-    .replace(/^(\*\*Say\.\*\* .*)$/m, (sayLine) => `${sayLine}\n\n**Answer.** ${right}) ${escapeHtml(because)}`);
+    .replace(/^(\*\*Say\.\*\* .*)$/m, (sayLine) => `${sayLine}\n\n**Answer.** ${right}) ${escapeMarkup(because)}`);
 }
 
 export function splitQuestion(text: string): { before: string; asked: string } {
   const [, before = '', asked = text] = SENTENCES.exec(text) ?? [];
   return { before, asked };
-}
-
-function escapeHtml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -1,10 +1,9 @@
 import type { NodeId } from '../gossip/types.ts';
 import { percent } from '../platform/text/brief.ts';
-import { colourLevel, knowsUnicode, wantsMotion } from '../terminal/colour.ts';
+import { knowsUnicode, wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { listenToKeys } from '../terminal/keys.ts';
-import { painter } from '../terminal/paint.ts';
-import { openScreen } from '../terminal/screen.ts';
+import { openScreenOn } from '../terminal/screen.ts';
 import type { Recorder } from '../recording/recorder.ts';
 import type { Frame, Recording } from '../recording/recording.ts';
 import { drawFrame } from '../terminal-viewer/layout/frame.ts';
@@ -78,7 +77,7 @@ export async function showLive(options: LiveOptions): Promise<boolean> {
     phase = FIRST_PHASE;
     clock.setRunning(true);
   };
-  const screen = openScreen({ output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), host: io.host, writeNow: io.writeNow, onResize: draw });
+  const screen = openScreenOn(io, draw);
   const timer = setInterval(() => {
     cluster.nextRound();
     hand.nextRound();

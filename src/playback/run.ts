@@ -13,6 +13,7 @@ import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from '.
 import { Session } from '../recording/session.ts';
 import { ALL_STEPS, hasFeature } from '../course/content/steps.ts';
 import { valueIn } from '../recording/reading.ts';
+import { asSentence } from '../platform/text/sentence.ts';
 
 const DOWN_THE_MIDDLE: Across = [{ x: 0.07, y: -1.05 }, { x: -0.07, y: 1.05 }];
 const START: Playhead = { position: 0, playing: false };
@@ -302,7 +303,7 @@ export class Run {
     if (this.film === undefined) return;
     const { round } = this.now;
     const { scenario, said } = change(this.film.scenario, round + 1);
-    this.said = `${said[0]!.toUpperCase()}${said.slice(1)}.`;
+    this.said = asSentence(said);
     this.previous = this.#outcome ?? this.previous;
     this.#newFilm(scenario, round, this.finalRound);
   }

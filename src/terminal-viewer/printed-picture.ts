@@ -15,6 +15,7 @@ import { symbolOf } from '../view/glyphs.ts';
 import { titleOf } from './panels/header.ts';
 import { inOrder, orderFor } from '../view/order.ts';
 import { topicOf } from '../view/topics/topics.ts';
+import { groupNodes } from './panels/pick-bars.ts';
 
 const COLUMNS = 100;
 /** The round and the count get the other columns. */
@@ -33,7 +34,7 @@ export function printedPicture(recording: Recording, details: readonly string[] 
   const { frames, fault, isPreview } = recording;
   const final = contextOf(recording, frames.at(-1)!);
   const order = orderFor(recording, topicOf(recording).order, final.subject);
-  const groups = groupsOf(inOrder(recording, order, final.subject));
+  const groups = groupNodes(inOrder(recording, order, final.subject), MAX_SYMBOLS);
   const rows = folded(frames.slice(1).map((frame) => rowOf({ ...final, frame }, groups)));
   const { ending, detail } = storyOf(recording);
   const size = groups[0]!.length;
@@ -68,11 +69,6 @@ function describeRun(recording: Recording): string {
   const { nodes, loss, seed } = recording.scenario;
   const network = loss === 0 ? '' : ` on a network that drops ${percent(loss, 1)} of messages`;
   return `${inline(titleOf(recording))}: ${counted(nodes, 'node')}${network}, random seed ${seed}`;
-}
-
-function groupsOf(nodes: readonly NodeId[]): NodeId[][] {
-  const size = Math.ceil(nodes.length / MAX_SYMBOLS);
-  return Array.from({ length: Math.ceil(nodes.length / size) }, (_, i) => nodes.slice(i * size, (i + 1) * size));
 }
 
 function rowOf(context: Context, groups: readonly NodeId[][]): Row {

@@ -1,8 +1,9 @@
-import type { Host, Output } from './io.ts';
+import type { Host, Io, Output } from './io.ts';
 import { line, type Line, type Size, type Style } from '../platform/text/line.ts';
-import { showsBlanks, type Painter } from './paint.ts';
+import { painter, showsBlanks, type Painter } from './paint.ts';
 import { ENDINGS, RESUMED, signalSelf, SUSPENDING } from './signals.ts';
 import { isSimple } from '../platform/text/width.ts';
+import { colourLevel } from './colour.ts';
 
 const CSI = '\x1b[';
 /** Mode 2004 is bracketed paste, which `keys.ts` relies on. */
@@ -46,6 +47,10 @@ export interface ScreenSetup {
 
 export function sizeOf({ columns, rows }: Pick<Output, 'columns' | 'rows'>): Size {
   return { columns: columns || 80, rows: rows || 24 };
+}
+
+export function openScreenOn(io: Io, onResize: () => void, onClose = (): void => {}): Screen {
+  return openScreen({ ...io, output: io.stdout, paint: painter(colourLevel(io.env, io.stdout)), onResize, onClose });
 }
 
 /** Takes the terminal. However the process ends, it is put back. */

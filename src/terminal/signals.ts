@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { constants } from 'node:os';
 import type { Host, Input } from './io.ts';
+import { isRunning } from '../platform/process/is-running.ts';
 
 /** The signals that ask a program to end. SIGBREAK is Ctrl+Break. */
 export const ENDINGS = ['SIGINT', 'SIGTERM', 'SIGHUP', process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT'] as const;
@@ -77,7 +78,7 @@ async function lookAfterParents(): Promise<void> {
   process.stdin.on('error', hangUp);
   const grandparent = await parentOf(parent);
   setInterval(() => {
-    if (process.ppid !== parent || (grandparent !== undefined && !isThere(grandparent))) hangUp();
+    if (process.ppid !== parent || (grandparent !== undefined && !isRunning(grandparent))) hangUp();
   }, EVERY).unref();
 }
 
@@ -85,13 +86,4 @@ function parentOf(id: number): Promise<number | undefined> {
   return new Promise((resolve) => {
     execFile('ps', ['-o', 'ppid=', '-p', String(id)], (error, printed) => resolve(error === null && Number(printed) > 1 ? Number(printed) : undefined));
   });
-}
-
-function isThere(id: number): boolean {
-  try {
-    return process.kill(id, 0);
-  } catch (error) {
-    // Somebody else's process may not be asked, and is there all the same.
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }

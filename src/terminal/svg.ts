@@ -2,6 +2,7 @@ import type { Line, Span, Style } from '../platform/text/line.ts';
 import { PALETTE } from './paint.ts';
 import { columnsOf } from '../platform/text/width.ts';
 import type { TimedFrame } from './cast.ts';
+import { escapeMarkup } from '../platform/text/markup.ts';
 
 /** The size of one character, in pixels. */
 const CELL = { width: 8, height: 18 };
@@ -112,8 +113,8 @@ function lives(frames: readonly (readonly string[])[]): { piece: string; from: n
 function framedIn(drawn: readonly string[], rows: number, columns: number, title: string, style: string): string {
   const [width, height] = [columns * CELL.width + 2 * MARGIN, rows * CELL.height + 2 * MARGIN];
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${xml(title)}">`,
-    `<title>${xml(title)}</title>`,
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="${escapeMarkup(title)}">`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<style>text { font: 13px ui-monospace, "SF Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace; white-space: pre; fill: currentColor } rect.plain { fill: currentColor } ${DOT_STYLE} ${classes()}${style}</style>`,
     `<rect x="0.5" y="0.5" width="${width - 1}" height="${height - 1}" rx="8" fill="${SCREEN.back}" stroke="${SCREEN.edge}"/>`,
     ...drawn,
@@ -146,7 +147,7 @@ function drawSpan({ text, style }: Span, column: number, row: number): string[] 
   const pieces = [...text.matchAll(/[\u2800-\u28ff]+|[^\s\u2800-\u28ff]+(?: [^\s\u2800-\u28ff]+)*/g)].map(({ 0: piece, index }) => {
     const x = MARGIN + (column + columnsOf(text.slice(0, index))) * CELL.width;
     if (piece >= '\u2800' && piece < '\u2900') return `<path class="${style}" d="${dotsOf(piece, (x - MARGIN) / CELL.width, row)}"/>`;
-    return `<text class="${style}" x="${x}" y="${top + BASELINE}" textLength="${columnsOf(piece) * CELL.width}">${xml(piece)}</text>`;
+    return `<text class="${style}" x="${x}" y="${top + BASELINE}" textLength="${columnsOf(piece) * CELL.width}">${escapeMarkup(piece)}</text>`;
   });
   return [...ground, ...pieces];
 }
@@ -171,8 +172,4 @@ function dotsOf(signs: string, column: number, row: number): string {
     }));
   });
   return path;
-}
-
-function xml(text: string): string {
-  return text.replace(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }

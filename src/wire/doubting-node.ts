@@ -1,5 +1,5 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
-import { OuterNode } from './outer-node.ts';
+import { OuterNode } from '../host/node/outer-node.ts';
 import { incarnationOf, memberKey, stateOf, versionOf } from '../host/node/membership.ts';
 
 const MAX_PINGS_PER_ROUND = 32;
@@ -39,10 +39,6 @@ export class DoubtingNode extends OuterNode<Message> {
       return send(from, { type: 'feedback', key, version, writer, news: false });
     });
     return [...effects, ...feedback];
-  }
-
-  write(update: Update): void {
-    this.inner.write(update);
   }
 
   /** A timer's ID gets a leading plus sign for each extension. */

@@ -1,7 +1,7 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
 import { NodeCaller } from '../host/node/validate-effects.ts';
 import { Guard, type Unfit } from './guard.ts';
-import { OuterNode } from './outer-node.ts';
+import { OuterNode } from '../host/node/outer-node.ts';
 
 export interface GuardOptions<M extends Message> {
   /** How many bytes a message takes. */
@@ -58,7 +58,7 @@ export class GuardedNode<M extends Message> extends OuterNode<M> {
     return [updates.slice(0, half), updates.slice(half)].flatMap((part) => this.#split({ ...message, updates: part }));
   }
 
-  write(update: Update): void {
+  override write(update: Update): void {
     this.#guard.wrote(update.key);
     this.#caller.write(this.id, this.inner, update);
   }

@@ -1,6 +1,6 @@
 import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
 import type { Observer } from '../host/node/observer.ts';
-import { OuterNode } from './outer-node.ts';
+import { OuterNode } from '../host/node/outer-node.ts';
 
 /** A node whose observer tells what it sends, hears, learns and believes, as in the simulator. What gets lost, nobody can tell. */
 export class WatchedNode<M extends Message> extends OuterNode<M> {
@@ -36,7 +36,7 @@ export class WatchedNode<M extends Message> extends OuterNode<M> {
     return effects;
   }
 
-  write(update: Update): void {
+  override write(update: Update): void {
     const before = this.#observer.remember(this.inner, [update]);
     this.#observer.tell({ type: 'wrote', node: this.id, update });
     this.inner.write(update);

@@ -79,7 +79,7 @@ test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter mo
 test('a skip counts even before the run has been recorded', async () => {
   await page.goto(`${inject('page')}#2`);
   await page.click('[data-panel=lesson]');
-  const prediction = '.experiment:has(.answers)';
+  const prediction = '.experiment:has(.conclusion)';
   await expectText(page, prediction, 'drop packets');
   await page.locator(prediction).evaluate((experiment) => {
     experiment.querySelector('button')!.click();

@@ -248,7 +248,7 @@ test("the course ends on the finale, run on the learner's code, and then the fin
   await page.tap('#tests :text("Finish the course")');
   await expectText(page, '#guide .conclusion', 'all 97 live nodes');
   await page.tap('#guide :text("See your findings")');
-  await expectText(page, '#guide .offers', 'Locks and balances need consensus');
+  await expectText(page, '#guide .warning', 'Locks and balances need consensus');
   expect(await page.getByText('Finish the course').count()).toBe(0);
 });
 

@@ -1,4 +1,5 @@
 import { el } from '../../src/browser-viewer/controls.ts';
+import { asSentence } from '../../src/platform/text/sentence.ts';
 
 export function byId<T extends HTMLElement = HTMLElement>(id: string): T {
   return document.getElementById(id) as T;
@@ -72,10 +73,6 @@ export function saveFile(name: string, content: Blob): void {
 
 export function withInlineCode(text: string): (string | Node)[] {
   return text.split(/`([^`]+)`/).map((part, index) => (index % 2 === 1 ? el('code', {}, part) : part));
-}
-
-export function asSentence(text: string): string {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? '' : '.'}`;
 }
 
 /** A table whose first column holds the row headings. */

@@ -1,10 +1,10 @@
 /** Import: reads an archive or loose step files. */
 import { readSentActivity } from '../../src/learner/model/record/activity-file.ts';
 import type { Intake, IntakeApi } from '../protocol.ts';
-import { asSentence } from './dom.ts';
 import { LATE_WORKERS, textOfPart } from './late-parts.ts';
 import { receive } from './receive.ts';
 import { WorkerClient } from './worker-client.ts';
+import { asSentence } from '../../src/platform/text/sentence.ts';
 
 const MAX_UPLOAD_BYTES = 200 * 2 ** 20;
 const intake = new WorkerClient<IntakeApi>(() => textOfPart(LATE_WORKERS.intake), 60_000);

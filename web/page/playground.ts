@@ -8,7 +8,7 @@ import type { Playground } from '../../src/playground/playground.ts';
 import { codeOf, describeCode, stepToRun, type CodeAuthor } from '../../src/playground/step-code.ts';
 import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
-import { asSentence, byId } from './dom.ts';
+import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { sidePanel } from './layout.ts';
 import { describeFault } from './simulation/author.ts';
@@ -18,6 +18,7 @@ import { syntaxErrorIn } from './syntax-error.ts';
 import { writtenSteps } from './testing.ts';
 import { WorkerClient, WorkerError } from './worker-client.ts';
 import { firstFailure } from '../../src/runner/tests/outcome.ts';
+import { asSentence } from '../../src/platform/text/sentence.ts';
 
 /** The reference's busiest round takes less than a tenth of a second. */
 const ROUND_TIMEOUT_MS = 3000;

@@ -1,11 +1,11 @@
 /** Sucrase blames a syntax error on the start of the enclosing function, so TypeScript supplies the location. */
 import type { Problem } from '../../src/course/language/problem.ts';
 import type { Files } from '../protocol.ts';
-import { asSentence } from './dom.ts';
 import { language } from './editor/language.ts';
 import { isPageWhole } from './late-parts.ts';
 import { currentFiles } from './store.ts';
 import { WorkerError } from './worker-client.ts';
+import { asSentence } from '../../src/platform/text/sentence.ts';
 
 export async function syntaxErrorIn(files: Files, path: string): Promise<Problem | undefined> {
   // A test result must not wait for the download.

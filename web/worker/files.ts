@@ -3,21 +3,12 @@ import { files as material } from 'generated:files';
 import { versions } from 'generated:tests';
 import type { WorkshopFiles } from '../../src/course/source/workshop-files.ts';
 import type { Files } from '../protocol.ts';
+import { normalize } from '../../src/course/source/import-candidates.ts';
 
 let files = new Map<string, string>();
 
 export function mount(work: Files): void {
   files = new Map(Object.entries({ ...material, ...work }));
-}
-
-/** The path from the root, without a leading slash. */
-export function normalize(path: string): string {
-  const parts: string[] = [];
-  for (const part of path.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '.' && part !== '') parts.push(part);
-  }
-  return parts.join('/');
 }
 
 export const WORKSHOP: WorkshopFiles = {

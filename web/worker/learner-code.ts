@@ -5,10 +5,11 @@ import { blankText } from '../../src/course/content/without-comments.ts';
 import { Printer } from '../../src/grade/sandbox/guest/stand-ins.ts';
 import { applyOutputFilter } from '../../src/host/node/output.ts';
 import { noteLines } from '../../src/recording/events/event-recorder.ts';
-import { normalize, readText, WORKSHOP } from './files.ts';
+import { readText, WORKSHOP } from './files.ts';
 import { countIteration } from './loop-limit.ts';
 import { addFrame, instrumentFrames, instrumentLines, instrumentLoops } from './instrument.ts';
 import { CompileError } from './serve.ts';
+import { normalize } from '../../src/course/source/import-candidates.ts';
 
 type Exports = Record<string, unknown>;
 export type Factory = (...args: unknown[]) => unknown;

@@ -6,9 +6,10 @@ import { storeCode } from '../../src/course/source/store-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import type { Runtime } from '../../src/runner/jobs/runtime.ts';
-import { normalize, WORKSHOP } from './files.ts';
+import { WORKSHOP } from './files.ts';
 import { createLoader, evaluate, resolveImport } from './learner-code.ts';
 import { countCall, PATIENCE_MS, stopIfEndless } from './loop-limit.ts';
+import { normalize } from '../../src/course/source/import-candidates.ts';
 
 export const BROWSER: Runtime = {
   files: WORKSHOP,

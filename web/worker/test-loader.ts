@@ -4,9 +4,9 @@ import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
 import * as vitest from '../../src/runner/quick/vitest-shim.ts';
 import { BROWSER } from './runtime.ts';
 import { PATIENCE_MS, stopIfEndless } from './loop-limit.ts';
-import { normalize } from './files.ts';
 import { process, setImmediate } from '../fakes/process.ts';
 import { createFactory, createLoader, type Factory } from './learner-code.ts';
+import { normalize } from '../../src/course/source/import-candidates.ts';
 
 const factories: Record<string, Factory> = {};
 

@@ -2,6 +2,7 @@ import { countedRun, pointsOf } from '../result.ts';
 import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { BASELINE_RULE, baselineTests, partialScores } from './explain-score.ts';
 import { describeReleases, mostPoints, notesOf, worthTelling, type Report } from './report.ts';
+import { escapeMarkup } from '../../platform/text/markup.ts';
 
 const STYLE = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif; }
@@ -24,7 +25,7 @@ export function renderHtml(report: Report): string {
   const rows = results.map((result) => {
     const notes = [...notesOf(result), ...(result.problem === undefined ? [] : [result.problem])].join('; ');
     const cells = `${result.steps.map(renderCell).join('')}<td class="total">${result.total ?? '?'}</td>`;
-    return `<tr><td>${escapeHtml(result.name)}</td>${cells}<td class="text">${escapeHtml(notes)}</td></tr>`;
+    return `<tr><td>${escapeMarkup(result.name)}</td>${cells}<td class="text">${escapeMarkup(notes)}</td></tr>`;
   });
   const messages = results.flatMap(renderFailure);
   return [
@@ -38,7 +39,7 @@ export function renderHtml(report: Report): string {
     ...rows,
     '</tbody></table>',
     '<p class="off">c: caught up (reference solution). -: missing. =: unchanged starter. ' +
-      `!: refused. ?: cannot be scored. ${escapeHtml(describeReleases(report))}</p>`,
+      `!: refused. ?: cannot be scored. ${escapeMarkup(describeReleases(report))}</p>`,
     ...renderCommonFailures(report),
     ...(messages.length === 0 ? [] : ['<h2>Failure messages</h2>', ...messages]),
     ...renderScoring(report),
@@ -66,7 +67,7 @@ function renderCell(step: StepResult): string {
 
 function renderScoring(report: Report): string[] {
   const list = (items: readonly string[]): string =>
-    `<ul>${items.map((item) => `<li>${escapeHtml(item)}</li>`).join('')}</ul>`;
+    `<ul>${items.map((item) => `<li>${escapeMarkup(item)}</li>`).join('')}</ul>`;
   const partial = report.results.flatMap(({ name, steps }) => partialScores(steps).map((score) => `${name}, ${score}`));
   return [
     '<h2>Which tests count</h2>',
@@ -89,8 +90,10 @@ function renderCommonFailures({ steps, results }: Report): string[] {
         if (!test.passed && !test.further) failed.set(test.title, (failed.get(test.title) ?? 0) + 1);
     }
     const worst = [...failed].sort(([, a], [, b]) => b - a).slice(0, MAX_TESTS_PER_STEP);
-    const lines = worst.map(([name, count]) => `<li>${count} of ${begun.length}: ${escapeHtml(name)}</li>`);
-    return lines.length === 0 ? [] : [`<h3>${folder.slice(0, 2)} ${escapeHtml(title)}</h3>`, '<ul>', ...lines, '</ul>'];
+    const lines = worst.map(([name, count]) => `<li>${count} of ${begun.length}: ${escapeMarkup(name)}</li>`);
+    return lines.length === 0
+      ? []
+      : [`<h3>${folder.slice(0, 2)} ${escapeMarkup(title)}</h3>`, '<ul>', ...lines, '</ul>'];
   });
   return items.length === 0 ? [] : ['<h2>Where learners are stuck</h2>', ...items];
 }
@@ -100,9 +103,7 @@ function renderFailure(result: SubmissionResult): string[] {
   if (failure === undefined) return [];
   const where = failure.place === undefined ? '' : `\nat steps/${failure.place}`;
   const heading = failure.step === undefined ? result.name : `${result.name}, ${failure.step}`;
-  return [`<details><summary>${escapeHtml(heading)}</summary><pre>${escapeHtml(failure.text + where)}</pre></details>`];
-}
-
-function escapeHtml(value: string): string {
-  return value.replace(/[<>&"']/g, (symbol) => `&#${symbol.charCodeAt(0)};`);
+  return [
+    `<details><summary>${escapeMarkup(heading)}</summary><pre>${escapeMarkup(failure.text + where)}</pre></details>`,
+  ];
 }

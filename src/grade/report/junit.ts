@@ -2,6 +2,7 @@ import { countedRun, pointsOf } from '../result.ts';
 import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { explainScore } from './explain-score.ts';
 import type { Report } from './report.ts';
+import { escapeMarkup } from '../../platform/text/markup.ts';
 
 /** The JUnit form that build servers read: a suite for each submission and step, from the run that counts. */
 export function renderJunit({ results }: Report): string {
@@ -34,7 +35,5 @@ function suiteOf({ name, problem }: SubmissionResult, step: StepResult): string 
 }
 
 function xml(text: string): string {
-  return text
-    .replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '?')
-    .replace(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return escapeMarkup(text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/g, '?'));
 }

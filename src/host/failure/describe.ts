@@ -1,5 +1,6 @@
 /** The wording of each {@link Failure}, for each place where step code runs. */
 import { type ProcessFailure, type SandboxFailure, type Failure, isBareTodo } from './failure.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 const SELF_EXPLAINING = ['', 'Explained', 'NodeFault', 'ScenarioError'];
 const STALLED = 'a process of the workshop stopped responding. Your code is not the cause, so try again';
@@ -46,11 +47,11 @@ export function describeTestFailure(failure: ProcessFailure, file: string, test:
         'It may be waiting for a promise that never resolves, a timer or keyboard input.'
       );
     case 'stalled':
-      return `${capitalize(STALLED)}.`;
+      return `${capitalized(STALLED)}.`;
     case 'timeout':
       return (
         `${unfinished} within ${failure.limit} of CPU time and was stopped.\n` +
-        `${capitalize(timeoutCause(failure.printed))}: check the exit condition of each while and for loop.`
+        `${capitalized(timeoutCause(failure.printed))}: check the exit condition of each while and for loop.`
       );
     case 'out-of-memory':
       return `The code stopped ${where} (${failure.exit}): it probably ran out of memory.`;
@@ -113,8 +114,4 @@ export function timeoutCause(printed: number): string {
   const printing = describeSlowOutput(printed);
   if (printing === undefined) return 'this is probably an infinite loop';
   return `${printing}. If that does not help, look for an infinite loop`;
-}
-
-function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }

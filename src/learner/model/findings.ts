@@ -1,10 +1,10 @@
 /** The page that ends the course: each setting that the learner decided, with their own figures. */
 import { nounOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
 import { labelOf } from '../../course/content/steps.ts';
-import { capitalized } from '../../recording/story/moment.ts';
 import { DecisionPage } from './decision.ts';
 import type { Activity } from './record/activity.ts';
 import type { Written } from './standing.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
 export const FINDINGS_METHOD =

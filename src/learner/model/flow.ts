@@ -9,6 +9,7 @@ import { nextStep, REQUIRED_STEPS, STORE_STEP, type Step } from '../../course/co
 import { DecisionPage } from './decision.ts';
 import type { MilestoneState, Pass } from './phase.ts';
 import type { Standing } from './standing.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 export type FlowPage = 'run' | 'decision' | 'takeaway' | 'prediction' | 'summary' | 'finish' | 'findings';
 
@@ -144,8 +145,7 @@ function experimentAction(flow: Flow): Actions['detour'] {
   const next = untried.find((each) => page !== 'prediction' || each !== flow.decisions[0]?.decision) ?? untried[0];
   if (next === undefined) return undefined;
   const to = withExperiment(flow, next);
-  if (isDecision(next))
-    return { label: `${next.title[0]!.toUpperCase()}${next.title.slice(1)}`, name: 'decide', to, isRecommended: true };
+  if (isDecision(next)) return { label: capitalized(next.title), name: 'decide', to, isRecommended: true };
   return { label: `Break it: ${next.title}`, name: 'break it', to, isRecommended: true };
 }
 

@@ -1,9 +1,9 @@
 /** The learner sends requests to two replicas of their own application, syncs them and restarts them. */
 import { APPLICATIONS, SYNC, type Application } from '../../course/content/applications.ts';
-import { capitalized } from '../../recording/story/moment.ts';
 import type { TryJob } from '../../runner/recording/try-application.ts';
 import type { Move } from '../../sim/histories/history.ts';
 import type { Action, Block, OpenPage } from './page.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 /** Each move plays all the earlier ones again. */
 const MAX_MOVES = 100;

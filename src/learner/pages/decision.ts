@@ -1,9 +1,9 @@
 /** A decision: the learner chooses a value, and twenty runs of their code judge it. */
 import { conditionsOf, trialArguments } from '../../course/claims/decision.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
-import { capitalized } from '../../recording/story/moment.ts';
 import type { DecisionPage, TrialRunner } from '../model/decision.ts';
 import type { Action, Block, OpenPage, PageHost } from './page.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 export function decisionPage(model: DecisionPage): OpenPage {
   const { decision } = model;

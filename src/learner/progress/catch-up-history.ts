@@ -3,7 +3,7 @@
  * zip, a commit or a second clone. Folders from earlier releases have only backups, from which it is reconstructed.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { parseRecord, readRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
@@ -12,7 +12,7 @@ import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
+import { bytesIfReadable, readIfThere } from '../../platform/fs/files.ts';
 import { finishInterruptedChange } from '../../platform/fs/change-together.ts';
 import { isDeferring, replaceFile } from '../../platform/fs/replace-file.ts';
 import {
@@ -207,9 +207,6 @@ function unlessResumed(root: string, step: Step, state: StepRecord, folder: stri
 
 /** Undefined for a missing file, or for one that an editor is saving. */
 function textOf(file: string): string | undefined {
-  try {
-    return decode(readFileSync(file));
-  } catch {
-    return undefined;
-  }
+  const bytes = bytesIfReadable(file);
+  return bytes && decode(bytes);
 }

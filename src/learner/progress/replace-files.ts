@@ -20,6 +20,7 @@ import { misnamedIn } from '../../course/source/diagnose.ts';
 import { insteadOf } from '../../course/source/misplaced-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
 import { helpersOf } from '../../course/source/imported-files.ts';
+import { bytesIfReadable } from '../../platform/fs/files.ts';
 
 /** What was done: which step files changed, and where the old ones are. */
 export interface Change {
@@ -157,13 +158,5 @@ function helpersIfReadable(root: string, step: Step): string[] {
     return helpersOf(join(root, 'steps'), step);
   } catch {
     return [];
-  }
-}
-
-function bytesIfReadable(file: string): Buffer | undefined {
-  try {
-    return readFileSync(file);
-  } catch {
-    return undefined;
   }
 }

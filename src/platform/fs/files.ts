@@ -3,8 +3,12 @@ import { dirname } from 'node:path';
 
 /** The text of a file; undefined where there is none that can be read: it is gone, a folder, or held by a program. */
 export function readIfThere(file: string): string | undefined {
+  return bytesIfReadable(file)?.toString();
+}
+
+export function bytesIfReadable(file: string): Buffer | undefined {
   try {
-    return readFileSync(file, 'utf8');
+    return readFileSync(file);
   } catch {
     return undefined;
   }

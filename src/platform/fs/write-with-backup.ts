@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, parse } from 'node:path';
 import { deleteFile, moveFile, replaceFile } from './replace-file.ts';
+import { bytesIfReadable } from './files.ts';
 
 /** Writes a file, first keeping an existing one with different contents. Returns the backup's path, if any. */
 export function writeWithBackup(file: string, bytes: Buffer): string | undefined {
@@ -23,14 +24,6 @@ export function writeWithBackup(file: string, bytes: Buffer): string | undefined
 export function testFileBeside(test: string, label: string, contents: Buffer | string): string {
   const hash = createHash('sha256').update(contents).digest('hex').slice(0, 6);
   return test.replace(/\.\w+\.\w+$/, `-${label}-${hash}$&`);
-}
-
-function bytesIfReadable(file: string): Buffer | undefined {
-  try {
-    return readFileSync(file);
-  } catch {
-    return undefined;
-  }
 }
 
 function freeName(file: string): string {

@@ -11,6 +11,7 @@ import type { Conflict, Write } from '../../sim/histories/store-model.ts';
 import { mainConflict } from '../../sim/histories/story.ts';
 import { isChanged, type CardEntry } from '../cards/card.ts';
 import type { ReplicaCard, ReplicaFrame } from './frame.ts';
+import { asSentence } from '../../platform/text/sentence.ts';
 
 const MAX_CARDS = 3;
 const MAX_KEYS = 8;
@@ -192,10 +193,6 @@ function describeError(error: unknown): string {
   return error instanceof FunctionFault
     ? `your code failed: ${error.message}`
     : `your code threw ${brief(error, MAX_VERDICT)}`;
-}
-
-function asSentence(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1) + (text.endsWith('.') ? '' : '.');
 }
 
 /** Keeps both ends, because long keys often differ only in their last characters. */

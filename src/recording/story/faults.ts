@@ -7,7 +7,8 @@ import { isNodeFailure, isJoinOrLeave, takesDown, type LinkFault, type NodeFailu
 import { splitIn } from '../camps.ts';
 import { isDown, opinionOf, partitionSide, isAboutMembers } from '../reading.ts';
 import type { Recording } from '../recording.ts';
-import { capitalized, counted, moment, nameNodes, type Moment } from './moment.ts';
+import { counted, moment, nameNodes, type Moment } from './moment.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 /** Further faults of the same kind are repeats. */
 const MAX_PER_KIND = 3;

@@ -5,7 +5,8 @@ import { isDown, latestPartitionSide, opinionOf, partitionSide } from '../readin
 import type { Frame, Recording } from '../recording.ts';
 import { costIn, membersIn } from '../views/members.ts';
 import { factsOf } from './facts.ts';
-import { capitalized, counted, END_OF_ROUND, findFlight, leg, moment, nameNodes, type Moment } from './moment.ts';
+import { counted, END_OF_ROUND, findFlight, leg, moment, nameNodes, type Moment } from './moment.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 type Kind = 'join' | 'leave' | 'crash';
 

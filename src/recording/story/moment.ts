@@ -132,7 +132,3 @@ export function counted(count: number, singular: string, plural = `${singular}s`
 export function outOf(part: number, whole: number, noun: string): string {
   return `${part.toLocaleString('en')} of ${counted(whole, noun)}`;
 }
-
-export function capitalized(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}

@@ -1,6 +1,7 @@
 /** Puts the outcome of a run into words, for a recording's story and for the playground's live cluster. */
 import type { NodeId } from '../../gossip/types.ts';
-import { capitalized, counted, nameNodes, outOf } from './moment.ts';
+import { counted, nameNodes, outOf } from './moment.ts';
+import { capitalized } from '../../platform/text/sentence.ts';
 
 /** The playground comes before the lessons that explain the standard terms. */
 const TERMS = {

@@ -1,39 +1,37 @@
 /** Removes the records of dead members from a node, as a real host must. The node's own code never does. */
-import type { Belief, Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../../gossip/types.ts';
+import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../../gossip/types.ts';
 import { memberKey, memberOfKey, stateOf } from '../../host/node/membership.ts';
 import { WRAPPED } from '../../host/node/wrapped.ts';
+import { OuterNode } from '../../host/node/outer-node.ts';
 
 type Version = Pick<Update, 'key' | 'version'>;
 
-export class ForgettingNode implements StoringNode {
-  readonly id: NodeId;
-  readonly #node: StoringNode;
+export class ForgettingNode extends OuterNode<Message> {
   readonly #rememberDead: number;
   /** For how many rounds each listed member has been dead. */
   #deadFor = new Map<NodeId, number>();
 
   constructor(node: StoringNode, rememberDead: number) {
-    this.id = node.id;
-    this.#node = node;
+    super(node);
     this.#rememberDead = rememberDead;
   }
 
   get [WRAPPED](): object {
-    return this.#node;
+    return this.inner;
   }
 
   handle(event: GossipEvent): Effect[] {
     if (event.type === 'round') this.#forgetExpired();
-    return this.#node.handle(event.type === 'message' ? { ...event, message: this.#filter(event.message) } : event);
+    return this.inner.handle(event.type === 'message' ? { ...event, message: this.#filter(event.message) } : event);
   }
 
   #forgetExpired(): void {
     const deadFor = new Map<NodeId, number>();
-    for (const { key, value } of this.#node.readAll()) {
+    for (const { key, value } of this.inner.readAll()) {
       const member = value === 'dead' ? memberOfKey(key) : undefined;
       if (member === undefined) continue;
       const rounds = (this.#deadFor.get(member) ?? 0) + 1;
-      if (rounds > this.#rememberDead) this.#node.forget(memberKey(member));
+      if (rounds > this.#rememberDead) this.inner.forget(memberKey(member));
       else deadFor.set(member, rounds);
     }
     this.#deadFor = deadFor;
@@ -42,36 +40,12 @@ export class ForgettingNode implements StoringNode {
   /** Drops the deaths of unlisted members. Otherwise peers and newcomers would keep restarting each other's counts. */
   #filter(message: Message & { readonly versions?: readonly Version[] }): Message {
     const isWanted = ({ key, version }: Version): boolean =>
-      stateOf(version) !== 'dead' || this.#node.read(key) !== undefined || memberOfKey(key) === undefined;
+      stateOf(version) !== 'dead' || this.inner.read(key) !== undefined || memberOfKey(key) === undefined;
     const { updates, versions } = message;
     return {
       ...message,
       ...(updates && { updates: updates.filter(isWanted) }),
       ...(versions && { versions: versions.filter(isWanted) }),
     };
-  }
-
-  write(update: Update): void {
-    this.#node.write(update);
-  }
-
-  read(key: string): Update | undefined {
-    return this.#node.read(key);
-  }
-
-  readAll(): Update[] {
-    return this.#node.readAll();
-  }
-
-  forget(key: string): void {
-    this.#node.forget(key);
-  }
-
-  isHot(key: string): boolean {
-    return this.#node.isHot(key);
-  }
-
-  get beliefs(): ReadonlyMap<NodeId, Belief> | undefined {
-    return this.#node.beliefs;
   }
 }

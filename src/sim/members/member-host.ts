@@ -1,6 +1,5 @@
 /** Runs step 08 in the simulator: its `World` turns datagrams and timers into the effects of an ordinary node. */
 import type {
-  Belief,
   CreateNode,
   Effect,
   GossipEvent,
@@ -9,7 +8,6 @@ import type {
   NodeSetup,
   Random,
   StoringNode,
-  Update,
   World,
 } from '../../gossip/types.ts';
 import { describeHostEvent, isHostEvent, type HostEvent, type HostSettings } from '../../host/node/host-event.ts';
@@ -21,6 +19,7 @@ import { isTermination } from '../../host/node/validate-effects.ts';
 import { WRAPPED } from '../../host/node/wrapped.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { ForgettingNode } from './forgetting-node.ts';
+import { OuterNode } from '../../host/node/outer-node.ts';
 
 export interface Member {
   join(seeds: readonly string[]): void;
@@ -50,12 +49,10 @@ export function memberNodes(code: MemberCode): CreateNode {
   };
 }
 
-class MemberHost implements StoringNode {
+class MemberHost extends OuterNode<Message> {
   readonly hasRuntime = true;
   readonly idle = true;
-  readonly id: NodeId;
   readonly #code: MemberCode;
-  readonly #node: StoringNode;
   readonly #random: Random;
   readonly #timers = new Map<string, { readonly after: number; readonly then: () => void }>();
   #member: Member | undefined;
@@ -66,14 +63,13 @@ class MemberHost implements StoringNode {
   #remaining = 1;
 
   constructor(code: MemberCode, node: StoringNode, setup: NodeSetup) {
-    this.id = node.id;
+    super(node);
     this.#code = code;
-    this.#node = node;
     this.#random = new SeededRandom(setup.random.int(RANDOM_SEEDS));
   }
 
   get [WRAPPED](): object {
-    return this.#member ?? this.#node;
+    return this.#member ?? this.inner;
   }
 
   handle(event: GossipEvent | HostEvent): Effect[] {
@@ -114,9 +110,9 @@ class MemberHost implements StoringNode {
       const update = memberUpdate(founder, versionOf(0, 'alive'));
       const { key, version, writer } = update;
       const message = { type: 'feedback', key, version, writer, news: false };
-      this.#node.write(update);
-      for (let reply = 0; from !== undefined && reply < MAX_COOLING_REPLIES && this.#node.isHot(key); reply++) {
-        this.#node.handle({ type: 'message', from, message });
+      this.inner.write(update);
+      for (let reply = 0; from !== undefined && reply < MAX_COOLING_REPLIES && this.inner.isHot(key); reply++) {
+        this.inner.handle({ type: 'message', from, message });
       }
     }
     this.#remaining = this.#random.next();
@@ -125,7 +121,7 @@ class MemberHost implements StoringNode {
   }
 
   #start({ seeds, rememberDead, rejoinEvery }: HostSettings): Member {
-    const node = rememberDead === Infinity ? this.#node : new ForgettingNode(this.#node, rememberDead);
+    const node = rememberDead === Infinity ? this.inner : new ForgettingNode(this.inner, rememberDead);
     const world: World = {
       random: this.#random,
       send: (to, bytes) => this.#send(to, JSON.parse(DECODER.decode(bytes))),
@@ -161,30 +157,6 @@ class MemberHost implements StoringNode {
     this.#timers.set(id, { after, then });
     this.#effects.push({ type: 'timer', id, after });
     return () => void this.#timers.delete(id);
-  }
-
-  write(update: Update): void {
-    this.#node.write(update);
-  }
-
-  read(key: string): Update | undefined {
-    return this.#node.read(key);
-  }
-
-  readAll(): Update[] {
-    return this.#node.readAll();
-  }
-
-  forget(key: string): void {
-    this.#node.forget(key);
-  }
-
-  isHot(key: string): boolean {
-    return this.#node.isHot(key);
-  }
-
-  get beliefs(): ReadonlyMap<NodeId, Belief> | undefined {
-    return this.#node.beliefs;
   }
 }
 

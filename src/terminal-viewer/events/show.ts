@@ -1,11 +1,10 @@
 /** Shows events on their own, for a failing test or a counterexample. The viewer embeds the same page. */
 import type { NodeHistory } from '../../recording/events/history.ts';
 import { sentenceOf } from '../../platform/text/brief.ts';
-import { colourLevel, knowsUnicode, printsUtf8, wantsPlain } from '../../terminal/colour.ts';
+import { knowsUnicode, printsUtf8, wantsPlain } from '../../terminal/colour.ts';
 import type { Io } from '../../terminal/io.ts';
 import { listenToKeys } from '../../terminal/keys.ts';
-import { painter } from '../../terminal/paint.ts';
-import { openScreen } from '../../terminal/screen.ts';
+import { openScreenOn } from '../../terminal/screen.ts';
 import { drawEvents, plainEvents } from './draw.ts';
 import {
   currentEvent,
@@ -55,7 +54,7 @@ export async function showEvents(
 }
 
 function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['follow']): Promise<boolean> {
-  const { stdin, stdout, env, host, writeNow } = io;
+  const { stdin, env } = io;
   return new Promise((resolve) => {
     let { run } = first;
     let page: EventPage = { navigation: first.navigation, nodes: run?.nodes };
@@ -66,15 +65,7 @@ function interact(first: RecordedEvents, io: Io, follow: ShowEventsOptions['foll
       const size = screen.size();
       screen.draw(withOutdatedMark(drawEvents(page, size, unicode), outdated, size.columns, unicode));
     };
-    const paint = painter(colourLevel(env, stdout));
-    const screen = openScreen({
-      output: stdout,
-      paint,
-      host,
-      writeNow,
-      onResize: draw,
-      onClose: () => stopListening(),
-    });
+    const screen = openScreenOn(io, draw, () => stopListening());
     let isOpen = true;
 
     function update(next: EventPage): void {

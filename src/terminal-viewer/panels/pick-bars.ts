@@ -98,7 +98,7 @@ function fairLabel(frame: Frame): string {
   return `fair share ${Number(sharesOf(frame).mean.toFixed(1))}`;
 }
 
-function groupNodes(nodes: readonly NodeId[], maxGroups: number): NodeId[][] {
+export function groupNodes(nodes: readonly NodeId[], maxGroups: number): NodeId[][] {
   const size = Math.ceil(nodes.length / maxGroups);
   return Array.from({ length: Math.ceil(nodes.length / size) }, (_, i) => nodes.slice(i * size, (i + 1) * size));
 }

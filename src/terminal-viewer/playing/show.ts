@@ -8,7 +8,6 @@ import {
   wantsAccessible,
   wantsMotion,
   wantsPlain,
-  type ColourLevel,
 } from '../../terminal/colour.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { drawPlayer } from '../layout/frame.ts';
@@ -18,7 +17,7 @@ import type { Io } from '../../terminal/io.ts';
 import { listenToKeys } from '../../terminal/keys.ts';
 import { ascii, textOf, type Line, type Size } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
-import { paint, painter } from '../../terminal/paint.ts';
+import { paint } from '../../terminal/paint.ts';
 import { plainLines, plainSpot } from '../plain.ts';
 import { printedPicture } from '../printed-picture.ts';
 import { topicOf } from '../../view/topics/topics.ts';
@@ -26,7 +25,7 @@ import { drawWhy, subjectsOf, whyLines } from '../../view/explain-belief.ts';
 import { drawEvents, plainEvents } from '../events/draw.ts';
 import { currentEvent } from '../../playback/events/navigation.ts';
 import type { Inspection } from '../../recording/session.ts';
-import { openScreen, sizeOf } from '../../terminal/screen.ts';
+import { openScreenOn, sizeOf } from '../../terminal/screen.ts';
 import {
   isMoving,
   openViewer,
@@ -135,7 +134,7 @@ async function playOnce(film: Recording, io: Io, { round = Infinity, mark }: Pla
   const unicode = knowsUnicode(io.env, io.platform);
   let player = openPlayer(film, { pace: 'quick', hasMotion: wantsMotion(io.env) });
   const frame = (): Line[] => drawPlayer(player, sizeOf(io.stdout), { unicode, mark });
-  const screen = openScreenOn(io, level, () => screen.draw(frame()));
+  const screen = openScreenOn(io, () => screen.draw(frame()));
   try {
     screen.draw(frame());
     await new Promise<void>((resolve) => {
@@ -153,15 +152,6 @@ async function playOnce(film: Recording, io: Io, { round = Infinity, mark }: Pla
   }
   io.stdout.write(`${paint(frame(), level)}\n`);
   return { film, round: player.round, interrupted: false };
-}
-
-function openScreenOn(
-  { stdout, host, writeNow }: Io,
-  level: ColourLevel,
-  onResize: () => void,
-  onClose = (): void => {},
-) {
-  return openScreen({ output: stdout, paint: painter(level), host, writeNow, onResize, onClose });
 }
 
 const HELP_NOTES = [
@@ -231,7 +221,7 @@ function view(film: Recording, io: Io, options: PlayOptions): Promise<Played> {
       act({ type: 'tick', milliseconds });
       return stillFor(viewer.player);
     });
-    const screen = openScreenOn(io, colourLevel(io.env, io.stdout), draw, () => {
+    const screen = openScreenOn(io, draw, () => {
       clock.setRunning(false);
       stopListening();
       stopFollowing?.();

@@ -135,7 +135,7 @@ export function compareQuote(quoted: readonly string[], printed: readonly string
 function patternOf(quoted: string): RegExp {
   return new RegExp(
     `^${partsOf(quoted)
-      .map((part, i) => (i % 2 === 0 ? escapeRegExp(part) : '.*'))
+      .map((part, i) => (i % 2 === 0 ? RegExp.escape(part) : '.*'))
       .join('')}$`,
   );
 }
@@ -143,7 +143,7 @@ function patternOf(quoted: string): RegExp {
 /** The quoted line with the numbers of the printed one; undefined if more than numbers differs. */
 function withNumbersOf(printed: string, quoted: string): string | undefined {
   const parts = partsOf(quoted);
-  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? escapeRegExp(part).replace(/\d+/g, '\\d+') : '.*?'));
+  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? RegExp.escape(part).replace(/\d+/g, '\\d+') : '.*?'));
   const found = new RegExp(`^(${anyNumbers.join(')(')})$`).exec(printed)?.slice(1);
   return found?.map((part, i) => (i % 2 === 0 ? part : parts[i])).join('');
 }
@@ -151,10 +151,6 @@ function withNumbersOf(printed: string, quoted: string): string | undefined {
 /** Splits a line into literal text (even indexes) and ellipses with their surrounding spaces (odd indexes). */
 function partsOf(quoted: string): string[] {
   return quoted.split(/( *… *)/);
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }
 
 function trimEnd(lines: readonly string[]): readonly string[] {

@@ -6,6 +6,7 @@ import { passingStepsBefore } from '../../learner/progress/passing-steps.ts';
 import { catchUp, readBasis, reset, type Basis, type Change } from '../../learner/progress/replace-files.ts';
 import { passingIn } from '../../learner/progress/test-steps.ts';
 import { tellLeft, tellSpared, update } from '../../update/starters/update.ts';
+import { asSentence } from '../../platform/text/sentence.ts';
 
 export interface FileReport {
   readonly hasSucceeded: boolean;
@@ -50,5 +51,5 @@ function success(done: string, { changed, backup }: Change, details: readonly st
 
 function failure(error: unknown): FileReport {
   const { message } = fileTrouble(error) ?? (error as Error);
-  return { hasSucceeded: false, notice: `${message.charAt(0).toUpperCase()}${message.slice(1)}.` };
+  return { hasSucceeded: false, notice: asSentence(message) };
 }

@@ -1,5 +1,6 @@
-import { readFileSync, watch, type FSWatcher } from 'node:fs';
+import { watch, type FSWatcher } from 'node:fs';
 import { dirname } from 'node:path';
+import { readIfThere } from '../../platform/fs/files.ts';
 
 /** Tells about files whose content changed, and stops. */
 export interface Watcher {
@@ -25,11 +26,11 @@ export function watchFiles(
   onChange: (changed: readonly string[]) => void,
   discover: () => readonly string[] = () => [],
 ): Watcher {
-  const contents = new Map([...files, ...tryListing(discover)].map((file) => [file, read(file)]));
+  const contents = new Map([...files, ...tryListing(discover)].map((file) => [file, readIfThere(file)]));
   let timer: NodeJS.Timeout | undefined;
   const look = (): void => {
     const changed = [...new Set([...contents.keys(), ...tryListing(discover)])].filter((file) => {
-      const now = read(file);
+      const now = readIfThere(file);
       if (now === contents.get(file)) return false;
       contents.set(file, now);
       return true;
@@ -37,7 +38,7 @@ export function watchFiles(
     if (changed.length > 0) onChange(changed);
   };
   const checkAfterSave = (): void => {
-    const isSaveInProgress = [...contents].some(([file, text]) => text && !read(file));
+    const isSaveInProgress = [...contents].some(([file, text]) => text && !readIfThere(file));
     if (isSaveInProgress) timer = setTimeout(look, SETTLE);
     else look();
   };
@@ -75,14 +76,5 @@ function watchFolder(folder: string, onEvent: () => void): FSWatcher[] {
     return [watcher];
   } catch {
     return [];
-  }
-}
-
-/** The content, or undefined while there is no such file. */
-function read(file: string): string | undefined {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    return undefined;
   }
 }

@@ -1,8 +1,8 @@
 import { colourLevel, knowsUnicode } from '../../terminal/colour.ts';
 import type { processIo } from '../../terminal/io.ts';
 import { listenToKeys, PASTE_IGNORED } from '../../terminal/keys.ts';
-import { paint, painter } from '../../terminal/paint.ts';
-import { openScreen, type Screen } from '../../terminal/screen.ts';
+import { paint } from '../../terminal/paint.ts';
+import { openScreenOn, type Screen } from '../../terminal/screen.ts';
 import { drawScreen } from './draw.ts';
 import type { Layout } from './layout.ts';
 import { describeChanges } from './plain-form.ts';
@@ -102,10 +102,7 @@ export class Surface {
 
   #openScreen(): Screen | undefined {
     const { plain, io } = this.#options;
-    if (plain) return undefined;
-    const { stdout, env, host, writeNow } = io;
-    const onResize = (): void => this.draw();
-    return openScreen({ output: stdout, paint: painter(colourLevel(env, stdout)), host, writeNow, onResize });
+    return plain ? undefined : openScreenOn(io, () => this.draw());
   }
 
   #listen(): () => void {

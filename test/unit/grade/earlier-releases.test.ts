@@ -7,15 +7,15 @@ import { judge, setUp } from '../../../src/grade/scoring/judge.ts';
 import { fingerprintsOf } from '../../../src/grade/scoring/same-files.ts';
 import { storeInMemory } from './bench.ts';
 
-test.each(STEPS)('starters and solutions of $folder from earlier releases earn no points', async (step) => {
+test.each(STEPS)('starters and solutions of $folder from earlier releases are recognized', async (step) => {
   const bench = await setUp([step], storeInMemory());
   const submission = (text: string) => ({ name: 'ann', path: 'ann', files: new Map([[fileOf(step), text]]) });
   for (const name of filesIn(ROOT, `test/earlier/${step.folder}`)) {
     const solution = readText(ROOT, `test/earlier/${step.folder}/${name}`);
     const notBegun = submission(starterOf(solution, step.number));
-    expect(await judge(bench, submission(solution))).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
+    expect(await judge(bench, submission(solution))).toMatchObject({ total: null });
     const formatted = submission(solution.replaceAll('  ', '\t').replace(/;$/gm, ''));
-    expect(await judge(bench, formatted)).toMatchObject({ total: 0, steps: [{ state: 'caught-up' }] });
+    expect(await judge(bench, formatted)).toMatchObject({ total: null });
     expect(await judge(bench, notBegun)).toMatchObject({ total: 0, steps: [{ state: 'untouched' }] });
     expect(fingerprintsOf([step], notBegun, bench.starters).size).toBe(0);
   }

@@ -121,7 +121,7 @@ test('the solution is told in the row also after a formatter, or with a name abo
     [fileOf(first)]: ownOf(first).replaceAll('chosen', 'picked'),
     [fileOf(second)]: `// Ann Example\n${formatted}`,
   });
-  expect([note, total]).toEqual(['02: matches the reference solution and has no catch-up record, so it is treated as caught up', 10]);
+  expect([note, total]).toEqual([expect.stringMatching(/^02: matches a solution that the student had/), null]);
 });
 
 test('a file beside a step that is missing or not begun is named: the work may be in it', async () => {

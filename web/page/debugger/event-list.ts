@@ -22,10 +22,11 @@ import {
 } from '../../../src/playback/events/navigation.ts';
 import { eventRows, fieldRows, type Row } from '../../../src/playback/events/rows.ts';
 import type { Files } from '../../protocol.ts';
-import { asSentence, byId, withInlineCode } from '../dom.ts';
+import { byId, withInlineCode } from '../dom.ts';
 import { markExecuted, revealLine } from '../editor/editor.ts';
 import { on } from '../events.ts';
 import { lessonAt } from '../store.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 /** How many events are listed on each side of the selected one. */
 const NEIGHBORS = 40;

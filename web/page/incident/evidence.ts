@@ -3,6 +3,7 @@ import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { evidencePage, VIEWS, filterLines, type IncidentPage, type View } from '../../../src/course/incidents/pages.ts';
 import { BY_NODE, COUNTERS, type Evidence, type Order, type Table } from '../../../src/course/incidents/tables.ts';
 import { renderCharts } from './dashboard.ts';
+import { capitalized } from '../../../src/platform/text/sentence.ts';
 
 const SORT_HELP = 'Click a column to sort by it.';
 
@@ -40,7 +41,7 @@ export function renderEvidence(evidence: Evidence): HTMLElement[] {
   const nodes = nodeList(evidence, 'Node', 'All nodes');
   const filter = el('input', { type: 'search', placeholder: 'Filter', 'aria-label': 'Filter' });
   const tabs = VIEWS.map((name) =>
-    button(name[0]!.toUpperCase() + name.slice(1), () => {
+    button(capitalized(name), () => {
       view = name;
       show();
     }),

@@ -9,9 +9,10 @@ import { FIGURES, figuresOf, TABLES } from '../../../src/explore/lab/tables.ts';
 import { SCORECARD_KEY, scorecardRows } from '../../../src/explore/scorecard/rows.ts';
 import type { Line } from '../../../src/platform/text/line.ts';
 import type { Findings } from '../../protocol.ts';
-import { asSentence, table } from '../dom.ts';
+import { table } from '../dom.ts';
 import { renderSequence } from '../sequence.ts';
 import { renderPlot, type PlotSeries } from './plot.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 export function renderFindings(findings: Findings): HTMLElement[] {
   switch (findings.kind) {

@@ -1,5 +1,6 @@
 import { el } from '../../../src/browser-viewer/controls.ts';
 import type { Estimate } from '../../../src/explore/lab/estimate.ts';
+import { svg } from '../../../src/browser-viewer/scene.ts';
 
 export interface PlotSeries {
   readonly label: string;
@@ -67,11 +68,4 @@ function scaleFor(values: readonly number[]): { y: (value: number) => number; le
   const unit = 10 ** Math.floor(Math.log10(max));
   const top = [1, 2, 4, 6, 8, 10].find((factor) => factor * unit >= max)! * unit;
   return { levels: [0, top / 2, top].map((level) => Number(level.toPrecision(2))), y: (value) => toY(value / top) };
-}
-
-function svg(tag: string, attributes: Readonly<Record<string, string | number>>, text = ''): SVGElement {
-  const element = document.createElementNS('http://www.w3.org/2000/svg', tag);
-  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, String(value));
-  element.textContent = text;
-  return element;
 }

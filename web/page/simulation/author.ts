@@ -3,8 +3,8 @@ import { adviceOnTodo, readGaps } from '../../../src/course/content/gap-state.ts
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import type { RunFault } from '../../../src/runner/jobs/job.ts';
 import type { Author } from '../../protocol.ts';
-import { asSentence } from '../dom.ts';
 import { lessonOf, workOn } from '../store.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 const LABELS: Readonly<Record<Author, string>> = {
   learner: 'Your code',

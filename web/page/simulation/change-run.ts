@@ -6,7 +6,7 @@ import type { Replay } from '../../../src/playback/replay.ts';
 import type { Across } from '../../../src/playback/run-state.ts';
 import { cutBetween, roundAfterEnd, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
-import { asSentence } from '../dom.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 export type ScenarioChange = (scenario: Scenario, round: number) => Change;
 

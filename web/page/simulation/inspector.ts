@@ -15,12 +15,13 @@ import type { Row } from '../../../src/view/sequence/diagram.ts';
 import { traceBelief } from '../../../src/view/sequence/trace-belief.ts';
 import type { PageRecording } from '../../protocol.ts';
 import { EventList, type EventSource } from '../debugger/event-list.ts';
-import { asSentence, byId, showDialog } from '../dom.ts';
+import { byId, showDialog } from '../dom.ts';
 import { emit } from '../events.ts';
 import { sidePanel } from '../layout.ts';
 import { renderSequence } from '../sequence.ts';
 import { stateRows, type StateRow } from './node-state.ts';
 import type { Stage } from './stage.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 /** More peers than this leave no room for labels. */
 const MAX_PEERS = 7;

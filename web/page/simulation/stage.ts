@@ -14,7 +14,6 @@ import { nextArrival, Replay, type Arrival } from '../../../src/playback/replay.
 import type { Arrow } from '../../../src/view/sequence/diagram.ts';
 import type { PageRecording } from '../../protocol.ts';
 import { prefersStillness } from '../../../src/browser-viewer/ticker.ts';
-import { asSentence } from '../dom.ts';
 import { describeFault, showAuthor } from './author.ts';
 import { NodeNumbers } from './node-numbers.ts';
 import { summaryOf, VIEWS } from '../../../src/recording/views/views.ts';
@@ -25,6 +24,7 @@ import { isAtEnd, openPlayer, seek, SPEEDS, toggle, withPace, type Player } from
 import { renderCard } from '../../../src/browser-viewer/cards.ts';
 import type { Card } from '../../../src/recording/cards/card.ts';
 import { spotlightCards } from '../../../src/recording/story/spotlight.ts';
+import { asSentence } from '../../../src/platform/text/sentence.ts';
 
 /** The chart code sizes its labels for a projector. */
 const MAX_CARDS = 3;

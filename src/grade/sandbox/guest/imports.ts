@@ -1,5 +1,5 @@
 /** The files that a stranger's import may mean: a realm looks for them, and so does whoever must know what a step stands on. */
-import { importCandidates } from '../../../course/source/import-candidates.ts';
+import { importCandidates, normalize } from '../../../course/source/import-candidates.ts';
 
 /** A path that a step may import: code in `steps/`, with or without its ending. */
 export const OWN_CODE = /^steps\/(.*\.[tj]s|[^.]+)$/;
@@ -8,7 +8,7 @@ export const IMPORT_RULE = 'a step may import only .ts and .js files in steps/, 
 
 /** From the top of a repository: `steps/02-push/push.ts`, or a path that leads nowhere. */
 export function pathOfImport(importer: string, path: string): string {
-  return path.startsWith('.') ? normalised(`steps/${importer}/../${path}`) : '';
+  return path.startsWith('.') ? normalize(`steps/${importer}/../${path}`) : '';
 }
 
 /**
@@ -26,13 +26,4 @@ export function finderAmong(files: Iterable<string>): (path: string) => string |
     if (found !== undefined) return exact.get(found);
     return small.get(meant.map((each) => each.toLowerCase()).find((each) => small.has(each)) ?? '');
   };
-}
-
-function normalised(path: string): string {
-  const parts: string[] = [];
-  for (const part of path.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '.' && part !== '') parts.push(part);
-  }
-  return parts.join('/');
 }

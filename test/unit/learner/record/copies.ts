@@ -102,7 +102,7 @@ const LESSONS = ALL_STEPS.map((step) => {
 const FAKES: Record<string, string> = {
   'generated:page': `export const lessons = ${JSON.stringify(LESSONS)}, workers = {}, release = '1.0.0';`,
   '/controls.ts': 'export const el = (_, __, ...children) => children, button = (label, press) => ({ label, press });',
-  '/dom.ts': `export const byId = () => ({}), asSentence = String, closeDialog = () => {};
+  '/dom.ts': `export const byId = () => ({}), closeDialog = () => {};
     export const showOutdatedDialog = () => { throw new Error('outdated'); };
     export const showDialog = (_, ...parts) => { host.buttons = parts.flat(9).filter((part) => part.press); };
     export const waitInDialog = async (_, run, onDone) => onDone(await run(() => true));`,

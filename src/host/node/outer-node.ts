@@ -1,17 +1,25 @@
-import type { Belief, Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../gossip/types.ts';
+import type { Belief, Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '../../gossip/types.ts';
 
-/** A node around another one, which is asked for all that is only looked at. What happens, and what is written, is up to the outer one. */
+/** Wraps a node. A subclass handles the events, and everything else is passed on unless it overrides that too. */
 export abstract class OuterNode<M extends Message> implements StoringNode<M> {
   readonly id: NodeId;
-  protected readonly inner: StoringNode<M>;
+  readonly #inner: StoringNode<M>;
 
   constructor(inner: StoringNode<M>) {
     this.id = inner.id;
-    this.inner = inner;
+    this.#inner = inner;
+  }
+
+  /** An accessor, so that it does not appear among the fields that a learner inspects. */
+  protected get inner(): StoringNode<M> {
+    return this.#inner;
   }
 
   abstract handle(event: GossipEvent<M>): Effect<M>[];
-  abstract write(update: Update): void;
+
+  write(update: Update): void {
+    this.inner.write(update);
+  }
 
   read(key: string): Update | undefined {
     return this.inner.read(key);
