@@ -5,7 +5,7 @@ declare module 'virtual:course' {
   /** Loaders for the reference solutions that this deck has, by step number. */
   export const solutions: Readonly<Record<number, () => Promise<unknown>>>;
   /** Each lesson's prediction question, by step number. */
-  export const questions: Readonly<Record<number, import('./question.ts').Question>>;
+  export const questions: import('./question.ts').Questions;
   export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<

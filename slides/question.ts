@@ -1,12 +1,5 @@
-/** A question of a lesson, as src/course/content/questions.ts reads it. */
+import { LETTERS, type Question } from '../src/course/content/questions.ts';
 import { escapeMarkup } from '../src/platform/text/markup.ts';
-export interface Question {
-  readonly text: string;
-  /** Answers a, b and c. Empty if the question was removed from the lesson. */
-  readonly answers: readonly string[];
-  readonly right: 'a' | 'b' | 'c';
-  readonly because: string;
-}
 
 /** Keyed by step number. */
 export type Questions = Readonly<Record<number, Question>>;
@@ -28,7 +21,7 @@ export function withQuestion(markdown: string, questions: Questions): string {
   const { text, answers, right, because } = question;
   const { before, asked } = splitQuestion(text);
   const items = answers.map(
-    (answer, i) => `<li${'abc'[i] === right ? ' class="right"' : ''}>${escapeMarkup(answer)}</li>`,
+    (answer, i) => `<li${LETTERS[i] === right ? ' class="right"' : ''}>${escapeMarkup(answer)}</li>`,
   );
   const parts = [
     ...(before === '' ? [] : [`<p class="before">${escapeMarkup(before)}</p>`]),

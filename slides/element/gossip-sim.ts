@@ -39,7 +39,6 @@ export class GossipSim extends HTMLElement {
   /** What each press of a clicker plays. */
   beats: readonly Beat[] = [];
   #run: Run | undefined;
-  readonly #figures = el('p', { class: 'figures' });
   #layout!: Layout;
   #picture!: Picture;
   #loading = false;
@@ -201,7 +200,6 @@ export class GossipSim extends HTMLElement {
       root.append((error as Error).message);
       return false;
     }
-    root.querySelector('.counts')?.replaceWith(this.#figures);
     this.#listen();
     return true;
   }
@@ -336,7 +334,7 @@ export class GossipSim extends HTMLElement {
     this.#beside = beside;
     this.#layout.show(run, this.#picture, position, answer);
     const figures = this.#figuresAt(run.film, run.frame!);
-    this.#figures.replaceChildren(...figures.map(({ number, label }) => el('span', {}, el('b', {}, number), ` ${label}`)));
+    this.#layout.figures.replaceChildren(...figures.map(({ number, label }) => el('span', {}, el('b', {}, number), ` ${label}`)));
     this.#layout.fault(run.film.fault?.sentence);
     this.dispatchEvent(new CustomEvent(SHOWN, { bubbles: true }));
   }

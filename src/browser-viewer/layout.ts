@@ -35,6 +35,7 @@ export class Layout {
   readonly tools: Tools;
   readonly #isStandalone: boolean;
   readonly #bar: Bar;
+  readonly figures = el('p', { class: 'figures' });
   readonly #legend: Legend;
   readonly #panel: Panel;
   readonly #knobs: readonly KnobControl[];
@@ -63,7 +64,7 @@ export class Layout {
     });
     root.append(el('style', {}, STYLE), el('div', { class: 'frame' },
       el('div', { class: 'network' }, this.network.canvas, this.#fault),
-      el('div', { class: 'side' }, el('div', { class: 'key' }, this.#legend.list, this.#legend.counts), el('div', { class: 'chart' }, this.chart.canvas),
+      el('div', { class: 'side' }, el('div', { class: 'key' }, this.#legend.list, this.figures), el('div', { class: 'chart' }, this.chart.canvas),
         el('div', { class: 'knobs' }, ...this.#knobs.map(({ element }) => element), ...(this.tools.cuts ? [this.tools.cut] : [])), el('div', { class: 'captions' }, this.#said, this.#previous), this.#note, this.#panel.element),
       this.#bar.element, el('div', { class: 'more' }, ...this.#bar.more, this.tools.element, this.#link, this.#command), this.#status));
   }
@@ -87,7 +88,7 @@ export class Layout {
     this.#bar.show(run, round);
     this.tools.show(run, round);
     for (const knob of this.#knobs) knob.show(run.settings);
-    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), run.film, round, picture.messagesAt(position));
+    this.#legend.show(picture.kindsAt(position), picture.looksAt(position), picture.messagesAt(position));
     setText(this.#said, run.said || run.caption || (run.head.position === 0 && !run.head.playing ? this.tools.hint : ''));
     setText(this.#previous, run.said ? '' : run.previousCaption);
     this.#panel.show(answer, run);

@@ -1,9 +1,7 @@
-import type { Recording } from '../recording/recording.ts';
 import type { SceneMessage } from '../recording/views/view.ts';
 import { el, setText } from './controls.ts';
 import { lookOf, type Look, type Looks, type Shape } from './looks.ts';
 import { VERMILLION } from './palette.ts';
-import { VIEWS } from '../recording/views/views.ts';
 import type { Line } from './curves.ts';
 
 const SHAPES: Readonly<Record<Shape, string>> = {
@@ -24,8 +22,7 @@ const LOST_ICON = '<path d="M0 9H4M7 9H11M15 2V16" fill="none" stroke-width="3"/
 /** What the signs mean, how many there are of each, and what was sent. */
 export class Legend {
   readonly list = el('ul', { class: 'legend' });
-  readonly counts = el('p', { class: 'counts' });
-  #shown: readonly Look[] = [];
+  #shown = '';
   #numbers: HTMLElement[] = [];
   readonly #featured: string | undefined;
 
@@ -34,47 +31,24 @@ export class Legend {
     this.#featured = featured;
   }
 
-  show({ all, rare }: Looks, looks: readonly Look[], recording?: Recording, round = 0, sent: readonly SceneMessage[] = []): void {
+  /** Of the chart's `curves`, it lists those that have risen, and that no state's entry explains. */
+  show({ all, rare }: Looks, looks: readonly Look[], sent: readonly SceneMessage[] = [], curves: readonly Line[] = []): void {
     const isFeatured = ({ word, role }: Look): boolean =>
       this.#featured !== undefined && (word.startsWith(this.#featured) || role === this.#featured ||
         (this.#featured === 'falsely dead' && String(role).startsWith('dead')));
     const listed = all.filter((look) => !rare.includes(look) || looks.includes(look) || isFeatured(look));
     const messages = messageLooks(sent);
-    const shown = [...listed, ...messages];
-    if (shown.length !== this.#shown.length || shown.some((look, i) => look.word !== this.#shown[i]!.word)) {
+    const isListed = ({ name, color }: Line): boolean => listed.some((look) => look.word === name && look.color === color);
+    const lines = curves.filter((line) => !isListed(line) && line.shares.some((share) => share > 0));
+    const shown = JSON.stringify([listed, messages, lines.map(({ name, color }) => [name, color])]);
+    if (shown !== this.#shown) {
       const made = listed.map(legendLine);
       listed.forEach((look, i) => made[i]!.item.classList.toggle('featured', isFeatured(look)));
       this.#numbers = made.map(({ count }) => count);
-      this.list.replaceChildren(...[...made, ...messages.map(legendLine)].map(({ item }) => item));
+      this.list.replaceChildren(...[...made, ...messages.map(legendLine)].map(({ item }) => item), ...lines.map(curveItem));
     }
     this.#shown = shown;
     countsOf(listed, looks).forEach((count, i) => setText(this.#numbers[i]!, String(count)));
-    if (recording) setText(this.counts, VIEWS[recording.view].counts(recording, recording.frames[round]!).join(', '));
-  }
-}
-
-/** One legend for the network and the chart, which lists only what they show now. */
-export class SceneLegend {
-  readonly list = el('ul', { class: 'legend' });
-  #looks: readonly Look[] | undefined;
-  #sent = 0;
-
-  /** `looks` must be a new array whenever anything has changed, as `Picture.looksAt` returns it. */
-  show({ all }: Looks, looks: readonly Look[], sent: readonly SceneMessage[], curves: () => readonly Line[]): void {
-    if (looks === this.#looks && sent.length === this.#sent) return;
-    this.#sent = sent.length;
-    this.#looks = looks;
-    const present = all.filter((look) => looks.includes(look));
-    const nodes = countsOf(present, looks).map((total, index) => {
-      const { item, count } = legendLine(present[index]!);
-      setText(count, String(total));
-      return item;
-    });
-    const messages = messageLooks(sent).map((look) => legendLine(look).item);
-    for (const item of messages) item.className = 'traffic';
-    const isListed = ({ name, color }: Line): boolean => present.some((look) => look.word === name && look.color === color);
-    const lines = curves().filter((line) => !isListed(line) && line.shares.some((share) => share > 0));
-    this.list.replaceChildren(...nodes, ...messages, ...lines.map(curveItem));
   }
 }
 

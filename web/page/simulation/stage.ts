@@ -1,7 +1,7 @@
 /** Plays back a recording with the deck's drawing code. The simulation and the lessons' figures each have a stage. */
 import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
-import { heightsSoFar, linesOf, topOf, type Line } from '../../../src/browser-viewer/curves.ts';
-import { SceneLegend } from '../../../src/browser-viewer/legend.ts';
+import { heightsSoFar, linesOf, topOf } from '../../../src/browser-viewer/curves.ts';
+import { Legend } from '../../../src/browser-viewer/legend.ts';
 import { Picture } from '../../../src/browser-viewer/picture.ts';
 import type { Pointed } from '../../../src/browser-viewer/pointer.ts';
 import { Surface } from '../../../src/browser-viewer/surface.ts';
@@ -50,7 +50,7 @@ export class Stage {
   said = '';
   readonly #options: StageOptions;
   readonly #chart = new Surface();
-  readonly #legend = new SceneLegend();
+  readonly #legend = new Legend();
   readonly #counts = el('p', { class: 'counts' });
   readonly #numbers = new NodeNumbers();
   readonly #author = el('p', { hidden: '' });
@@ -267,17 +267,12 @@ export class Stage {
       context.scale(CHART_SCALE, CHART_SCALE);
       picture.paintChart(context, width / CHART_SCALE, height / CHART_SCALE, position, { hasKey: false });
     });
-    const curves = (): Line[] => {
-      if (recording.view === 'calls') return [];
-      const unit = recording.view === 'beliefs' && topOf(run) !== undefined ? ' (node pairs)' : '';
-      return linesOf(run, round).map((curve) => ({ ...curve, name: curve.name + unit }));
-    };
-    this.#legend.show(
-      picture.kindsAt(position),
-      picture.looksAt(position),
-      picture.cue === cue ? picture.messagesAt(position) : [],
-      curves,
-    );
+    const unit = recording.view === 'beliefs' && topOf(run) !== undefined ? ' (node pairs)' : '';
+    const curves = recording.view === 'calls' ? [] : linesOf(run, round);
+    const named = curves.map((curve) => ({ ...curve, name: curve.name + unit }));
+    const { all } = picture.kindsAt(position);
+    const sent = picture.cue === cue ? picture.messagesAt(position) : [];
+    this.#legend.show({ all, rare: all }, picture.looksAt(position), sent, named);
     setText(this.#conditions, describeConditions(recording.scenario, inEffect).join('\n'));
     setText(this.#toggle, playing ? 'Pause' : 'Play');
     setText(this.#caption, this.#captionOf(recording));
