@@ -91,6 +91,15 @@ export function resolveImport(path: string): string {
   return resolve(files.find(isFile) ?? files[0]);
 }
 
+/** Also undefined for a file that an editor is saving. */
+export function readUnlessLocked(path: string): string | undefined {
+  try {
+    return readSource(path);
+  } catch {
+    return undefined;
+  }
+}
+
 export function isFile(path: string): boolean {
   return existsSync(path) && statSync(path).isFile();
 }

@@ -12,7 +12,7 @@ import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
-import { bytesIfReadable, readIfThere } from '../../platform/fs/files.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
 import { finishInterruptedChange } from '../../platform/fs/change-together.ts';
 import { isDeferring, replaceFile } from '../../platform/fs/replace-file.ts';
 import {
@@ -29,6 +29,7 @@ import { standingsOf } from '../model/standing.ts';
 import { activeSteps, lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
+import { readUnlessLocked } from '../../course/source/imported-files.ts';
 
 const OWN_WORK: StepRecord = { caughtUp: false };
 /** In a backup, the record as it was before the change, which undo restores. */
@@ -88,7 +89,7 @@ export function trackChange(
   const after = new Map(before);
   for (const step of steps) {
     const state = before.get(fileOf(step)) ?? OWN_WORK;
-    const attempt = (): string | undefined => textOf(join(root, 'steps', fileOf(step)));
+    const attempt = (): string | undefined => readUnlessLocked(join(root, 'steps', fileOf(step)));
     after.set(fileOf(step), imported?.get(fileOf(step)) ?? advance(state, reason, attempt));
   }
   if (backup !== undefined) replaceFile(join(root, backup, PREVIOUS_RECORD), serializeRecord(before));
@@ -153,7 +154,7 @@ function saveHistory(root: string, record: SubmissionRecord): void {
     record.has(name) ? [[name, record.get(name)!] as const] : [],
   );
   const text = serializeRecord(new Map(entries), { tracked: true, solutions: releasedSolutions(root) });
-  if (entries.length > 0 && (isDeferring() || textOf(file) !== text)) replaceFile(file, text);
+  if (entries.length > 0 && (isDeferring() || readUnlessLocked(file) !== text)) replaceFile(file, text);
 }
 
 function advance(state: StepRecord, { why }: Reason, attempt: () => string | undefined): StepRecord {
@@ -201,12 +202,6 @@ function replay(root: string, step: Step, changes: readonly Backup[], initial: S
 /** Ends a catch-up if the step's file in `folder` continues the learner's own attempt. */
 function unlessResumed(root: string, step: Step, state: StepRecord, folder: string): StepRecord {
   if (state.attempt === undefined) return state;
-  const text = textOf(join(root, folder, fileOf(step)));
+  const text = readUnlessLocked(join(root, folder, fileOf(step)));
   return text !== undefined && resumesAttempt(root, step, text, state.attempt) ? OWN_WORK : state;
-}
-
-/** Undefined for a missing file, or for one that an editor is saving. */
-function textOf(file: string): string | undefined {
-  const bytes = bytesIfReadable(file);
-  return bytes && decode(bytes);
 }

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { knownStarters } from '../../course/source/edition.ts';
-import { importGraph, readSource } from '../../course/source/imported-files.ts';
+import { importGraph, readUnlessLocked } from '../../course/source/imported-files.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
@@ -66,14 +66,6 @@ function checksumOfTestSource(text: string): string {
 
 function joinTexts(texts: readonly (string | undefined)[]): string {
   return texts.map((text) => `${text?.replaceAll('\r\n', '\n')}\0`).join('');
-}
-
-function readUnlessLocked(path: string): string | undefined {
-  try {
-    return readSource(path);
-  } catch {
-    return undefined;
-  }
 }
 
 interface Classified {

@@ -8,6 +8,7 @@ import { drawTakeaway } from '../screen/takeaway.ts';
 import { pageKey, type Shortcut } from '../session/page.ts';
 import { actionsIn, currentApplication, isPassing, phaseIn, stepOf, type WatchState } from '../session/state.ts';
 import { detourKey } from '../actions/next.ts';
+import { pressTo } from '../shared/draw-blocks.ts';
 
 /** A low window shows no picture beside the takeaway, so the usual playback key is missing there. */
 export const replayFromTakeaway: Shortcut = {
@@ -36,15 +37,14 @@ export function takeawayLines(state: WatchState, columns: number, replacesRun = 
 export function actionLines(state: WatchState): Line[] {
   const { detour, onward } = actionsIn(state)!;
   const step = stepOf(state);
-  const press = (key: string, label: string): string => `Press ${key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
   const sentences = [
     isPassing(state) ? 'This step is done.' : undefined,
-    onward && press('n', onward.label),
-    step.reward === 'cluster' ? press('g', 'run your cluster') : undefined,
-    kindOf(step).hasApplications && !isPassing(state) ? press('y', 'try it by hand') : undefined,
+    onward && pressTo('n', onward.label),
+    step.reward === 'cluster' ? pressTo('g', 'run your cluster') : undefined,
+    kindOf(step).hasApplications && !isPassing(state) ? pressTo('y', 'try it by hand') : undefined,
   ];
   const texts = [sentences.filter(Boolean).join(' ')];
   if (detour !== undefined)
-    texts.splice(detour.isRecommended === true ? 0 : 1, 0, press(detourKey(state)!, detour.label));
+    texts.splice(detour.isRecommended === true ? 0 : 1, 0, pressTo(detourKey(state)!, detour.label));
   return texts.map((text) => line(`  ${text}`, 'good'));
 }

@@ -126,9 +126,12 @@ function itemLine(item: string): Line {
   return join(line(`  ${inline(item.slice(0, end))}`, 'bold'), line(inline(item.slice(end))));
 }
 
+export function pressTo(key: string, label: string): string {
+  return `Press ${key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+}
+
 function offerLines(actions: readonly Action[]): Line[] {
-  const press = ({ key, label, isPrimary }: Action): string =>
-    `Press ${isPrimary === true ? 'enter' : key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+  const press = ({ key, label, isPrimary }: Action): string => pressTo(isPrimary === true ? 'enter' : key, label);
   const primary = actions.find(({ isPrimary }) => isPrimary);
   if (primary === undefined) return [line(` ${actions.map(press).join(' ')}`, 'good')];
   const others = actions

@@ -1,7 +1,7 @@
 /** Presents the results of `lab`, `hunt` and `scorecard`. */
 import { el } from '../../../src/browser-viewer/controls.ts';
 import { tableOf } from '../../../src/explore/lab/comparison.ts';
-import { withError } from '../../../src/explore/lab/experiments/render.ts';
+import { whyNot, withError } from '../../../src/explore/lab/experiments/render.ts';
 import { short } from '../../../src/explore/lab/render.ts';
 import { experimentOf, type LabRequest } from '../../../src/explore/lab/request.ts';
 import { sheetsOf, type Column, type Sheet } from '../../../src/explore/lab/result-sheets.ts';
@@ -41,15 +41,11 @@ function renderExperiment(request: LabRequest, columns: readonly Column[]): HTML
     ...sheetsOf(experiment, columns).flatMap((sheet) => [
       el('h3', {}, asSentence(sheet.block.title).slice(0, -1)),
       request.experiment === undefined ? renderComparison(sheet) : renderSheet(sheet),
-      ...reasonsIn(sheet).map((why) => el('p', { class: 'dim' }, asSentence(why))),
+      ...whyNot(sheet.columns).map((why) => el('p', { class: 'dim' }, asSentence(why))),
     ]),
     el('p', { class: 'dim' }, [...about, method].join(' ')),
     el('p', {}, notes.join(' ')),
   ];
-}
-
-function reasonsIn({ columns }: Sheet): string[] {
-  return [...new Set(columns.flatMap((column) => ('why' in column ? [column.why] : [])))];
 }
 
 /** A plot and a table for each of the paper's figures. */

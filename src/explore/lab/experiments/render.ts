@@ -16,7 +16,7 @@ export function plainSheet({ block, columns }: Sheet): string[] {
       return `${where}, ${label}: ${[`measured ${withError(estimate)}`, ...theory, ...beside].join(', ')}.`;
     });
   });
-  return [`${block.title}.`, ...sentences, ...whyNot(columns).map((line) => line.trim())];
+  return [`${block.title}.`, ...sentences, ...whyNot(columns)];
 }
 
 const FIRST = 7;
@@ -30,7 +30,7 @@ export function renderSheet(sheet: Sheet): string[] {
   const lineOf = (cells: readonly Cell[]): string => cells.map(({ text, wide }) => text.padStart(wide)).join('').trimEnd();
   const heads = [{ text: block.rowsAre, wide: width }, ...headCells(sheet)];
   const rows = block.rows.map((row, i) => [{ text: row, wide: width }, ...valueCells(sheet, i)]);
-  return [` ${block.title}`, lineOf(heads), ...rows.map(lineOf), ...whyNot(columns)];
+  return [` ${block.title}`, lineOf(heads), ...rows.map(lineOf), ...whyNot(columns).map((why) => ` ${why}`)];
 }
 
 interface Cell {
@@ -70,8 +70,8 @@ function rounded(value: number): string {
 }
 
 /** Why a column is empty, each reason once. */
-function whyNot(columns: readonly Column[]): string[] {
-  return [...new Set(columns.flatMap((column) => ('why' in column ? [` ${column.why}`] : [])))];
+export function whyNot(columns: readonly Column[]): string[] {
+  return [...new Set(columns.flatMap((column) => ('why' in column ? [column.why] : [])))];
 }
 
 /** A block as data, a row each. */
