@@ -77,6 +77,7 @@ let reward: { readonly args: string; readonly figure: Figure } | undefined;
 const SMALL_SCREEN = matchMedia('(max-width: 1000px)');
 
 const MOSTLY_IN_VIEW = 0.7;
+const YOUR_TURN = { label: 'Your turn', run: goToTask };
 
 const movesByHand = new Map<Application, readonly Move[]>();
 
@@ -258,9 +259,9 @@ function renderOpening(lesson: Lesson): HTMLElement {
     return el('div', {}, titleRow(name), problem, titleRow(button('Your turn', goToTask, 'primary'), lessonLink));
   }
   const href = tourLink(lesson);
-  const alternative = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
+  const extra = href === undefined ? undefined : el('a', { href, class: 'button' }, 'Keep watching');
   const shown = currentVisit().showsAll ? walkthrough : openingOf(walkthrough);
-  const scene = renderWalkthrough(shown, { onward: { label: 'Your turn', run: goToTask }, alternative });
+  const scene = renderWalkthrough(shown, { onward: YOUR_TURN, extra });
   return el('div', { class: 'opening' }, titleRow(name, skip), problem, scene);
 }
 
@@ -271,7 +272,7 @@ function renderApplicationOpening(application: Application, lesson: Lesson): HTM
     guess.querySelector('button')?.focus();
   }
   const extra = application === COUNTER ? button('Try 8 replicas', askGuess) : undefined;
-  const frames = renderFrames(openingFrames(application), goToTask, extra);
+  const frames = renderFrames(openingFrames(application), { onward: YOUR_TURN, extra });
   return frames;
 }
 

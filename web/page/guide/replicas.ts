@@ -1,7 +1,8 @@
 /** Draws step 10's replicas, one event at a time. */
-import { button, el } from '../../../src/browser-viewer/controls.ts';
+import { el } from '../../../src/browser-viewer/controls.ts';
 import { renderReplicas } from '../../../src/browser-viewer/replicas.ts';
 import type { ReplicaFrame } from '../../../src/recording/replicas/frame.ts';
+import { createStepper, type Ending } from '../lesson/stepper.ts';
 
 export class ReplicaFigure {
   readonly #cards = el('div', { class: 'stores', tabindex: '0', role: 'group', 'aria-label': 'Replicas' });
@@ -22,26 +23,11 @@ export class ReplicaFigure {
   }
 }
 
-/** With `onward`, it opens on the first frame and leads there. Only the last frame has the `extra` button. */
-export function renderFrames(frames: readonly ReplicaFrame[], onward?: () => void, extra?: HTMLElement): HTMLElement {
-  const last = frames.length - 1;
-  let current = 0;
-  const count = el('span', { class: 'dim' });
-  const back = button('Back', () => select(Math.max(0, current - 1)));
-  const next = button(
-    '',
-    () => (current === last && onward ? onward() : select((current + 1) % frames.length)),
-    onward && 'primary',
-  );
-  const figure = new ReplicaFigure([count, back, ...(extra ? [extra] : []), next]);
-  function select(index: number): void {
-    current = index;
-    figure.show(frames[index]!);
-    count.textContent = `${index + 1} of ${frames.length}`;
-    next.textContent = index < last ? 'Next' : onward ? 'Your turn' : 'From the start';
-    if (extra) extra.hidden = index < last;
-  }
-  select(onward === undefined ? last : 0);
+/** With `onward`, it opens on the first frame and leads there. */
+export function renderFrames(frames: readonly ReplicaFrame[], ending: Ending = {}): HTMLElement {
+  const { position, back, next, select } = createStepper(frames.length, (index) => figure.show(frames[index]!), ending);
+  const figure = new ReplicaFigure([position, back, ...(ending.extra ? [ending.extra] : []), next]);
+  select(ending.onward === undefined ? frames.length - 1 : 0);
   figure.element.onkeydown = ({ key }) => ({ ArrowLeft: back, ArrowRight: next })[key]?.click();
   return figure.element;
 }

@@ -2,57 +2,33 @@
 import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { Scene } from '../../../src/browser-viewer/scene.ts';
 import { partOf, type Walkthrough } from '../../../src/recording/walkthrough.ts';
+import { createStepper, type Ending } from './stepper.ts';
 
 const SIZE = { width: 500, height: 300 };
 /** It shares the guide with a failing event. */
 const EXAMPLE_SIZE = { width: 500, height: 240 };
 
-interface WalkthroughOptions {
-  /** What follows the last row. Without it, the walkthrough starts over. */
-  readonly onward?: { readonly label: string; readonly run: () => void };
-  /** Offered beside `onward`. */
-  readonly alternative?: HTMLElement | undefined;
-}
-
-export function renderWalkthrough(walkthrough: Walkthrough, options: WalkthroughOptions = {}): HTMLElement {
-  const { onward, alternative } = options;
-  const { rows } = walkthrough;
+export function renderWalkthrough(walkthrough: Walkthrough, ending: Ending = {}): HTMLElement {
   const scene = new Scene(walkthrough, SIZE);
   const part = el('strong');
-  const count = el('span', { class: 'dim' });
   const caption = el('p', { role: 'status' });
   const fanout = el('input', { type: 'range', min: '1' });
   const slider = el('label', {}, 'Fanout', fanout);
-  let current = 0;
-  const isEnding = (): boolean => onward !== undefined && current === rows.length - 1;
-  const back = button('Back', () => select(Math.max(0, current - 1)));
-  const next = button('Next', () => (isEnding() ? onward!.run() : select((current + 1) % rows.length)));
-  next.className = onward === undefined ? 'next' : 'next primary';
-
-  function select(index: number): void {
+  function show(index: number): void {
+    const row = walkthrough.rows[index]!;
     scene.play(index);
-    current = index;
-    const row = rows[current]!;
     part.textContent = partOf(row);
-    count.textContent = `${current + 1} of ${rows.length}`;
     caption.textContent = row.caption;
-    next.textContent = isEnding() ? onward!.label : 'Next';
-    alternative?.toggleAttribute('hidden', !isEnding());
     slider.hidden = row.crowd === undefined;
     fanout.max = String(row.crowd?.peers[0]?.length);
     fanout.value = String(row.crowd?.fanout);
+    fanout.oninput = () => scene.show(index, fanout.valueAsNumber);
   }
+  const { position, back, next, select } = createStepper(walkthrough.rows.length, show, ending);
   select(0);
-  fanout.oninput = () => scene.show(current, fanout.valueAsNumber);
-  const controls = el('figcaption', {}, el('span', {}, part, ' ', count), slider, back, alternative ?? '', next);
-  const figure = el(
-    'figure',
-    { class: 'walkthrough screen' },
-    notationOf(walkthrough),
-    scene.element,
-    caption,
-    controls,
-  );
+  const controls = el('figcaption', {}, el('span', {}, part, ' ', position), slider, back, ending.extra ?? '', next);
+  const figure = el('figure', { class: 'walkthrough screen' }, notationOf(walkthrough));
+  figure.append(scene.element, caption, controls);
   figure.onkeydown = ({ key, target }) => {
     if (target === fanout) return;
     // In a lesson, the keys of a clicker scroll instead.
