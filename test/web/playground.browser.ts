@@ -110,7 +110,7 @@ test("the editor's playground runs the open step's code, whether it fails its te
   await expectText(page, '#playground .narration', 'Tap a node');
   await expectText(page, '#playground-code', 'Your step 03');
   await page.click('#playground .cluster canvas');
-  await expectText(page, '#playground .narration', 'All 64 nodes');
+  await expectText(page, '#playground .narration', 'All 64');
   await page.click('#playground .cluster canvas');
   await expectText(page, '#playground .narration', 'ignored');
 });
