@@ -26,7 +26,7 @@ interface Binding {
 interface VirtualSocket extends EventEmitter {
   bind(binding: Binding | number, host?: string): EventEmitter;
   send(datagram: Uint8Array, port: number, host: string): void;
-  close(): void;
+  close(onClosed?: () => void): void;
   address(): Binding;
 }
 
@@ -159,7 +159,7 @@ export class VirtualNetwork {
     };
     return loadLibrary(bundle, modules, {
       setTimeout: (callback: () => void, delay: number) => this.#after(owner, Math.max(1, delay), callback),
-      clearTimeout: (cancel: () => void) => cancel(),
+      clearTimeout: (cancel?: () => void) => cancel?.(),
       setImmediate: (callback: () => void) => this.#after(owner, 1, callback),
       queueMicrotask: (callback: () => void) => this.#after(owner, 0, callback),
       Date: { now: () => EPOCH + Math.floor(this.clock.now()) + owner.skew },
@@ -184,8 +184,9 @@ export class VirtualNetwork {
     let own: Binding = { address: '', port: 0 };
     let key = '';
     const isOpen = (): boolean => this.#sockets.get(key)?.events === events;
-    const close = (): void => {
+    const close = (onClosed?: () => void): void => {
       if (isOpen()) this.#sockets.delete(key);
+      if (onClosed !== undefined) queueMicrotask(onClosed);
     };
     const bind = (binding: Binding | number, host = LOOPBACK): EventEmitter => {
       this.onSystemCall('bind');
@@ -212,7 +213,7 @@ export class VirtualNetwork {
         if (this.#sockets.get(to) === receiver) receiver.events.emit('message', Buffer.from(datagram), source);
       });
     };
-    signal?.addEventListener('abort', close);
+    signal?.addEventListener('abort', () => close());
     return Object.assign(events, { bind, send, close, address: () => own });
   }
 }
