@@ -9,6 +9,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { readCommandLine, type CommandLine } from '../command-line.ts';
 import { regenerateCommand, type Finding } from '../finding.ts';
 import type { Printer } from './command-output.ts';
+import { escapeRegExp } from '../../course/content/declared-tests.ts';
 
 /** Commands that take `--code`. Documents quote their output for the reference solution. */
 const WITH_CODE = ['start', 'step', 'play', 'lab', 'list'];
@@ -135,7 +136,7 @@ export function compareQuote(quoted: readonly string[], printed: readonly string
 function patternOf(quoted: string): RegExp {
   return new RegExp(
     `^${partsOf(quoted)
-      .map((part, i) => (i % 2 === 0 ? RegExp.escape(part) : '.*'))
+      .map((part, i) => (i % 2 === 0 ? escapeRegExp(part) : '.*'))
       .join('')}$`,
   );
 }
@@ -143,7 +144,7 @@ function patternOf(quoted: string): RegExp {
 /** The quoted line with the numbers of the printed one; undefined if more than numbers differs. */
 function withNumbersOf(printed: string, quoted: string): string | undefined {
   const parts = partsOf(quoted);
-  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? RegExp.escape(part).replace(/\d+/g, '\\d+') : '.*?'));
+  const anyNumbers = parts.map((part, i) => (i % 2 === 0 ? escapeRegExp(part).replace(/\d+/g, '\\d+') : '.*?'));
   const found = new RegExp(`^(${anyNumbers.join(')(')})$`).exec(printed)?.slice(1);
   return found?.map((part, i) => (i % 2 === 0 ? part : parts[i])).join('');
 }

@@ -111,7 +111,8 @@ test.each([
       expectReachable(copy, own);
     }
 
-    for (const to of copies) for (const from of copies) if (from !== to) await to.import(from, true);
+    // An import that replaces code records the pass that it displaces, and the second exchange spreads that.
+    for (const to of [...copies, ...copies]) for (const from of copies) if (from !== to) await to.import(from, true);
     for (const copy of copies) expect(copy.activity()).toEqual(copies[0]!.activity());
   });
   await fc.assert(property, { seed: 191, numRuns: Number(process.env['RECORD_RUNS'] ?? 12), endOnFailure: true });
