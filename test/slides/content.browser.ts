@@ -54,8 +54,8 @@ describe('the text of the deck', () => {
     expect(textOf(slide!, 'half')).toContain('## What will happen?');
     const guess = { text: 'It is late. Is 1 < 2?', answers: ['<b>yes</b>', 'no', 'both'], right: 'a', because: 'It is.' } as const;
     const text = textOf(slide!, 'half', { questions: { 3: guess }, repository: { address: '', folder: '' } });
-    expect(text).toContain('<p class="before">It is late.</p>\n\n<h2>Is 1 &lt; 2?</h2>');
-    expect(text).toContain('<li class="right">&lt;b&gt;yes&lt;/b&gt;</li><li>no</li>');
+    expect(text).toContain('<p class="before">It is late.</p>\n\n<h2>Is 1 &#60; 2?</h2>');
+    expect(text).toContain('<li class="right">&#60;b&#62;yes&#60;/b&#62;</li><li>no</li>');
     expect(text).toContain('**Answer.** a) It is.');
   });
 
