@@ -11,7 +11,7 @@ const PACKAGE_FOLDER = join('node_modules', 'rumor-has-it');
 function installed(): string {
   const home = join(temporaryFolder(), 'Übung 1');
   const modules = ['src/cli', 'src/course', 'src/platform', 'src/terminal', 'src/wire'];
-  for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'steps', ...modules]) {
+  for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'generated', 'steps', ...modules]) {
     cpSync(join(ROOT, part), join(home, PACKAGE_FOLDER, part), { recursive: true });
   }
   return home;

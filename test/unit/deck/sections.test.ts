@@ -12,7 +12,13 @@ const inUtf16 = (text: string): Buffer => Buffer.from(`\uFEFF${text}`, 'utf16le'
 
 function copyOfSlides(): string {
   const root = temporaryFolder();
-  for (const part of ['slides', 'src/deck/slide-format.ts', 'tsconfig.json']) {
+  for (const part of [
+    'slides',
+    'src/deck/slide-format.ts',
+    'src/course/content/questions.ts',
+    'src/platform/text/markup.ts',
+    'tsconfig.json',
+  ]) {
     cpSync(join(ROOT, part), join(root, part), { recursive: true });
   }
   return root;
