@@ -25,6 +25,7 @@ export interface TerminalProgram extends Program {
   /** Resolves with the time of the exit, and rejects if the program refused its arguments. */
   readonly exit: Promise<number>;
   type(keys: string): void;
+  text(): string;
 }
 
 /** The size of VS Code's terminal on a laptop. */
@@ -86,7 +87,15 @@ function openOnTerminal(
   // A caller that waits for a pattern learns of the exit there.
   exit.catch(() => undefined);
   const type = (keys: string): void => void child.stdin.write(keys);
-  return { pid: child.pid!, outputTimes, exit, shows, type, close: () => end(child, () => type('\x03')) };
+  return {
+    pid: child.pid!,
+    outputTimes,
+    exit,
+    shows,
+    type,
+    text: () => text,
+    close: () => end(child, () => type('\x03')),
+  };
 }
 
 /** Starts Vitest on a step's graded tests only. Patterns are matched against what it prints after the call. */

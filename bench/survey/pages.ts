@@ -1,26 +1,28 @@
 /** Times watch mode's start, and each page from its key until its result is on the screen. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, labelOf } from '../../src/course/content/steps.ts';
-import { openWatchMode, PLAYING } from '../watchers.ts';
+import { openWatchMode, PLAYING, type TerminalProgram } from '../watchers.ts';
 import { timingOf, type Report } from './timing.ts';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
-type Page = readonly [name: string, key: string, isShown: RegExp];
+/** `opener` is a key, or the start of an entry in the menu. */
+type Page = readonly [name: string, opener: string, isShown: RegExp];
 
 /** Long enough for the spare processes to load. */
 const PAUSE_MS = 3000;
 const CLOSE_MS = 700;
 const ESCAPE = '\x1b';
-const DECISION: Page = ['a decision, 20 runs', 'b', /> .*[◉✘ox]{20}/];
+const DECISION: Page = ['a decision, 20 runs', 'Decide', /> .*[◉✘ox]{20}/];
 const PAGES: readonly Page[] = [
   ['the notes', 'h', /Notes on the solution/],
-  ['the walkthrough', 'i', /The problem/],
-  ['the quiz', 'p', /q back/],
-  ['the tests', 't', /Bonus tasks|\n +ok /],
-  ['own tests', 'm', /Example tests: \d+ passing/],
-  ['the search', 'w', /No bug found/],
-  ['the solution', 'd', /solution:|identical to the solution/],
+  ['the walkthrough', ENTRIES.walkthrough, /The problem/],
+  ['the quiz', ENTRIES.answer, /The answer is/],
+  ['the tests', ENTRIES.tests, /Bonus tasks|\n +ok /],
+  ['own tests', ENTRIES.ownTests, /Example tests: \d+ passing/],
+  ['the search', ENTRIES.counterexample, /No bug found/],
+  ['the solution', ENTRIES.compare, /solution:|identical to the solution/],
   ['the steps', 'l', /you are here/],
-  ['the keys', '?', /rerun the tests/],
+  ['the keys', ENTRIES.keys, /do the next thing/],
 ];
 const VIEWER: Page = ['the viewer', 'v', /k kill/];
 
@@ -43,7 +45,8 @@ export async function timePages(root: string, isWanted: (name: string) => boolea
     const program = openWatchMode(root, ALL_STEPS[Number(number) - 1]!, { columns: 120, rows: 40 });
     try {
       report(timingOf(`${prefix}start`, opened, program.outputTimes, await program.shows(PLAYING)));
-      for (const [name, key, isShown] of pages) {
+      for (const [name, opener, isShown] of pages) {
+        const key = opener.length === 1 ? opener : await select(program, opener);
         await sleep(PAUSE_MS);
         const [start, shown] = [performance.now(), program.shows(isShown)];
         program.type(key);
@@ -55,4 +58,13 @@ export async function timePages(root: string, isWanted: (name: string) => boolea
       await program.close();
     }
   }
+}
+
+/** Selects an entry of the menu, and returns the key that runs it. */
+async function select(program: TerminalProgram, entry: string): Promise<string> {
+  const opened = program.shows(/enter open/);
+  program.type('?');
+  await opened;
+  program.type(new RegExp(`(\\d+)  ${entry}`).exec(program.text())![1]!);
+  return '\r';
 }

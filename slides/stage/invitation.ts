@@ -89,7 +89,10 @@ export class Invitation {
     const finished = positions.filter((position) => position >= step).length;
     const isCounted = slide.matches('.exercise') && step > 0 && positions.length > 0;
     const count = isCounted ? `${finished} of ${positions.length} finished` : '';
-    const ways = view?.code === undefined ? '' : `To join, press j, or open ${view.browser}. The code is ${view.code}`;
+    const ways =
+      view?.code === undefined
+        ? ''
+        : `To join, press ? and choose "Join a class", or open ${view.browser}. The code is ${view.code}`;
     if (!this.#hasChanged(slide, [count, ways])) return;
     for (const old of slide.querySelectorAll('.finished, .latecomers')) old.remove();
     if (count !== '') slide.querySelector('.eyebrow')!.append(el('span', { class: 'finished' }, ` · ${count}`));

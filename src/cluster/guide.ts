@@ -30,8 +30,6 @@ export class Guide {
   view: 'beliefs' | 'values' = 'beliefs';
   /** One side of the partition, while there is one. */
   partitioned: readonly NodeId[] | undefined;
-  /** The guide has shown the lost write, and offered step 10. */
-  hasOfferedFix = false;
   readonly #isInWatchMode: boolean;
   readonly #writes: Write[] = [];
   /** The latest write on each side of the latest partition, the older one first. */
@@ -79,9 +77,9 @@ export class Guide {
       return this.#isInWatchMode ? `Step 8 is done! ${start}` : start;
     }
     if (latest.do === 'start' && frame.round < latest.round) return joining(latest.id);
-    if (liveNodes(recording, frame) === 0) return `Every node is down. Press b to restart node ${selected}.`;
+    if (liveNodes(recording, frame) === 0) return `Every node is down. Press r to restart node ${selected}.`;
     const [paused] = recording.cluster?.paused ?? [];
-    if (paused !== undefined) return `Node ${paused} is paused. ${press('s', paused, situation)} to resume it.`;
+    if (paused !== undefined) return `Node ${paused} is paused. ${press('z', paused, situation)} to resume it.`;
     if (this.partitioned?.length === 1 && recording.scenario.nodes > 2) return this.#duringIsolation(situation);
     if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
     if (this.partitioned !== undefined) return this.#duringPartition(situation);
@@ -163,7 +161,6 @@ export class Guide {
     }
     const quit = this.#isInWatchMode ? 'Press Enter.' : 'q quits.';
     const next = this.#rivals.length < 2 ? 'c partitions.' : quit;
-    this.hasOfferedFix ||= this.#isInWatchMode && next === quit;
     const loser = updateOf(situation, lost);
     if (loser === undefined || compareUpdates(common, loser) <= 0) {
       return `${agreement}. ${writeText(situation, lost)} is lost: no live node had it. ${next}`;
@@ -217,7 +214,7 @@ function afterKill(situation: Situation, node: NodeId, round: number): string {
     .find((each) => opinionOf(recording, each, node).dead === liveNodes(recording, each));
   if (detected === undefined) return `Node ${node} was killed without warning. Watch its peers detect the failure.`;
   const when = detected.round === round ? 'Already' : `After ${plural(detected.round - round, 'round')}`;
-  return `${when}, all peers see node ${node} dead. ${press('b', node, situation)} to restart it.`;
+  return `${when}, all peers see node ${node} dead. ${press('r', node, situation)} to restart it.`;
 }
 
 function joining(node: NodeId): string {

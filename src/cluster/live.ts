@@ -19,6 +19,7 @@ import { drawHelp, pressInHelp } from '../terminal-viewer/panels/help.ts';
 import { FIRST_PHASE } from '../playback/player.ts';
 import { MOVING } from '../recording/warp.ts';
 import { Guide, type Situation } from './guide.ts';
+import { SHARED_KEYS } from '../terminal/shared-keys.ts';
 
 /** In milliseconds. A shorter round has time for too few frames. */
 const SHORTEST_ANIMATED_ROUND = 200;
@@ -41,8 +42,8 @@ export interface LiveOptions {
   readonly onOthers: (others: Others) => void;
 }
 
-/** Shows a cluster as it runs, and handles key presses. Resolves to whether the learner asked for step 10. */
-export async function showLive(options: LiveOptions): Promise<boolean> {
+/** Shows a cluster as it runs, and handles key presses. */
+export async function showLive(options: LiveOptions): Promise<void> {
   const { cluster, maker, round } = options;
   const io = processIo();
   const unicode = knowsUnicode(io.env, io.platform);
@@ -91,7 +92,7 @@ export async function showLive(options: LiveOptions): Promise<boolean> {
   await new Promise<void>((quit) => {
     const stopListening = listenToKeys(io.stdin, (key) => {
       hand.press(key);
-      if (hand.hasQuit || hand.wantsFix) {
+      if (hand.hasQuit) {
         stopListening();
         return quit();
       }
@@ -101,15 +102,14 @@ export async function showLive(options: LiveOptions): Promise<boolean> {
   clearInterval(timer);
   clock.setRunning(false);
   screen.close();
-  return hand.wantsFix;
 }
 
 /** What somebody at the keys has done so far, and is told. */
 class Hand {
   /** In menu order. */
   static readonly keys: readonly Binding<Hand>[] = [
-    { keys: ['return'], help: 'after a lost write: step 10', isAvailable: (hand) => hand.guide.hasOfferedFix, label: () => 'fix the lost write', run: (hand) => (hand.wantsFix = true) },
-    { keys: ['k'], help: 'kill the selected node', label: () => 'kill', run: (hand) => hand.#kill() },
+    { keys: ['return'], help: 'stop the cluster, and go on with the course', isAvailable: (hand) => hand.#options.inLoop, label: () => 'go on', run: (hand) => (hand.hasQuit = true) },
+    { ...SHARED_KEYS.crash, label: () => 'kill', run: (hand) => hand.#kill() },
     { keys: DIGITS, help: 'select a node by ID', label: () => 'select', run: (hand, key) => hand.#choose(key) },
     { keys: ['left', 'right'], aliases: ['up', 'down', 'tab'], help: 'previous or next node', run: (hand, key) => hand.#selectNeighbor(key) },
     {
@@ -118,14 +118,14 @@ class Hand {
       label: (hand) => (hand.#options.invite === undefined ? undefined : 'join'),
       run: (hand) => hand.hear(hand.#invite() ?? 'start the cluster with --open to let other machines join'),
     },
-    { keys: ['s'], help: 'pause or resume the node', label: () => 'pause', run: (hand) => hand.#pauseOrResume() },
-    { keys: ['b'], help: 'restart the node', label: () => 'restart', run: (hand) => hand.#restart() },
+    { keys: ['z'], help: 'pause or resume the node', label: () => 'pause', run: (hand) => hand.#pauseOrResume() },
+    { ...SHARED_KEYS.restart, label: () => 'restart', run: (hand) => hand.#restart() },
     { keys: ['w'], help: 'write a value on the node', label: () => 'write', run: (hand) => hand.#write() },
-    { keys: ['c'], help: 'partition or heal the network', label: () => 'partition', run: (hand) => hand.#cutOrHeal() },
+    { ...SHARED_KEYS.partition, label: () => 'partition', run: (hand) => hand.#cutOrHeal() },
     { keys: ['i'], help: 'cut the node off from all others', run: (hand) => hand.#isolate() },
-    { keys: ['t'], help: 'show a table or the network', label: (hand) => (hand.#showsTable ? 'network' : 'table'), run: (hand) => (hand.#showsTable = !hand.#showsTable) },
-    { keys: ['l'], help: 'change the packet loss', label: () => 'loss', run: (hand) => hand.#lose() },
-    { keys: ['n'], help: 'add a node', label: () => 'add', run: (hand) => hand.#startOneMore() },
+    { ...SHARED_KEYS.layout, label: (hand) => (hand.#showsTable ? 'network' : 'table'), run: (hand) => (hand.#showsTable = !hand.#showsTable) },
+    { ...SHARED_KEYS.loss, label: () => 'loss', run: (hand, key) => hand.#lose(key === 'd' ? 1 : -1) },
+    { keys: ['a'], help: 'add a node', label: () => 'add', run: (hand) => hand.#startOneMore() },
     { keys: ['?'], help: 'show the keys', label: () => 'help', run: (hand) => (hand.helpPage = 0) },
     { keys: ['q'], aliases: ['ctrl-c'], help: 'stop the cluster', label: (hand) => (hand.#options.inLoop ? 'back' : 'quit'), run: (hand) => (hand.hasQuit = true) },
   ];
@@ -133,7 +133,6 @@ class Hand {
   readonly guide: Guide;
   helpPage: number | undefined;
   hasQuit = false;
-  wantsFix = false;
   #report: RoundReport | undefined;
   readonly #options: LiveOptions;
   #mark: NodeId = 0;
@@ -218,7 +217,7 @@ class Hand {
   #invite(): string | undefined {
     if (this.#options.invite === undefined) return undefined;
     const invitation = this.#options.invite();
-    return invitation === undefined ? 'no local node is up to accept joins; b restarts one' : `join: ${invitation}`;
+    return invitation === undefined ? 'no local node is up to accept joins; r restarts one' : `join: ${invitation}`;
   }
 
   /** The selected node, now. */
@@ -262,8 +261,8 @@ class Hand {
     this.#perform({ do: 'cut', first: this.#mark, last: this.#mark, round: this.#options.cluster.round });
   }
 
-  #lose(): void {
-    this.#loss = LOSSES[(LOSSES.indexOf(this.#loss) + 1) % LOSSES.length]!;
+  #lose(direction: 1 | -1): void {
+    this.#loss = LOSSES[LOSSES.indexOf(this.#loss) + direction] ?? this.#loss;
     this.#perform({ do: 'loss', share: this.#loss, round: this.#options.cluster.round }, `packet loss is now ${percent(this.#loss, 1)}`);
   }
 

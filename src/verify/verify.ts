@@ -30,6 +30,8 @@ import { incidentPages } from '../course/content/incident-pages.ts';
 import { INCIDENT_INDEX } from '../course/content/incidents.ts';
 import { workedAnswerFile } from '../course/content/variants.ts';
 import { isFile } from '../course/source/imported-files.ts';
+import { checkKeys } from './keys.ts';
+import { readIfThere } from '../platform/fs/files.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -81,6 +83,10 @@ export function generalPages(root: string): string[] {
     isFile(join(root, name)),
   );
   return [...DOCUMENTS, ...manual, ...answers, INCIDENT_INDEX, ...incidentPages(root)];
+}
+
+function slidePages(root: string): string[] {
+  return filesIn(root, 'slides/content').map((name) => `slides/content/${name}`);
 }
 
 export function stepPages(step: Step): string[] {
@@ -196,6 +202,7 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
     ...documents.map((document) => (document.where.endsWith('hints.md') ? checkHints(step, document) : checkLesson(step, document))),
     ...documents.map((document) => checkExperiments(root, document)),
     ...documents.map((document) => checkLinks(root, document, commands)),
+    ...stepPages(step).map((name) => checkKeys(name, readIfThere(join(root, name)) ?? '')),
     checkTypes(root, [step], snippets),
     ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),
   ]);
@@ -207,6 +214,7 @@ async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, c
   const documents = await readDocuments(generalPages(root), root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
+    ...[...generalPages(root), ...slidePages(root)].map((name) => checkKeys(name, readIfThere(join(root, name)) ?? '')),
     steps.flatMap((step) => checkArchive(root, step)),
     findStrayFolders(root, steps, { inSteps }),
     ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),

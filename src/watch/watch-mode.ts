@@ -7,7 +7,7 @@ import { experimentsOf } from '../course/content/experiments.ts';
 import { nextTodoLine } from '../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../course/content/hints.ts';
 import { questionsOf } from '../course/content/read-questions.ts';
-import { ALL_STEPS, APPLICATIONS_STEP, fileOf, nextStep, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS, fileOf, nextStep, type Step } from '../course/content/steps.ts';
 import { takeawaysOf } from '../course/content/takeaways.ts';
 import { styledSolution } from '../course/content/variants.ts';
 import type { RunRequest } from '../course/scenario/wanted-run.ts';
@@ -28,7 +28,6 @@ import { neverTellBusy } from '../terminal/progress.ts';
 import { ENDINGS, exitCodeOf, hangUpWithParents } from '../terminal/signals.ts';
 import { observerOf } from '../learner/incidents/observe.ts';
 import { RETRY_MS } from '../learner/model/record/activity-store.ts';
-import { OPEN_APPLICATIONS } from '../learner/model/finish.ts';
 import { readBasis, type Basis } from '../learner/progress/replace-files.ts';
 import { lookAt } from '../learner/progress/written-files.ts';
 import { choosingEditor } from '../learner/progress/store.ts';
@@ -58,6 +57,7 @@ import { readProblem, readWalkthrough } from '../course/content/walkthroughs.ts'
 import { textOf } from '../platform/text/line.ts';
 import { withSavedResults } from '../learner/progress/listed-results.ts';
 import { isFirstStart, showWelcome, welcomeLines } from './pages/welcome.ts';
+import { ENTRIES, inMenu } from '../course/content/menu-entries.ts';
 
 export interface WatchOptions {
   /** The folder of the code, relative to the root: `steps`. */
@@ -157,7 +157,9 @@ class WatchMode implements Host {
     if (isWelcome && !this.plain) showWelcome(this.#session);
     if (step === undefined && !this.#progress.loaded.found) this.#skipIfDone();
     const name = this.nameInClass();
-    this.#session.notify(this.#progress.loaded.notice ?? (name && `Rejoining the class as ${name}. Press j to leave.`));
+    this.#session.notify(
+      this.#progress.loaded.notice ?? (name && `Rejoining the class as ${name}. To leave, ${inMenu(ENTRIES.leave)}.`),
+    );
     this.#keeper.start();
     followRoom(ROOT, this.#session);
     followNews(this.#session);
@@ -241,7 +243,7 @@ class WatchMode implements Host {
 
   /** Runs the learner's nodes as processes, until the learner quits the cluster or saves a file. */
   runCluster(): void {
-    const finished = this.#surface.lend('cluster', async () => {
+    void this.#surface.lend('cluster', async () => {
       this.#io.writeNow('All tests pass. Starting your cluster …\n');
       const args = [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)];
       const child = spawn(process.execPath, args, { stdio: 'inherit', env: { ...process.env, RUMOR_IN_LOOP: '1' } });
@@ -249,12 +251,8 @@ class WatchMode implements Host {
       const [code] = await once(child, 'close');
       this.#cluster = undefined;
       // Its output is gone once watch mode redraws the screen.
-      if (code !== 0 && code !== OPEN_APPLICATIONS && !child.killed)
+      if (code !== 0 && !child.killed)
         this.#session.notify('The cluster exited with an error. Run node rumor cluster to see it.');
-      return code === OPEN_APPLICATIONS;
-    });
-    void finished.then((wantsFix) => {
-      if (wantsFix === true) this.goTo(APPLICATIONS_STEP);
     });
   }
 
@@ -267,7 +265,7 @@ class WatchMode implements Host {
       const membership = await this.#options.askToJoin();
       if (membership === undefined) return undefined;
       this.#keeper.join(membership);
-      this.#session.notify(`You have joined as ${membership.name}. Press ! to ask for help, or j to leave.`);
+      this.#session.notify(`You have joined as ${membership.name}. Press ! to ask for help.`);
       return undefined;
     });
   }

@@ -56,8 +56,8 @@ test.runIf(HAS_TERMINAL)('a step added with its own files and one registration w
   workshop.write(file, workshop.read(file).replace(/throw new Error.*/, 'return Math.max(0, size - 1);'));
   await watch.shows('all 2 pass');
   watch.press('\r');
-  await watch.shows('Press n to finish');
-  watch.press('n');
+  await watch.shows('Press enter to finish');
+  watch.press('\r');
   await watch.shows('This is your cluster');
   watch.press('\x03');
   await watch.ended;

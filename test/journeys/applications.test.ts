@@ -6,6 +6,7 @@ import { learnerTestFiles } from '../../src/learner/progress/vitest-selection.ts
 import { findUnreadableStep } from '../../src/runner/tests/source-problems.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
 const FILE = 'steps/10-applications/applications.ts';
 
@@ -28,13 +29,14 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   const watch = workshop.terminal('start', '10', '--no-open');
   await watch.shows('so one like is lost');
   await watch.shows('replica 0: wrong');
+  await watch.choose(ENTRIES.byHand);
+  await watch.shows('The replicas start');
   const moves = [
-    ['y', 'The replicas start'],
-    ['l', 'takes a like'],
-    ['s', 'All replicas sync'],
+    ['1', 'takes a like'],
+    ['2', 'All replicas sync'],
     ['r', 'restarts empty'],
-    ['l', 'takes a like'],
-    ['s', 'agree on a wrong answer'],
+    ['1', 'takes a like'],
+    ['2', 'agree on a wrong answer'],
   ] as const;
   for (const [key, text] of moves) {
     watch.press(key);
@@ -42,10 +44,10 @@ test.runIf(HAS_TERMINAL)('a learner writes only the counter, with no earlier ste
   }
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
   await watch.shows('agree on the right answer');
-  watch.press('y');
+  watch.press('q');
   await watch.shows('200 likes given; 200 counted');
   await watch.shows(/Your counter stores 200 keys.*G-counter/s);
-  watch.press('n');
+  watch.press('\r');
   await watch.shows('The obvious shopping cart');
   watch.press('\x03');
   await watch.ended;

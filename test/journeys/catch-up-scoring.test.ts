@@ -6,6 +6,7 @@ import { alternativesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
 const [first, second, third] = [ALL_STEPS[0]!, ALL_STEPS[1]!, ALL_STEPS[2]!];
 
@@ -26,7 +27,7 @@ test.runIf(HAS_TERMINAL)('catching up keeps passing steps, and a zip and a Git c
   // Step 03 fails only because step 02 does.
   const watch = workshop.terminal('start', '2', '--no-open');
   await watch.shows(/\d+ of \d+ pass/);
-  watch.press('c');
+  await watch.choose(ENTRIES.catchUp);
   await watch.shows('Catch up to which step');
   watch.press('4');
   await watch.shows(/Caught up: step 2\./);

@@ -4,6 +4,7 @@ import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { drive } from '../unit/support/terminal.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
 test.runIf(HAS_TERMINAL)("a decision's runs and its price outlast a restart and an edit", async () => {
   const workshop = Workshop.fresh();
@@ -12,9 +13,9 @@ test.runIf(HAS_TERMINAL)("a decision's runs and its price outlast a restart and 
   workshop.save(ALL_STEPS[1]!, second!);
   const watch = drive(workshop.root, ['start', '2', '--no-open']);
   await watch.shows(/> fanout 1.* 200\b/);
-  watch.press('+');
+  watch.press('\x1b[B');
   await watch.shows('> fanout 2');
-  watch.press('+');
+  watch.press('\x1b[B');
   await watch.shows('This meets the goals');
   watch.press('\r');
   const price = /From fanout 1 to\s+fanout 3, your\s+rounds\s+went/;
@@ -24,8 +25,8 @@ test.runIf(HAS_TERMINAL)("a decision's runs and its price outlast a restart and 
 
   workshop.save(ALL_STEPS[1]!, `${second}// A comment.\n`);
   const restarted = drive(workshop.root, ['start', '--no-open']);
-  await restarted.shows('enter takeaway');
-  restarted.press('\r');
+  await restarted.shows('enter next step');
+  await restarted.choose(ENTRIES.takeaway);
   await restarted.shows(price);
   restarted.press('\x03');
   expect(await restarted.ended).toBe(0);

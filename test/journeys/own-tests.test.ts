@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { packSteps } from '../../src/grade/hand-in/pack.ts';
@@ -34,9 +35,9 @@ test.runIf(HAS_TERMINAL)('watch mode runs a new test file, and opens its failure
   const workshop = afterStep3();
   const terminal = workshop.terminal('start', '3');
   await terminal.shows(/all \d+ pass/);
-  terminal.press('m');
+  await terminal.choose(ENTRIES.ownTests);
   await terminal.shows(`Example tests: ${EXAMPLES} passing`);
-  terminal.press('m');
+  terminal.press('q');
   workshop.write(MINE, WRONG_TEST);
   expect(await terminal.shows('seed 3: press v')).toContain(`${MINE}:10`);
   terminal.press('e');

@@ -6,6 +6,7 @@ import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT, rumor } from '../unit/support/cli.ts';
 import { drive, HAS_TERMINAL, WITH_WARM_UP, workshopCopy } from '../unit/support/terminal.ts';
+import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
 const [SELECTION, PUSH] = [STEPS[0]!, STEPS[1]!];
 
@@ -30,9 +31,9 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
     return rounds;
   };
   await watch.shows('space pause');
-  watch.press('++++');
-  await watch.shows('fanout 3');
   watch.press('\r');
+  await watch.shows('fanout 3');
+  await watch.choose(ENTRIES.bypass);
   // The takeaway replaces only the first run's ending.
   await watch.shows('O(log n)');
   watch.press(' ');

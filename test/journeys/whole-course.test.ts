@@ -1,96 +1,110 @@
 import { expect, test } from 'vitest';
 import { escapeRegExp } from '../../src/course/content/declared-tests.ts';
-import { ALL_STEPS, nextStep } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
 import { drive, WITH_WARM_UP, type Drive } from '../unit/support/terminal.ts';
+import { experimentsOf } from '../../src/course/content/experiments.ts';
+import { isDecision, type Option } from '../../src/course/claims/decision.ts';
 
-async function tryRemedies(watch: Drive) {
-  await watch.shows('g diagnose incidents');
-  watch.press('g1');
-  await watch.shows('Incident 1: Bad routes');
-  const moves = [
-    ['l', 'node 7: writes routes = "junk"'],
-    ['d', 'Which node is at fault?'],
-    ['7\r', 'You blame node 7'],
-    ['3', 'That is the cause'],
-    ['r', 'Which remedy would you ship?'],
-    ['a', 'remedy at 20 s'],
-    ['\r', 'This fails'],
-    ['c', 'Remedy c'],
-    ['\r', /fixed[^]*This works/],
-    ['v', 'Anti-entropy, remedy'],
-    ['q', 'This works'],
-    ['q', /Write the correct table again.* junk/],
-    ['w', 'Amazon S3'],
-    ['q', 'Which remedy would you ship?'],
-    ['q', 'Incident 1: Bad routes'],
-    ['q', 'open an incident'],
-    ['q', 'n next step'],
-  ] as const;
+const DOWN = '\x1b[B';
+
+/** Each move presses its keys, and waits for its text. */
+async function play(watch: Drive, moves: readonly (readonly [keys: string, text: string | RegExp])[]) {
   for (const [keys, text] of moves) {
     watch.press(keys);
     await watch.shows(text);
   }
 }
 
+/** Answers what lies between a step's run and its takeaway. Each decision must come up, in order. */
+async function decide(watch: Drive, step: Step) {
+  const experiments = experimentsOf(ROOT, step);
+  const decisions = experiments.filter(isDecision);
+  for (const experiment of [...new Set([...decisions.slice(0, 1), ...experiments])]) {
+    if (!isDecision(experiment)) {
+      await play(watch, [
+        ['\r', 'a/b/c predict'],
+        ['a', 'enter skip'],
+        ['\r', 'enter why?'],
+        ['\r', 'enter decide'],
+      ]);
+      continue;
+    }
+    const { options, answer } = experiment;
+    const selected = ({ label }: Option) => new RegExp(`> ${escapeRegExp(label)}\\s[^]*try a value`);
+    await play(watch, [['\r', selected(options[0]!)]]);
+    const right = options.findIndex(({ value }) => value === answer);
+    await play(
+      watch,
+      options.slice(1, right + 1).map((option) => [DOWN, selected(option)]),
+    );
+    await watch.shows(/enter (takeaway|decide|break it)/);
+    if (experiment === decisions.at(-1)) return;
+  }
+}
+
 test.runIf(HAS_TERMINAL)(
-  'one watch-mode process leads through every step, and the work earns full points',
+  'Enter and the choices lead through the whole course, and the work earns full points',
   async () => {
     const workshop = Workshop.fresh();
-    const watch = drive(workshop.root, ['start', '--no-open'], WITH_WARM_UP);
+    const watch = drive(workshop.root, ['start', '--no-open'], WITH_WARM_UP, { columns: 100, rows: 30 });
     await watch.shows('Press any key to start step 1.');
-    watch.press('x');
+    watch.press('\r');
 
-    for (const step of ALL_STEPS) {
+    async function write(step: Step) {
       await watch.shows(new RegExp(`Step ${step.number}\\b.*0 of \\d written`));
-
       const mistake = mistakesOf(ROOT, step)[0]!;
       workshop.save(step, mistake.source!);
       const failure = await watch.shows(/\d+ of \d+ pass|failed to run/);
       expect(failure).toContain(mistake.reads!.lines[0]!.slice(0, 60));
-
-      watch.press('h');
-      await watch.shows(/Hint 1 of \d/);
+      await play(watch, [['h', /Hint 1 of \d/]]);
 
       workshop.save(step, alternativesOf(ROOT, step)[0]!.source!);
-      if (step.number === 8) {
-        // Passing step 08 starts the learner's nodes as real processes.
-        await watch.shows(/LIVE[^]*q back/);
-        watch.press('q');
-      }
-      await watch.shows(/all \d+ pass/);
-      await watch.shows(/round +\d+\/\d+/);
-
-      const { headline } = takeawayOf(ROOT, step)!;
-      if (step.number !== 8) watch.press('\r');
-      const page = await watch.shows(new RegExp(`try a value|${escapeRegExp(headline)}`));
-      if (page.includes('try a value')) watch.press('\r');
-      await watch.shows(headline);
-
-      if (step.reward === 'incidents') await tryRemedies(watch);
-
-      const following = ALL_STEPS[step.number];
-      if (following?.optional === true && nextStep(step) !== undefined) {
-        // The n key would skip to the next required step.
-        watch.press(`l${following.number}`);
-        continue;
-      }
-      watch.press('n');
-      if (step.endsCore) {
-        await watch.shows('Still broken');
-        watch.press('n');
-      }
-      if (following?.optional === true) {
-        await watch.shows('This is your cluster');
-        watch.press(following.number === 10 ? 'a' : '9');
-      }
+      // Passing step 08 starts the learner's nodes as real processes.
+      if (step.reward === 'cluster')
+        await play(watch, [
+          ['', /LIVE[^]*enter go on/],
+          ['\r', /all \d+ pass/],
+        ]);
+      await watch.shows(/all \d+ pass[^]*round +\d+\/\d+/);
+      // Paused, the run does not lead on by itself.
+      await play(watch, [[' ', 'space play']]);
+      if (experimentsOf(ROOT, step).some(isDecision)) await decide(watch, step);
+      await play(watch, [['\r', takeawayOf(ROOT, step)!.headline]]);
     }
-    await watch.shows('This is your cluster');
-    watch.press('\r');
-    await watch.shows(/Your findings[^]*02 The fanout/);
+
+    for (const step of REQUIRED_STEPS) {
+      await write(step);
+      if (step.endsCore) await play(watch, [['\r', 'Still broken']]);
+      watch.press('\r');
+    }
+    await play(watch, [
+      ['', 'This is your cluster'],
+      ['\r', /With anti-entropy[^]*enter findings/],
+      ['\r', /Your findings[^]*02 The fanout: fanout 3/],
+      ['\r', 'Incident 1: Bad routes'],
+      ['\r', 'Dashboard'],
+      ['\r', 'Which node is at fault?'],
+      ['7\r', 'You blame node 7'],
+      ['3', 'That is the cause'],
+      ['\r', 'Which remedy would you ship?'],
+      ['c', 'Remedy c'],
+      ['\r', /fixed[^]*This works[^]*enter compare/],
+      ['\r', /Write the correct table again/],
+      ['\r', 'Amazon S3'],
+      ['\r', 'node rumor take-home'],
+    ]);
+
+    for (const step of ALL_STEPS.filter(({ optional }) => optional)) {
+      await play(watch, [
+        ['l', 'you are here'],
+        [`${step.number}\r`, `Step ${step.number} `],
+      ]);
+      await write(step);
+    }
     watch.press('\x03');
     expect(await watch.ended).toBe(0);
 

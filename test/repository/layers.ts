@@ -32,7 +32,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer', 'runner', 'explore', 'grade', 'learner', 'update'],
   room: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'browser-viewer', 'cluster', 'runner', 'distribution'],
   deck: ['platform', 'course', 'distribution', 'room'],
-  verify: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'browser-viewer', 'cluster', 'runner', 'explore', 'grade', 'learner', 'distribution', 'deck'],
+  verify: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'terminal-viewer', 'browser-viewer', 'cluster', 'runner', 'explore', 'grade', 'learner', 'distribution', 'watch', 'deck'],
   cli: ['gossip', 'platform', 'host', 'sim', 'wire', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer', 'cluster', 'runner', 'explore', 'grade', 'learner', 'distribution', 'update', 'watch', 'room', 'deck', 'verify'],
 };
 

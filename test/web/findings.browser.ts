@@ -36,7 +36,9 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
   await replaceCode(page, `${SOURCE}// Edited.\n`);
   await press('See your decision');
   await expectText(page, '#guide .decision', 'This meets the goals');
-  await press('See the takeaway');
+  await press('Break it: lose a zone');
+  await press('Decide where the seeds go');
+  await press('Skip this decision');
   await expectText(page, '#tests .takeaway', 'From forever to 30 rounds, your bytes went from');
   await page.click('[data-panel=lesson]');
   const table = page.locator('#lesson .decision').first();
@@ -46,14 +48,15 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
 test('the findings size a cluster, outlast a reload, and can be saved', async () => {
   async function openFindings(): Promise<void> {
     await page.reload();
-    await press('Finish the course');
-    await press('See your findings');
+    await choose(page, '#steps :text("Your findings")');
   }
   await openFindings();
-  await expectText(page, '#guide .findings', 'How long to remember the dead: 30 rounds');
+  await expectText(page, '#dialog .findings', 'How long to remember the dead: 30 rounds');
   await page.fill('.cluster-size input >> nth=0', '500');
   await page.click('.cluster-size button');
   await expectText(page, '.cluster-size', 'With 500 nodes and 5 writes per second');
+  // Axe takes a link that is scrolled out of view for a skip link.
+  await page.locator('#dialog .primary').scrollIntoViewIfNeeded();
   await axeIn(page);
   expect(await faultsIn(page)).toEqual([]);
 

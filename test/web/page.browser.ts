@@ -81,7 +81,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
     await expectText(page, '#tests', 'You guessed a)');
     await expectText(page, '#compare', 'Yours');
     // The run may already have ended by itself.
-    for (const label of ['Skip to the', 'See the takeaway']) {
+    for (const label of ['Skip to the', 'Skip this decision']) {
       const buttons = page.locator('#tests .success button', { hasText: label });
       await buttons.evaluateAll((found) => found.forEach((each) => (each as HTMLElement).click()));
     }

@@ -19,7 +19,7 @@ const own = (number: number) => styledSolution(ROOT, ALL_STEPS[number - 1]!, 'pl
 const broken = (number: number) => fillGaps(own(number), () => ['return [] as never;']);
 
 async function standingsIn(page: Page): Promise<string[]> {
-  const names = await page.locator('#steps a').evaluateAll((links) => links.map(({ classList }) => classList.value));
+  const names = await page.locator('#steps .step').evaluateAll((links) => links.map(({ classList }) => classList[0]!));
   return names.slice(0, STEPS.length).map((name) => name.replace('-', ' '));
 }
 

@@ -81,8 +81,8 @@ test.each(commitsOf('browser-findings').flatMap((commit) => ['storage', 'saved-w
     await page.goto(`${url}#home`);
     await expect.poll(() => page.locator('#demo tbody tr:not(.running)').count()).toBe(2);
     await page.goto(`${url}#8`);
-    for (const label of ['Finish the course', 'See your findings']) await page.click(`#tests button:text("${label}")`);
-    await expectText(page, '#guide .findings', 'How long to remember the dead: 30 rounds');
+    await choose(page, '#steps :text("Your findings")');
+    await expectText(page, '#dialog .findings', 'How long to remember the dead: 30 rounds');
     await expectText(page, '.cluster-size', `With ${CLUSTER_NODES} nodes`);
     await page.goto(`${url}#incidents/1-bad-routes`);
     await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');

@@ -66,7 +66,7 @@ export async function seedStorage(page: Page, url: string, stored: Record<string
 /** Clicks an item of one of the header's menus, such as `#catch-up`, or a step's link. */
 export async function choose(page: Page, item: string): Promise<void> {
   if (!(await page.isVisible(item))) {
-    const isAction = !item.startsWith('nav') && (await page.isVisible('#actions-menu'));
+    const isAction = !/^(nav|#steps)/.test(item) && (await page.isVisible('#actions-menu'));
     await page.click(isAction ? '#actions-menu' : '#menu');
   }
   await page.click(item);

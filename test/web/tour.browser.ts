@@ -239,19 +239,6 @@ test('a link to a later step shows no failure, and leads to the tour and to the 
   expect(await page.isVisible('#steps')).toBe(false);
 });
 
-test("the course ends on the finale, run on the learner's code, and then the findings", async () => {
-  const page = await openPhone('#8', answersUpTo(8));
-  await page.tap('#guide :text("See the takeaway")');
-  await expectText(page, '#guide .takeaway', 'Put a seed in each zone');
-  // The guide's one button still offers the decision.
-  await page.tap('button:text-is("Result")');
-  await page.tap('#tests :text("Finish the course")');
-  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
-  await page.tap('#guide :text("See your findings")');
-  await expectText(page, '#guide .warning', 'Locks and balances need consensus');
-  expect(await page.getByText('Finish the course').count()).toBe(0);
-});
-
 test('a step 09 that exceeds its byte budget offers a chart of its traffic', async () => {
   const { source } = mistakesOf(ROOT, ALL_STEPS[8]!).find(({ title }) => title.startsWith('Sends everything when'))!;
   const page = await openPhone('#9', [...answersUpTo(8), source!]);

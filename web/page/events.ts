@@ -1,6 +1,7 @@
 /** What the page's modules tell each other, without importing each other. */
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import type { Lesson } from '../protocol.ts';
+import type { PageDestination } from '../../src/learner/model/course-map.ts';
 
 interface Events {
   /** Step files were replaced by a toolbar command or by another tab. */
@@ -19,6 +20,8 @@ interface Events {
   codeSettled: [outcome: StepOutcome];
   /** The learner asked for another part of the step, such as its experiment. */
   movedOn: [];
+  /** The learner has asked for a page of the map that has no address. */
+  pageChosen: [to: PageDestination];
   /** A run or an experiment has ended by itself, which changes what is offered next. */
   runEnded: [];
   /** An inspector was opened, closed or hidden. */

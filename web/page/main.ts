@@ -3,7 +3,6 @@
 import './original-document.ts';
 import { restoreSavedWork, savePage } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
-import { el } from '../../src/browser-viewer/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import type { Article, Lesson } from '../protocol.ts';
 import { catchUp, reset, undo } from './actions.ts';
@@ -28,7 +27,7 @@ import { load, save } from './storage.ts';
 import { hasUnsavedWork, keepSaving, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
 import { showCaughtUpNotice } from './caught-up.ts';
-import { shownStanding, surveySteps } from './testing.ts';
+import { surveySteps } from './testing.ts';
 import { download } from './download.ts';
 import { importFiles } from './import.ts';
 import { setUpWelcome, showStepCards, showWelcome } from './welcome.ts';
@@ -38,10 +37,8 @@ import { beginVisit, moveOn } from './guide/visit.ts';
 import { refreshSuccess } from './panels.ts';
 import { renderWalkthrough } from './lesson/walkthrough.ts';
 import { migrateStorage } from './migrate-storage.ts';
+import { showCourseMap } from './course-map.ts';
 
-const links = lessons.map(({ number, title }) =>
-  el('a', { href: `#${number}` }, labelOf(number), el('span', {}, ` ${title}`)),
-);
 const reader = byId('lesson');
 /** The step in the editor. It is undefined at first, on the tour, and beside an incident. */
 let lesson: Lesson | undefined;
@@ -166,13 +163,7 @@ function openTour(route: Route): void {
 }
 
 function showProgress(): void {
-  for (const [index, each] of lessons.entries()) {
-    const link = links[index]!;
-    const standing = shownStanding(each);
-    link.className = standing.replace(' ', '-');
-    link.title = `${each.title} (${standing === 'unknown' ? 'not tested yet' : standing})`;
-    link.setAttribute('aria-current', String(each.number) === page ? 'step' : 'false');
-  }
+  showCourseMap();
   if (page === WELCOME) showStepCards();
 }
 
@@ -192,7 +183,7 @@ function setUpToolbar(): void {
     picker.value = '';
     if (files.length > 0) await importFiles(files);
   };
-  byId('steps').append(...links);
+  byId('menu').addEventListener('click', showCourseMap);
   byId('skip').onclick = () => focusEditor();
   byId('import').onclick = () => picker.click();
   byId('catch-up').onclick = () => catchUp(lesson!);

@@ -28,7 +28,7 @@ export const catchUp: Command = {
     const kept = args.on('all') ? [] : await findPassing(step);
     const change = putSolutions(ROOT, step, new Date(), kept, basis);
     for (const sentence of describeKept(kept)) process.stdout.write(`${sentence}\n`);
-    const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l and ${step.number})`;
+    const start = moveTo(join(ROOT, STATE_FILE), step.number) ? 'npm start' : `npm start (then press l, and open step ${step.number})`;
     const then = `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}`;
     if (kept.length > 0 && change.changed.length === 0) process.stdout.write(`${then}\n`);
     else tellChange(change, 'now the reference solution', { then });

@@ -2,7 +2,6 @@ import { availableParallelism } from 'node:os';
 import { Cluster } from '../../cluster/cluster.ts';
 import { tellDropping, Told } from '../../cluster/notices.ts';
 import { invitation, invitationInLines } from '../../cluster/invitation.ts';
-import { OPEN_APPLICATIONS } from '../../learner/model/finish.ts';
 import { showLive } from '../../cluster/live.ts';
 import type { Others } from '../../cluster/look.ts';
 import { playScript } from '../../cluster/play-script.ts';
@@ -93,8 +92,8 @@ export const cluster: Command = {
     }
     if (live) {
       const invite = settings.open ? () => inviteOnScreen(running, settings) : undefined;
-      const wantsFix = await showLive({ cluster: running, maker, round, capacity, told, inLoop: process.env.RUMOR_IN_LOOP === '1', invite, onOthers: (others) => missOthers(others, running, settings, told) });
-      process.exit(await end(running, settings, wantsFix ? OPEN_APPLICATIONS : 0));
+      await showLive({ cluster: running, maker, round, capacity, told, inLoop: process.env.RUMOR_IN_LOOP === '1', invite, onOthers: (others) => missOthers(others, running, settings, told) });
+      process.exit(await end(running, settings, 0));
     }
     return playPlain(running, settings, args, told);
   },

@@ -80,7 +80,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   const { above, shown, below } = aroundResult(inTime ?? [], step, outcome);
   const display = displayOf(options);
   display.print([...renderVerdict(WORKSHOP, step, shown, code, above, display.width), ...below]);
-  if (ranOutOfTime(outcome)) process.stdout.write('  If your code is only slow, run npm start, and press r to retry with more time.\n');
+  if (ranOutOfTime(outcome)) process.stdout.write('  If your code is only slow, run npm start, and press enter to retry with more time.\n');
   if (picture !== undefined) {
     const size = { columns: Math.min(80, display.width ?? 80), rows: 14, unicode: false };
     display.print('traffic' in picture ? drawTraffic(picture.traffic, size) : drawReplicas(picture.frames.at(-1)!, size));

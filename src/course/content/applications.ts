@@ -17,7 +17,7 @@ export interface Application {
   readonly obvious: string;
   readonly opening: readonly Move[];
   /** What a user can do on a replica, each with its key in the terminal. */
-  readonly actions: readonly { readonly key: string; readonly label: string; move(this: void, at: number): Move }[];
+  readonly actions: readonly { readonly label: string; move(this: void, at: number): Move }[];
   /** The faults of the run that plays once its tests pass. */
   readonly faults: string;
   /** The standard design, which the learner's need not be, and what it stores in that run. A test measures both. */
@@ -34,7 +34,7 @@ export const APPLICATIONS: readonly Application[] = [
     gap: 'createCounter',
     obvious: 'The obvious like counter reads a number, and writes back one more.',
     opening: [like(0), like(1), SYNC],
-    actions: [{ key: 'l', label: 'like', move: like }],
+    actions: [{ label: 'like', move: like }],
     faults: '',
     standard: { name: 'a G-counter with one key per process', keys: 8, bytes: 80 },
     frameAfter: (code, moves) => frameAfter(counterRules(code.createCounter), moves),
@@ -45,9 +45,9 @@ export const APPLICATIONS: readonly Application[] = [
     obvious: 'The obvious shopping cart keeps its whole list under one key.',
     opening: [add(0, 'milk'), SYNC, add(0, 'tea'), remove(1, 'milk'), SYNC],
     actions: [
-      { key: 'm', label: 'add milk', move: (at) => add(at, 'milk') },
-      { key: 't', label: 'add tea', move: (at) => add(at, 'tea') },
-      { key: 'd', label: 'remove milk', move: (at) => remove(at, 'milk') },
+      { label: 'add milk', move: (at) => add(at, 'milk') },
+      { label: 'add tea', move: (at) => add(at, 'tea') },
+      { label: 'remove milk', move: (at) => remove(at, 'milk') },
     ],
     faults: PARTITION,
     standard: { name: 'an observed-remove set', keys: 7, bytes: 111 },
@@ -59,9 +59,9 @@ export const APPLICATIONS: readonly Application[] = [
     obvious: 'The obvious profile page serves whatever text its replica holds.',
     opening: [edit(0), SYNC, edit(0), view(1, 'owner')],
     actions: [
-      { key: 'e', label: 'edit', move: edit },
-      { key: 'o', label: 'owner views', move: (at) => view(at, 'owner') },
-      { key: 'f', label: 'friend views', move: (at) => view(at, 'friend') },
+      { label: 'edit', move: edit },
+      { label: 'owner views', move: (at) => view(at, 'owner') },
+      { label: 'friend views', move: (at) => view(at, 'friend') },
     ],
     faults: PARTITION,
     standard: { name: 'session guarantees with a revision number', keys: 1, bytes: 37 },

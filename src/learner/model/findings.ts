@@ -43,7 +43,7 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
   const choice = isTouched ? complete.find(({ value }) => trials.verdict(value)!.isRight) : undefined;
   if (choice === undefined) {
     const state = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
-    const outcome = `${state}; step ${labelOf(step)} offers it`;
+    const outcome = state;
     return { step, decision, setting, choice, outcome, isOutdated, points: [] };
   }
   const others = complete.filter((option) => option !== choice);
@@ -53,7 +53,7 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
     ...(bought === '' ? [] : [{ label: 'Bought', text: bought }]),
     cost === '' ? { label: 'Why', text: decision.lesson } : { label: 'Cost', text: cost },
   ];
-  const outcome = isOutdated ? `${choice.label} (out of date; repeat it in step ${labelOf(step)})` : choice.label;
+  const outcome = isOutdated ? `${choice.label} (out of date)` : choice.label;
   return { step, decision, setting, choice, outcome, isOutdated, points };
 }
 

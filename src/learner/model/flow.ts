@@ -1,6 +1,6 @@
 /**
  * What follows a pass: the page that the learner is on, and where each action leads. The main path is the run, the
- * step's decision, the takeaway, and the next step. Both editions draw `FlowPage`, and pass on `Action`.
+ * step's decisions, the takeaway, and the next step. Both editions draw `FlowPage`, and pass on `Action`.
  */
 import { isDecision, type Decision } from '../../course/claims/decision.ts';
 import { COUNTER } from '../../course/content/applications.ts';
@@ -10,6 +10,7 @@ import { DecisionPage } from './decision.ts';
 import type { MilestoneState, Pass } from './phase.ts';
 import type { Standing } from './standing.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 export type FlowPage = 'run' | 'decision' | 'takeaway' | 'prediction' | 'summary' | 'finish' | 'findings';
 
@@ -21,6 +22,8 @@ export interface Flow extends MilestoneState {
   readonly experiments: readonly Experiment[];
   /** The IDs of those that the learner has ever finished. */
   readonly finished: readonly string[];
+  /** The IDs of those that the learner has passed over since opening the step. */
+  readonly skipped: readonly string[];
   /** The one that is open, or that was open last. */
   readonly experiment?: Experiment | undefined;
   /** One for each decision among the experiments. The takeaway quotes the first. */
@@ -39,11 +42,12 @@ export interface Action {
 export interface Actions {
   /** Present during the first run, when nothing else is offered. */
   readonly skip: (Action & { readonly to: Flow }) | undefined;
-  /** Something more to do in this step. */
-  readonly detour:
-    | (Action & { readonly to: Flow; readonly isRecommended?: boolean; readonly level?: number })
-    | undefined;
+  /** The one next thing. Undefined while a decision is open, and on the last page. */
   readonly onward: Action | undefined;
+  /** Leads past the decision that is open, or that `onward` would open. */
+  readonly bypass?: Action | undefined;
+  /** Something optional to do in this step. */
+  readonly detour: (Action & { readonly to: Flow }) | undefined;
   /** Opens the step's decision again, once it is won. */
   readonly review?: Action | undefined;
 }
@@ -59,11 +63,17 @@ export function startFlow(
 ): Flow {
   const decisions = experiments.filter(isDecision);
   const ordered = [...new Set([...decisions.slice(0, 1), ...experiments])];
-  return { page: 'run', isFirstRun, experiments: ordered, finished, decisions: decisions.map(pageOf) };
+  return { page: 'run', isFirstRun, experiments: ordered, finished, skipped: [], decisions: decisions.map(pageOf) };
 }
 
-export function leadsToDecision({ isFirstRun, experiments: [first], finished }: Flow): boolean {
-  return isFirstRun && first !== undefined && isDecision(first) && !finished.includes(first.id);
+/** What comes before the takeaway: each open decision, and the predictions that lead to it. */
+export function pendingExperiment({ experiments, finished, skipped }: Flow): Experiment | undefined {
+  const open = experiments.filter(({ id }) => !finished.includes(id) && !skipped.includes(id));
+  return open.some(isDecision) ? open[0] : undefined;
+}
+
+export function leadsToDecision(flow: Flow): boolean {
+  return flow.isFirstRun && pendingExperiment(flow) !== undefined;
 }
 
 export function restAfterRun(flow: Flow): number {
@@ -71,7 +81,13 @@ export function restAfterRun(flow: Flow): number {
 }
 
 export function afterRun(flow: Flow): Flow {
-  return leadsToDecision(flow) ? withExperiment(flow, flow.experiments[0]!) : withPage(flow, 'takeaway');
+  const pending = pendingExperiment(flow);
+  return pending === undefined ? withPage(flow, 'takeaway') : withExperiment(flow, pending);
+}
+
+/** Where the learner is with no page open. The takeaway would give an open decision's answer away. */
+export function atRest(flow: Flow): Flow {
+  return withPage(flow, pendingExperiment(flow) === undefined ? 'takeaway' : 'run');
 }
 
 export function withPage(flow: Flow, page: FlowPage): Flow {
@@ -87,34 +103,32 @@ export function withFinished(flow: Flow, { id }: Experiment): Flow {
   return flow.finished.includes(id) ? flow : { ...flow, finished: [...flow.finished, id] };
 }
 
-/** Once all experiments are finished, they come around again. */
-export function repeatExperiment(flow: Flow): Flow | undefined {
-  const { experiments, experiment } = flow;
-  const next = experiments[(experiments.indexOf(experiment!) + 1) % experiments.length];
-  return next && withExperiment(flow, next);
+/** One for each of the step's experiments, whether it is finished or not. */
+export function experimentActions(flow: Flow): (Action & { readonly to: Flow })[] {
+  return flow.experiments.map((each) => experimentAction(flow, each));
 }
 
 /** `standings` has an entry for each required step. */
 export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonly Standing[]): Actions {
   const to = afterRun(flow);
-  const skip = flow.isFirstRun ? { label: `Skip to the ${to.page}`, name: 'skip', to } : undefined;
+  const skip = flow.isFirstRun ? { label: `Skip to the ${to.page}`, name: `skip to the ${to.page}`, to } : undefined;
   const open = REQUIRED_STEPS.find((_, index) => standings[index] === 'open');
   if (pass.kind === 'passed') {
-    return { skip, detour: experimentAction(flow), onward: onwardAction(flow, step, open), review: reviewAction(flow) };
+    const onward = onwardAction(flow, step, open);
+    return { skip, onward, bypass: bypassAction(flow), detour: detourAction(flow), review: reviewAction(flow) };
   }
 
   const { nextApplication: introduced, nextLevel } = pass;
   const next: Flow = { ...flow, page: 'run', isFirstRun: true, isPastMilestone: true, introduced };
   if (introduced !== undefined) {
     const onward = { label: `Go on to the ${introduced.name}`, name: introduced.name, to: next };
-    return { skip, detour: pass.application === COUNTER ? experimentAction(flow) : undefined, onward };
+    return { skip, detour: pass.application === COUNTER ? detourAction(flow) : undefined, onward };
   }
   const level = { label: `Go on to level ${nextLevel}`, name: `level ${nextLevel}`, to: next };
   // The later levels need the ideas of the step that completes the protocol.
   if (open === undefined || open.number > STORE_STEP.number) return { skip, detour: undefined, onward: level };
   const detour = {
     ...level,
-    level: nextLevel,
     label: `Try level ${nextLevel}, which is easier after step ${STORE_STEP.number}`,
   };
   return { skip, detour, onward: stepAction(open) };
@@ -122,9 +136,17 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
 
 /** `open` is the first required step that is unfinished. An optional step leads back to it. */
 function onwardAction(flow: Flow, step: Step, open: Step | undefined): Action | undefined {
-  if (flow.page === 'summary' || flow.page === 'findings') return undefined;
-  if (flow.page === 'finish') return { label: 'See your findings', name: 'findings', to: withPage(flow, 'findings') };
-  if (flow.page === 'decision') return { label: 'See the takeaway', name: 'takeaway', to: withPage(flow, 'takeaway') };
+  const { page, experiment, finished } = flow;
+  if (page === 'findings' || page === 'summary') return undefined;
+  if (page === 'finish') return { label: 'See your findings', name: 'findings', to: withPage(flow, 'findings') };
+  if (page === 'decision' && !finished.includes(experiment!.id)) return undefined;
+  // A prediction whose run fails cannot be finished, and must not come up again.
+  const left = page === 'prediction' ? withSkipped(flow, experiment!) : flow;
+  const pending = pendingExperiment(left);
+  if (pending !== undefined) return experimentAction(left, pending);
+  if (page === 'decision' || (page === 'prediction' && pendingExperiment(flow) !== undefined)) {
+    return { label: 'See the takeaway', name: 'takeaway', to: withPage(left, 'takeaway') };
+  }
   if (step.endsCore === true)
     return { label: 'Sum up the core course', name: 'summary', to: withPage(flow, 'summary') };
   const next = step.optional === true ? open : nextStep(step);
@@ -137,16 +159,29 @@ function stepAction(to: Step): Action {
   return { label: `Continue to step ${to.number}: ${to.title}`, name: `step ${to.number}`, to };
 }
 
-/** A decision stays on offer until it is won. A prediction leads to the next one first. */
-function experimentAction(flow: Flow): Actions['detour'] {
+function bypassAction(flow: Flow): Action | undefined {
+  const open = flow.page === 'decision' ? flow.experiment : pendingExperiment(flow);
+  if (open === undefined || !isDecision(open) || flow.finished.includes(open.id)) return undefined;
+  return { label: ENTRIES.bypass, name: 'skip', to: afterRun(withSkipped(flow, open)) };
+}
+
+/** The first experiment that is left once the decisions are made. */
+function detourAction(flow: Flow): Actions['detour'] {
   const { page, experiments, finished } = flow;
-  const open = page === 'decision' || page === 'prediction' ? flow.experiment : undefined;
-  const untried = experiments.filter((each) => each !== open && !finished.includes(each.id));
-  const next = untried.find((each) => page !== 'prediction' || each !== flow.decisions[0]?.decision) ?? untried[0];
-  if (next === undefined) return undefined;
-  const to = withExperiment(flow, next);
-  if (isDecision(next)) return { label: capitalized(next.title), name: 'decide', to, isRecommended: true };
-  return { label: `Break it: ${next.title}`, name: 'break it', to, isRecommended: true };
+  if (page === 'decision' || pendingExperiment(flow) !== undefined) return undefined;
+  const open = page === 'prediction' ? flow.experiment : undefined;
+  const next = experiments.find((each) => each !== open && !isDecision(each) && !finished.includes(each.id));
+  return next && experimentAction(flow, next);
+}
+
+function experimentAction(flow: Flow, experiment: Experiment): Action & { readonly to: Flow } {
+  const to = withExperiment(flow, experiment);
+  if (isDecision(experiment)) return { label: capitalized(experiment.title), name: 'decide', to };
+  return { label: `Break it: ${experiment.title}`, name: 'break it', to };
+}
+
+function withSkipped(flow: Flow, { id }: Experiment): Flow {
+  return { ...flow, skipped: [...flow.skipped, id] };
 }
 
 function reviewAction(flow: Flow): Action | undefined {

@@ -3,7 +3,7 @@ import { describeCost, type Application } from '../../course/content/application
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { describeGrowth } from '../../recording/story/gain.ts';
-import type { Flow } from './flow.ts';
+import { pendingExperiment, type Flow } from './flow.ts';
 import type { Phase } from './phase.ts';
 
 export interface Achievement {
@@ -20,7 +20,7 @@ export interface Achievement {
 export function takeawayFor({ phase, flow, ofLesson, application, recording }: Achievement): Takeaway | undefined {
   const ofMilestone = application ? { headline: `Your ${application.name} passes.`, points: [] } : ofLesson?.milestone;
   const takeaway = phase === 'milestone' ? ofMilestone : ofLesson;
-  if (takeaway === undefined) return undefined;
+  if (takeaway === undefined || pendingExperiment(flow) !== undefined) return undefined;
   const price = flow.decisions[0]?.trials.describePrice();
   const points = takeaway.points.map((point) =>
     point.label === 'Price' && price !== undefined ? { ...point, text: `${point.text} ${price}` } : point,

@@ -21,14 +21,18 @@ export function byHandPage(first: Application, history: Map<Application, readonl
       });
     }
 
-    function action(key: string, name: string, change: (moves: readonly Move[]) => readonly Move[]): Action {
+    function action(
+      key: string | undefined,
+      name: string,
+      change: (moves: readonly Move[]) => readonly Move[],
+    ): Action {
       function run(): void {
         const moves = change(history.get(application) ?? []);
         if (moves.length > MAX_MOVES) return host.notify(`The limit is ${MAX_MOVES} events. Undo one, or start over.`);
         history.set(application, moves);
         host.restart();
       }
-      return { name, label: capitalized(name), key, run };
+      return { label: capitalized(name), key: key === undefined ? undefined : [key, name], run };
     }
 
     function moveAction(key: string, name: string, move: Move): Action {
@@ -44,14 +48,12 @@ export function byHandPage(first: Application, history: Map<Application, readonl
         host.restart();
       }
       const actions = [0, 1].map((at) => [
-        ...application.actions.map(({ key, label, move }) => moveAction(key, label, move(at))),
+        ...application.actions.map(({ label, move }, index) => moveAction(String(index + 1), label, move(at))),
         moveAction('r', 'restart', { type: 'crash', at }),
       ]);
-      const shared = [moveAction('s', 'sync', SYNC), action('u', 'undo', (moves) => moves.slice(0, -1))];
-      const others = [
-        action('x', 'start over', () => []),
-        { name: next.name, label: `Try the ${next.name}`, key: 'tab', run: openNext },
-      ];
+      const sync = moveAction(String(application.actions.length + 1), 'sync', SYNC);
+      const shared = [sync, action('u', 'undo', (moves) => moves.slice(0, -1))];
+      const others = [action(undefined, 'start over', () => []), { label: `Try the ${next.name}`, run: openNext }];
       const title = `${result.isObvious ? 'The obvious' : 'Your'} ${application.name}`;
       return [{ kind: 'replicas', title, frame: result.frame, actions, shared, others }];
     }

@@ -4,6 +4,7 @@ import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { DecisionPage, TrialRunner } from '../model/decision.ts';
 import type { Action, Block, OpenPage, PageHost } from './page.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
+import { noteFinished } from '../model/record/step-activity.ts';
 
 export function decisionPage(model: DecisionPage): OpenPage {
   const { decision } = model;
@@ -13,7 +14,11 @@ export function decisionPage(model: DecisionPage): OpenPage {
       const change = model.takeChange(host.activity());
       // Runs of the reference solution, or of code that is broken for an experiment, are not the learner's findings.
       host.addActivity(host.standings()[index] === 'open' ? { choices: change.choices } : change);
-      if (model.isWon) host.finish(decision);
+      if (model.isWon) {
+        // The map opens a decision from any step.
+        host.addActivity(noteFinished(host.activity(), ALL_STEPS[index]!, [decision.id]));
+        host.finish(decision);
+      }
       host.redraw();
     }
 
@@ -32,9 +37,8 @@ export function decisionPage(model: DecisionPage): OpenPage {
       const { text, tone } = model.message;
       const isReference = host.files()[index]!.file === 'starter';
       const replay: Action = {
-        name: model.isTouched ? `view ${model.replayLabel}` : undefined,
         label: `Watch ${model.replayLabel}`,
-        key: 'v',
+        key: ['v', model.isTouched ? `view ${model.replayLabel}` : undefined],
         run() {
           const { args, caption } = model.nextReplay();
           host.watch(args, caption);
@@ -53,7 +57,7 @@ export function decisionPage(model: DecisionPage): OpenPage {
       ];
     }
 
-    return { name: 'decision', leadsOn: true, blocks, start };
+    return { name: 'decision', blocks, start };
   };
 }
 

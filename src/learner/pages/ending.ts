@@ -1,10 +1,10 @@
-/** The summary after the core course, and the learner's cluster at the end of the whole one. */
+/** The summary after the core course, and the learner's cluster and library at the end of the whole one. */
 import { concludeFinale, FINALE } from '../../course/content/finale.ts';
-import { APPLICATIONS_STEP, labelOf } from '../../course/content/steps.ts';
+import { labelOf } from '../../course/content/steps.ts';
 import { finishOf, summaryAfter, type Offer } from '../model/finish.ts';
 import type { Action, Block, OpenPage } from './page.ts';
 
-export const FURTHER_READING = {
+const FURTHER_READING = {
   kind: 'reading',
   documents: [
     { label: 'How real systems converge', path: 'docs/real-systems.md' },
@@ -13,16 +13,14 @@ export const FURTHER_READING = {
 } as const satisfies Block;
 
 export const summaryPage: OpenPage = (host) => {
-  const { title, ideas, limit, offers } = summaryAfter(host.step, host.standings(), host.takeaways());
-  const [first, ...others] = offers;
-  const fix: Action = { ...offerAction(first!, 'Fix that in'), name: 'fix it', isPrimary: true };
+  const { title, ideas, limit, next } = summaryAfter(host.step, host.takeaways());
   return {
     name: 'summary',
     title,
     blocks: () => [
       { kind: 'list', items: ideas },
       { kind: 'text', text: limit, tone: 'warning' },
-      { kind: 'offers', actions: [fix, ...others.map((offer) => offerAction(offer, 'Try'))] },
+      { kind: 'offers', actions: [{ ...offerAction(next, 'Fix that in'), isPrimary: true }] },
       { ...FURTHER_READING, isExtra: true },
     ],
   };
@@ -31,7 +29,6 @@ export const summaryPage: OpenPage = (host) => {
 export const finishPage: OpenPage = (host) => ({
   name: 'experiment',
   title: finishOf(host.standings()).title,
-  leadsOn: true,
   blocks: () => [
     { kind: 'text', text: FINALE.setting, isExtra: true },
     {
@@ -45,8 +42,20 @@ export const finishPage: OpenPage = (host) => ({
   ],
 });
 
-export function offerAction({ step, goal, topic }: Offer, verb: string): Action {
-  let key = step === APPLICATIONS_STEP ? 'a' : String(step.number);
-  if (step.optional !== true) key = 'n';
-  return { name: topic, label: `${verb} step ${labelOf(step.number)}: ${goal}`, key, run: step };
+export const libraryPage: OpenPage = (host) => {
+  const { offers } = finishOf(host.standings());
+  return {
+    name: 'library',
+    title: 'Your library',
+    blocks: () => [
+      { kind: 'text', text: 'Steps 01 to 08 together are a gossip library for your own programs.' },
+      { kind: 'command', label: 'To export it', command: 'node rumor take-home ../my-gossip' },
+      { kind: 'offers', actions: offers.map((offer) => offerAction(offer, 'Try')) },
+      { ...FURTHER_READING, isExtra: true },
+    ],
+  };
+};
+
+function offerAction({ step, goal }: Offer, verb: string): Action {
+  return { label: `${verb} step ${labelOf(step.number)}: ${goal}`, run: { kind: 'step', step } };
 }

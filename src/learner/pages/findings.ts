@@ -1,37 +1,45 @@
-/** The last page of the course: the learner's findings, a cluster of their own size, and where to go next. */
-import { ALL_STEPS } from '../../course/content/steps.ts';
+/** The learner's findings, and a cluster of their own size. */
 import { describeSize, refuseSize, SIZE_FIELDS, SIZING_READING, sizingRuns } from '../model/cluster-size.ts';
 import { FINDINGS_METHOD, FINDINGS_TITLE, findingsMarkdown, findingsOf, type Finding } from '../model/findings.ts';
 import { finishOf } from '../model/finish.ts';
 import { estimateIn, noteEstimate } from '../model/record/estimate-activity.ts';
-import { FURTHER_READING, offerAction } from './ending.ts';
 import type { Action, Block, FormBlock, OpenPage, PageHost } from './page.ts';
+import { destinationOf } from '../model/course-map.ts';
+import { isDiagnosed } from '../model/record/incident-activity.ts';
 
 const EXAMPLE = { nodes: 100, writes: 5, bandwidth: 100 };
-const INCIDENTS: Action = { name: 'incidents', label: 'Diagnose an incident', key: 'i', run: 'incidents' };
 
 export const findingsPage: OpenPage = (host) => {
   const findings = findingsOf(host.decisions(), host.activity(), host.files());
-  const { limit, offers } = finishOf(host.standings());
+  const { limit } = finishOf(host.standings());
   function blocks(): Block[] {
     const estimate = estimateIn(host.activity(), host.files());
     return [
-      ...findings.map(findingBlock),
+      ...findings.map((finding) => findingBlock(finding, host)),
       { kind: 'file', note: FINDINGS_METHOD, name: 'findings.md', content: findingsMarkdown(findings, estimate) },
       { ...sizeForm(host, findings), answer: estimate },
       { kind: 'text', text: limit, tone: 'warning' },
-      { kind: 'offers', actions: [...offers.map((offer) => offerAction(offer, 'Try')), INCIDENTS] },
-      { kind: 'command', label: 'Export your code as a library', command: 'node rumor take-home ../my-gossip' },
-      FURTHER_READING,
+      { kind: 'offers', actions: onwardActions(host) },
     ];
   }
   return { name: 'findings', title: FINDINGS_TITLE, blocks };
 };
 
-function findingBlock({ step, setting, choice, outcome, isOutdated, points }: Finding): Block {
-  const isOpen = choice === undefined || isOutdated;
+function findingBlock(finding: Finding, host: PageHost): Block {
+  const { setting, outcome, points } = finding;
   const takeaway = { headline: `${setting}: ${outcome}`, points };
-  return { kind: 'points', takeaway, step: isOpen ? ALL_STEPS[step - 1] : undefined };
+  return { kind: 'points', takeaway, to: destinationOf(finding, host.standings()) };
+}
+
+/** The way to the library leads through one incident. */
+function onwardActions(host: PageHost): Action[] {
+  const incidents = host.incidents();
+  const [first] = incidents;
+  const library: Action = { label: 'Go on to your library', run: { kind: 'library' } };
+  if (first === undefined || incidents.some(({ id }) => isDiagnosed(host.activity(), id))) {
+    return [{ ...library, isPrimary: true }];
+  }
+  return [{ label: 'Diagnose an incident', isPrimary: true, run: { kind: 'incident', incident: first } }, library];
 }
 
 function sizeForm(host: PageHost, findings: readonly Finding[]): Omit<FormBlock, 'answer'> {

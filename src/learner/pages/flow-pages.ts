@@ -1,10 +1,12 @@
 import type { Prediction } from '../../course/claims/prediction.ts';
 import type { Flow, FlowPage } from '../model/flow.ts';
 import { decisionPage } from './decision.ts';
-import { finishPage, summaryPage } from './ending.ts';
+import { finishPage, libraryPage, summaryPage } from './ending.ts';
 import { findingsPage } from './findings.ts';
 import type { OpenPage } from './page.ts';
 import { predictionPage } from './prediction.ts';
+import { DecisionPage } from '../model/decision.ts';
+import type { PageDestination } from '../model/course-map.ts';
 
 /** The run and its takeaway are part of the test result, and not pages of their own. */
 const FLOW_PAGES: Readonly<Record<FlowPage, ((flow: Flow) => OpenPage) | undefined>> = {
@@ -19,4 +21,9 @@ const FLOW_PAGES: Readonly<Record<FlowPage, ((flow: Flow) => OpenPage) | undefin
 
 export function pageOf(flow: Flow): OpenPage | undefined {
   return FLOW_PAGES[flow.page]?.(flow);
+}
+
+export function pageAt(to: PageDestination): OpenPage {
+  if (to.kind === 'decision') return decisionPage(new DecisionPage(to.decision));
+  return to.kind === 'findings' ? findingsPage : libraryPage;
 }

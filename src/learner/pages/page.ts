@@ -15,8 +15,8 @@ import type { ReplicaFrame } from '../../recording/replicas/frame.ts';
 import type { TryJob } from '../../runner/recording/try-application.ts';
 import type { Move } from '../../sim/histories/history.ts';
 import type { DecisionPage } from '../model/decision.ts';
-import type { Activity, Change } from '../model/record/activity.ts';
-import type { Standing, Written } from '../model/standing.ts';
+import type { Change } from '../model/record/activity.ts';
+import type { Destination, Whereabouts } from '../model/course-map.ts';
 
 /** A page keeps its state in this function's closure. */
 export type OpenPage = (host: PageHost) => Page;
@@ -26,8 +26,6 @@ export interface Page {
   readonly name: string;
   /** Only a page that is not about the current step has one. */
   readonly title?: string;
-  /** Nothing is left to do here, so the terminal's Enter leads on. */
-  readonly leadsOn?: boolean;
   /** It stays open while the learner types, and starts again without waiting for the tests. */
   readonly followsEdits?: boolean;
   blocks(): Block[];
@@ -36,15 +34,14 @@ export interface Page {
 }
 
 export interface Action {
-  /** A word or two, for a menu. Without a name, the key still works. */
-  readonly name: string | undefined;
-  /** For a button, or for a sentence that begins "Press k to". */
+  /** For a button, an entry of the terminal's menu, or a sentence that begins "Press enter to". */
   readonly label: string;
-  /** In the terminal. */
-  readonly key: string;
+  /** Its key in the terminal, and a word or two to show beside that. Without one, it is in the menu. */
+  readonly key?: readonly [key: string, name: string | undefined] | undefined;
+  /** It is the next thing to do, and Enter does it in the terminal. */
   readonly isPrimary?: boolean;
   /** What it does, or where it leads. */
-  readonly run: (() => void) | Step | 'incidents';
+  readonly run: (() => void) | Destination;
 }
 
 /** Text may come from a learner's code, so it is never Markdown. */
@@ -56,7 +53,7 @@ export type Block =
   | { readonly kind: 'text'; readonly text: string; readonly tone?: 'warning' | 'dim'; readonly isExtra?: boolean }
   /** A colon ends the name of an item. */
   | { readonly kind: 'list'; readonly items: readonly string[] }
-  | { readonly kind: 'points'; readonly takeaway: Takeaway; readonly step?: Step | undefined }
+  | { readonly kind: 'points'; readonly takeaway: Takeaway; readonly to?: Destination | undefined }
   | { readonly kind: 'choices'; readonly label: string; readonly choices: readonly string[]; choose(key: string): void }
   /** Where the learner can go next, in full sentences. */
   | { readonly kind: 'offers'; readonly actions: readonly Action[] }
@@ -138,14 +135,10 @@ export interface RunToMeasure {
 }
 
 /** What a page needs from its edition. Each list has one entry for each step. */
-export interface PageHost {
+export interface PageHost extends Whereabouts {
   readonly step: Step;
-  standings(): readonly Standing[];
-  files(): readonly Written[];
   takeaways(): readonly (Takeaway | undefined)[];
-  decisions(): readonly Decision[];
   hasSolution(step: Step): boolean;
-  activity(): Activity;
   addActivity(change: Change): void;
   finish(experiment: Experiment): void;
   /** Shows the page's blocks again. */

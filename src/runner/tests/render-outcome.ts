@@ -12,6 +12,7 @@ import { columnsOf, firstColumns } from '../../platform/text/width.ts';
 import { UNBREAKABLE } from '../../host/node/notation.ts';
 import { listText } from '../../platform/text/list.ts';
 import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 
 const BLANK: Line = [];
 /** Without this, a run that works before the code is written is a riddle. */
@@ -119,8 +120,8 @@ export function troubleLines(step: number, trouble: Trouble, telling: Telling = 
     const [heading, located] = [lines(message), lines(message, place)];
     return [...heading, ...excerptLines(place.line, excerpt, telling.width), ...located.slice(heading.length), line(`    ${PRIMER}`, 'dim'), BLANK];
   }
-  const how = telling.keys === true ? 'Press x' : `Run node rumor reset ${step}`;
-  return explanation(reset === true ? `${message}\n${how} to restore the starter.` : message, place, telling, trouble);
+  const how = telling.keys === true ? inMenu(ENTRIES.reset) : `run node rumor reset ${step}`;
+  return explanation(reset === true ? `${message}\nTo restore the starter, ${how}.` : message, place, telling, trouble);
 }
 
 /** A line of code with a caret below it. A long line is cut on either side of the caret, because it must not wrap. */
@@ -255,7 +256,7 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
       `  ${passed} of ${needed.length} tests pass${rest}${skipped === 0 ? '' : `; ${skipped} skipped`}`,
       width,
     ).map((each) => line(each, failure === undefined ? 'good' : 'plain')),
-    ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ' (press t to list them)' : ''}`, 'dim')]),
+    ...(further === 0 ? [] : [line(`  Bonus tasks: ${further - openFurther(outcome).length} of ${further} done${keys ? ` (${inMenu(ENTRIES.tests)})` : ''}`, 'dim')]),
   ];
 }
 

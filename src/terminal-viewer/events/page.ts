@@ -86,7 +86,6 @@ export const EVENT_KEYS: readonly EventKey[] = [
   },
   {
     keys: ['?'],
-    aliases: ['h'],
     help: 'show the keys',
     label: () => 'help',
     run: (page) => ({ ...page, helpPage: 0 }),

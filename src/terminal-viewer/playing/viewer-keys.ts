@@ -11,6 +11,7 @@ import { ORDERS } from '../../view/order.ts';
 import { PAUSE, SPEED, STEP, type PlaybackKey } from './playback-keys.ts';
 import { isAtEnd, seek } from '../../playback/player.ts';
 import { scenarioOf, withFittingPace, type Viewer } from './viewer.ts';
+import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
 
 type ViewerKey = Binding<Viewer, Viewer, Viewer>;
 
@@ -35,33 +36,35 @@ export const VIEWER_KEYS: readonly ViewerKey[] = [
   { keys: DIGITS, help: 'select a node by ID', run: typeDigit },
   { keys: ['escape'], help: 'clear the selection', run: (viewer) => ({ ...viewer, mark: undefined }) },
   {
-    keys: ['e'],
-    help: "show the node's events",
+    ...SHARED_KEYS.events,
     isAvailable: ({ canInspect }) => canInspect === true,
     label: ({ mark }) => (mark === undefined ? undefined : 'events'),
     run: onSelected(openEvents),
   },
   {
-    keys: ['k'],
-    help: 'kill or revive the node',
+    ...SHARED_KEYS.crash,
     isAvailable: canRerun,
-    label: ({ mark, player: { recording, round } }) =>
-      mark !== undefined && isDownIn(recording.scenario, mark, round + 1) ? 'revive' : 'kill',
-    run: onSelected((viewer) => change(viewer, (scenario, round) => toggleNode(scenario, viewer.mark!, round))),
+    label: (viewer) => (isSelectedDown(viewer) ? undefined : 'kill'),
+    run: onSelected((viewer) => setDown(viewer, true)),
   },
   {
-    keys: ['w'],
+    ...SHARED_KEYS.restart,
+    isAvailable: canRerun,
+    label: (viewer) => (isSelectedDown(viewer) ? 'restart' : undefined),
+    run: onSelected((viewer) => setDown(viewer, false)),
+  },
+  {
+    keys: ['y'],
     help: 'trace how it found out',
     label: ({ mark }) => (mark === undefined ? undefined : 'why'),
     run: onSelected((viewer) => ({ ...viewer, why: { about: viewer.about, scroll: 0 }, about: undefined })),
   },
   {
-    keys: ['t'],
-    help: 'show the timeline',
+    ...SHARED_KEYS.layout,
     label: ({ timeline }) => (timeline ? 'network' : 'timeline'),
     run: (viewer) => ({ ...viewer, timeline: !viewer.timeline, messages: false }),
   },
-  { keys: ['n'], help: 'rerun with the next seed', isAvailable: canRerun, label: () => 'next seed', run: nextSeed },
+  { keys: ['s'], help: 'rerun with the next seed', isAvailable: canRerun, label: () => 'next seed', run: nextSeed },
   {
     keys: ['m'],
     help: 'list the messages',
@@ -69,18 +72,16 @@ export const VIEWER_KEYS: readonly ViewerKey[] = [
     run: (viewer) => ({ ...viewer, messages: !viewer.messages }),
   },
   {
-    keys: ['c'],
-    help: 'partition, or heal',
+    ...SHARED_KEYS.partition,
     isAvailable: canRerun,
     label: ({ player: { recording, round } }) => (isCutIn(recording.scenario, round + 1) ? 'heal' : 'partition'),
     run: (viewer) => change(viewer, toggleCut),
   },
   {
-    keys: ['l', 'L'],
-    help: 'less or more packet loss',
+    ...SHARED_KEYS.loss,
     isAvailable: canRerun,
-    label: () => 'loss down/up',
-    run: (viewer, key) => change(viewer, (scenario, round) => stepLoss(scenario, key === 'L', round)),
+    label: () => 'loss up/down',
+    run: (viewer, key) => change(viewer, (scenario, round) => stepLoss(scenario, key === 'd', round)),
   },
   { keys: ['o'], help: 'reorder the timeline', label: () => 'order', run: nextOrder },
   onPlayer({
@@ -91,7 +92,6 @@ export const VIEWER_KEYS: readonly ViewerKey[] = [
   { ...onPlayer(SPEED), label: () => 'speed' },
   {
     keys: ['?'],
-    aliases: ['h'],
     help: 'show the keys',
     label: () => 'help',
     run: (viewer) => ({ ...viewer, help: 0 }),
@@ -129,6 +129,18 @@ function onSelected(run: (viewer: Viewer) => Viewer): ViewerKey['run'] {
     viewer.mark === undefined
       ? { ...viewer, notice: `select a node with tab or type its ID, then press ${key}` }
       : run(viewer);
+}
+
+function isSelectedDown({ mark, player: { recording, round } }: Viewer): boolean {
+  return mark !== undefined && isDownIn(recording.scenario, mark, round + 1);
+}
+
+function setDown(viewer: Viewer, isDown: boolean): Viewer {
+  const node = viewer.mark!;
+  if (isDownIn(scenarioOf(viewer), node, viewer.player.round + 1) !== isDown) {
+    return change(viewer, (scenario, round) => toggleNode(scenario, node, round));
+  }
+  return { ...viewer, notice: isDown ? `node ${node} is down; r restarts it` : `node ${node} is up; k kills it` };
 }
 
 function moveSelection(viewer: Viewer, distance: number): Viewer {

@@ -1,83 +1,56 @@
-/** The keys for the actions that follow a pass. */
-import { repeatExperiment, withPage, type Flow } from '../../learner/model/flow.ts';
+/** Enter, which does the one next thing. */
+import type { Step } from '../../course/content/steps.ts';
+import type { Action, Flow } from '../../learner/model/flow.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 import { applicationOpening } from '../pages/replicas.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import { actionsIn, isPassing, isRewarded, type WatchState } from '../session/state.ts';
-import { NOT_PASSING } from './step-actions.ts';
+import { placeOf } from '../screen/header.ts';
+import type { Page, Session, Shortcut } from '../session/page.ts';
+import { actionsIn, awaitedIn, canRetryWithMoreTime, isRewarded, type WatchState } from '../session/state.ts';
 
 export const next: Shortcut = {
-  keys: ['n'],
-  help: 'go on, once the step passes',
-  label: (state) => actionsIn(state)?.onward?.name,
-  needsPass: true,
-  run(session) {
-    const { state, host } = session;
-    const to = actionsIn(state)?.onward?.to;
-    if (to === undefined) return session.notify(NOT_PASSING);
-    if (skipsRun(session)) return;
-    if ('page' in to) moveTo(session, to);
-    else host.goTo(to);
+  keys: ['return'],
+  help: 'do the next thing',
+  label(state) {
+    if (canRetryWithMoreTime(state)) return 'retry with more time';
+    const awaited = awaitedIn(state);
+    return awaited === undefined ? nextAction(state)?.name : `go to step ${awaited.number}`;
   },
-};
-
-export const detourShortcut: Shortcut = {
-  keys: ['b'],
-  help: 'break it, or decide a setting',
-  isAvailable: (state) => detourKey(state) === 'b',
-  label: (state) => actionsIn(state)!.detour!.name,
   isHighlighted: true,
-  needsPass: true,
-  run(session) {
-    if (!skipsRun(session)) moveTo(session, actionsIn(session.state)!.detour!.to);
-  },
+  run: (session) => session.afterPass(() => goOn(session)),
 };
 
-/** A harder level of step 09 has its number as its key, so that `b` always opens an experiment. */
-export const levelShortcuts: readonly Shortcut[] = [4, 5].map(String).map((key) => ({
-  ...detourShortcut,
-  keys: [key],
-  help: `try level ${key} of step 09`,
-  isAvailable: (state) => detourKey(state) === key,
-}));
-
-export function detourKey(state: WatchState): string | undefined {
-  const detour = actionsIn(state)?.detour;
-  return detour && String(detour.level ?? 'b');
+/** Plain mode prints the takeaway with the run, so it has no run to skip. */
+function nextAction(state: WatchState, isPlain = false): Action | undefined {
+  const { skip, onward } = actionsIn(state) ?? {};
+  return isPlain ? onward : (skip ?? onward);
 }
 
-export const repeatShortcut: Shortcut = {
-  ...detourShortcut,
-  isAvailable: (state) => isPassing(state) && state.flow.experiments.length > 0 && !detourShortcut.isAvailable!(state),
-  label: undefined,
-  isHighlighted: false,
-  run: (session) => moveTo(session, repeatExperiment(session.state.flow)!),
-};
-
-export const leaveRun: Shortcut = {
-  ...pageKey(['return'], undefined, (session) =>
-    moveTo(session, actionsIn(session.state)!.skip?.to ?? withPage(session.state.flow, 'takeaway')),
-  ),
-  isAvailable: (state) => isRewarded(state) && state.flow.page === 'run',
-  label: (state) => actionsIn(state)!.skip?.name ?? 'takeaway',
-};
-
-/**
- * During the first run, a key that leads on stops at the next page. Plain mode has printed the takeaway, and a learner
- * who has written nothing in this visit is only passing through.
- */
-function skipsRun(session: Session): boolean {
+function goOn(session: Session): void {
   const { state, host } = session;
-  const skip = actionsIn(state)?.skip;
-  if (skip === undefined || host.plain || state.hasEdited !== true) return false;
-  session.show(undefined);
-  moveTo(session, skip.to);
-  return true;
+  const awaited = awaitedIn(state);
+  const action = nextAction(state, host.plain);
+  if (canRetryWithMoreTime(state)) {
+    session.dispatch({ type: 'patient' });
+    host.runTests();
+  } else if (awaited !== undefined) {
+    host.goTo(awaited);
+  } else if (action !== undefined) {
+    follow(session, action.to);
+  } else if (isRewarded(state)) {
+    const keys = host.plain ? '- and +' : 'up and down';
+    session.notify(`Use ${keys} to find the value that meets the goals, or ${inMenu(ENTRIES.bypass)}.`);
+  } else {
+    session.notify(`Next, edit ${placeOf(state)} and save it. Press h for a hint.`);
+  }
 }
 
-function moveTo(session: Session, flow: Flow): void {
-  session.dispatch({ type: 'flow', flow });
+export function follow(session: Session, to: Flow | Step): void {
+  if (!('page' in to)) return session.host.goTo(to);
+  // A page that is open over the flow would hide where it leads.
+  if (session.page?.isInFlow !== true) session.show(undefined);
+  session.dispatch({ type: 'flow', flow: to });
   // Only the next part of a step starts with a first run again.
-  if (!flow.isFirstRun) return;
+  if (!to.isFirstRun) return;
   const setHome = (page: Page | undefined): void => session.setHome(page);
-  setHome(flow.introduced && applicationOpening(flow.introduced, session, session.state, setHome));
+  setHome(to.introduced && applicationOpening(to.introduced, session, session.state, setHome));
 }

@@ -1,104 +1,69 @@
+/** The keys of watch mode. Everything else is in its menu. */
+import { available, keysOf } from '../../terminal/bindings.ts';
+import { keysEntry } from '../pages/help.ts';
+import { hintShortcut, notesShortcut } from '../pages/hint.ts';
+import { mapShortcut } from '../pages/map.ts';
 import { askInstructorShortcut } from '../room/ask-instructor.ts';
 import { hideNewsShortcut, voteShortcut } from '../room/banner.ts';
-import { joinClassShortcut } from '../room/join-class.ts';
-import type { Page, Shortcut } from '../session/page.ts';
-import { applicationsShortcut, byHandShortcut } from '../pages/by-hand.ts';
-import { compareShortcut } from '../pages/compare.ts';
-import { counterexampleShortcut } from '../pages/counterexample.ts';
-import { helpShortcut } from '../pages/help.ts';
-import { hintShortcut, notesShortcut } from '../pages/hint.ts';
-import { incidentsShortcut } from '../pages/incidents.ts';
-import { ownTestsShortcut } from '../pages/own-tests.ts';
-import { paperShortcut } from '../pages/paper.ts';
-import { guessShortcut } from '../pages/question.ts';
-import { scorecardShortcut } from '../pages/scorecard.ts';
-import { stepsShortcut } from '../pages/steps.ts';
-import { testsShortcut } from '../pages/tests.ts';
-import { playbackShortcuts, timelineShortcut } from '../screen/picture.ts';
-import { detourShortcut, next, repeatShortcut, levelShortcuts } from './next.ts';
-import { eventsShortcut } from './show-events.ts';
-import type { WatchState } from '../session/state.ts';
-import * as actions from './step-actions.ts';
-import { available, keysOf } from '../../terminal/bindings.ts';
 import type { Layout } from '../screen/layout.ts';
-import { walkthroughShortcut } from '../pages/walkthrough.ts';
+import { playbackShortcuts } from '../screen/picture.ts';
+import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import type { WatchState } from '../session/state.ts';
+import { showMenu } from './menu.ts';
+import { next } from './next.ts';
+import { eventsShortcut } from './show-events.ts';
+import { view } from './step-actions.ts';
 
-/** What to do after a pass comes before the playback keys in the menu, and so does help with a failure. */
-const FIRST: readonly Shortcut[] = [
-  detourShortcut,
-  next,
-  applicationsShortcut,
-  paperShortcut,
-  incidentsShortcut,
-  scorecardShortcut,
-  actions.cluster,
-  actions.rerun,
-  hintShortcut,
-  eventsShortcut,
-  byHandShortcut,
-  askInstructorShortcut,
-  voteShortcut,
-  walkthroughShortcut,
-];
-
-const REST: readonly Shortcut[] = [
-  guessShortcut,
-  notesShortcut,
-  actions.view,
-  testsShortcut,
-  timelineShortcut,
-  ownTestsShortcut,
-  counterexampleShortcut,
-  repeatShortcut,
-  ...levelShortcuts,
-  compareShortcut,
-  stepsShortcut,
-  actions.reset,
-  actions.catchUp,
-  joinClassShortcut,
-];
-
-const close: Shortcut = {
-  keys: ['escape'],
-  aliases: ['return'],
-  help: 'close the page',
-  run: (session) => session.show(undefined),
-};
-
-const quit: Shortcut = {
-  keys: ['q'],
-  help: 'go back or quit',
-  run(session) {
-    // A page that was only printed cannot be closed.
-    if (session.page === undefined || session.host.plain) session.host.quit();
-    else session.show(undefined);
-  },
-};
+interface Shown {
+  readonly state: WatchState;
+  readonly home: Page;
+  readonly page?: Page | undefined;
+}
 
 type Screen = Omit<Layout, 'linesBelow'>;
 
 /** Stands for any screen with a picture, in the help and the manual. */
 const ANY_SCREEN: Screen = { lines: [], position: 0, lastPosition: 0, nextPosition: 0, run: 'standard' };
 
-const help = helpShortcut((state, isPlain) => available(shortcutsOn(isPlain ? undefined : ANY_SCREEN), state));
+const ROOM_KEYS = [askInstructorShortcut, voteShortcut];
 
-export const WATCH_KEYS: readonly Shortcut[] = shortcutsOn(ANY_SCREEN);
+const close: Shortcut = { ...pageKey(['return'], 'back', (session) => session.show(undefined)), isAlwaysListed: true };
 
-/** In menu order: a narrow window drops the last ones. Plain mode has no screen. */
-export function shortcutsOn(screen: Screen | undefined): Shortcut[] {
-  if (screen === undefined) return [...FIRST, ...REST.filter((each) => each !== timelineShortcut), help, close, quit];
-  const playback = screen.run === undefined ? [] : playbackShortcuts(screen.run);
-  return [...FIRST, ...playback, ...REST, scrollShortcut(screen), help, close, quit];
+const quit: Shortcut = {
+  keys: ['q'],
+  aliases: ['escape'],
+  help: 'go back, or quit',
+  run(session, key) {
+    // A page that was only printed cannot be closed.
+    if (key === 'q' && (session.page === undefined || session.host.plain)) session.host.quit();
+    else session.show(undefined);
+  },
+};
+
+/** The keys outside a classroom. */
+export const WATCH_KEYS: readonly Shortcut[] = shortcutsOn({ content: () => [] }, ANY_SCREEN);
+
+/** In the footer's order: a narrow window drops the last ones. Plain mode has no screen. */
+function shortcutsOn(page: Page, screen: Screen | undefined): Shortcut[] {
+  const keys = keysEntry((isPlain) => shortcutsOn(page, isPlain ? undefined : ANY_SCREEN));
+  const menu: Shortcut = { keys: ['?'], help: 'open the menu', run: (session) => showMenu(session, page, keys) };
+  const scroll = screen === undefined ? [] : [scrollShortcut(screen)];
+  if (page.isExclusive === true) return [menu, ...scroll];
+  const playback = screen?.run === undefined ? [] : playbackShortcuts(screen.run);
+  return [next, hintShortcut, notesShortcut, eventsShortcut, view, ...playback, mapShortcut, menu, ...scroll, quit];
 }
 
-/** The keys that work on a page now, its own first. Both the dispatch and the menu use this list. */
-export function bindingsOn(page: Page, state: WatchState, screen: Screen | undefined): Shortcut[] {
-  const own = available([...(screen === undefined ? [] : [hideNewsShortcut]), ...(page.bindings ?? [])], state);
+/** The keys that work now, the page's own first. Both the dispatch and the footer use this list. */
+export function bindingsOn({ page, home, state }: Shown, screen: Screen | undefined): Shortcut[] {
+  const shown = page ?? home;
+  const banner = screen === undefined ? [] : [hideNewsShortcut];
+  const isClosable = screen !== undefined && page !== undefined && page.isInFlow !== true && page.isExclusive !== true;
+  const own = available([...banner, ...(shown.bindings ?? [])], state);
   // A page that uses the arrow keys can still be scrolled with the others.
   const taken = own.flatMap(keysOf).filter((key) => key !== 'up' && key !== 'down');
-  const scroll = screen === undefined ? [] : [scrollShortcut(screen)];
-  const usual = page.isExclusive === true ? [askInstructorShortcut, voteShortcut, ...scroll] : shortcutsOn(screen);
-  return [...own, ...available(usual, state).filter(({ keys }) => !keys.some((key) => taken.includes(key)))];
+  const usual = shortcutsOn(shown, screen).map((each) => (each === next && isClosable ? close : each));
+  const others = available([...usual.slice(0, 1), ...ROOM_KEYS, ...usual.slice(1)], state);
+  return [...own, ...others.filter(({ keys }) => !keys.some((key) => taken.includes(key)))];
 }
 
 /** Space scrolls too, unless there is a run to pause. */

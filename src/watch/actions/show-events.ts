@@ -16,6 +16,7 @@ import { showFailingHistory } from '../pages/replicas.ts';
 import { search } from '../work/search.ts';
 import { isPassing, phaseIn, shownFailure, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
 import { failingEventIn, type FailingEvent } from '../../recording/events/failing-event.ts';
+import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
 
 interface FailureEvents extends RecordedEvents {
   readonly title: string;
@@ -33,8 +34,7 @@ const NO_EVENTS = 'There are no events to show here. To see those of a run, pres
 const NOT_FROM_THE_TEST = 'This test has no nodes, so these events are from a counterexample.';
 
 export const eventsShortcut: Shortcut = {
-  keys: ['e'],
-  help: "show the failure's events",
+  ...SHARED_KEYS.events,
   label: (state) => (canShowEvents(state) ? 'events' : undefined),
   run(session) {
     const { state } = session;

@@ -1,20 +1,12 @@
-/** The shortcuts that act on the step instead of opening a page. */
+/** The keys and menu entries that act on the step instead of opening a page. */
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import type { FileReport } from '../files/file-changes.ts';
-import type { Prompt, Session, Shortcut } from '../session/page.ts';
-import {
-  canRetryWithMoreTime,
-  harmBelowFailure,
-  isPassing,
-  replayOf,
-  shownFailure,
-  stepOf,
-  type WatchState,
-} from '../session/state.ts';
-import { awaitedStep } from '../../learner/model/phase.ts';
+import type { Entry, Prompt, Session, Shortcut } from '../session/page.ts';
+import { harmBelowFailure, isPassing, replayOf, shownFailure, stepOf } from '../session/state.ts';
 import { runToView, viewRun } from './view-run.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
-export const NOT_PASSING = 'This step is not passing yet. Press c to catch up or l to jump to a step.';
+export const NOT_PASSING = 'Your last save does not pass the tests.';
 const UNCHANGED = 'Nothing was changed.';
 
 export const view: Shortcut = {
@@ -28,31 +20,22 @@ export const view: Shortcut = {
   run: (session) => viewRun(session, () => runToView(session.state)),
 };
 
-export const cluster: Shortcut = {
-  keys: ['g'],
-  help: 'run a real cluster',
+export const cluster: Entry = {
+  name: ENTRIES.cluster,
   isAvailable: (state) => stepOf(state).reward === 'cluster' && isPassing(state),
-  label: () => 'run your cluster',
-  isHighlighted: true,
-  needsPass: true,
-  run: ({ host }) => host.runCluster(),
+  run: (session) => session.afterPass(() => session.host.runCluster()),
 };
 
-export const rerun: Shortcut = {
-  keys: ['r'],
-  help: 'rerun the tests',
-  label: (state) => (canRetryWithMoreTime(state) ? 'retry with more time' : undefined),
-  isHighlighted: true,
+export const rerun: Entry = {
+  name: ENTRIES.rerun,
   run(session) {
     session.show(undefined);
-    if (canRetryWithMoreTime(session.state)) session.dispatch({ type: 'patient' });
     session.host.runTests();
   },
 };
 
-export const reset: Shortcut = {
-  keys: ['x'],
-  help: 'reset to the starter',
+export const reset: Entry = {
+  name: ENTRIES.reset,
   run(session) {
     const step = stepOf(session.state);
     const basis = session.host.readBasis(step);
@@ -65,10 +48,8 @@ export const reset: Shortcut = {
   },
 };
 
-export const catchUp: Shortcut = {
-  keys: ['c'],
-  help: 'catch up using solutions',
-  label: (state) => (isHeldUp(state) ? 'catch up' : undefined),
+export const catchUp: Entry = {
+  name: ENTRIES.catchUp,
   run(session) {
     const name = 'The catch-up';
     const onStep = (step: Step | undefined): void => {
@@ -91,10 +72,6 @@ export const catchUp: Shortcut = {
     });
   },
 };
-
-function isHeldUp(state: WatchState): boolean {
-  return awaitedStep(stepOf(state), state.saved.files, state.tests.outcome) !== undefined;
-}
 
 export function offerUpdate(session: Session): void {
   const name = 'The update';
@@ -144,7 +121,7 @@ export function confirm(session: Session, { name, advice, question, declined, on
  * Reads a step number that starts with `digit`, asking for a second digit if it could have one. Returns false if no
  * number starts that way. `onStep` gets undefined if the second key makes no step number.
  */
-export function readStepNumber(session: Session, digit: string, onStep: (step: Step | undefined) => void): boolean {
+function readStepNumber(session: Session, digit: string, onStep: (step: Step | undefined) => void): boolean {
   const matches = ALL_STEPS.filter(({ number }) => String(number)[0] === digit);
   if (matches.length === 0) return false;
   if (matches.length === 1) {
@@ -153,11 +130,10 @@ export function readStepNumber(session: Session, digit: string, onStep: (step: S
   }
   session.ask({
     name: 'Choosing a step',
-    text: `Type a second digit, or press enter for step ${digit}.`,
+    text: `Type the second digit. Any other key cancels.`,
     acceptsTypeAhead: true,
     onKey(key) {
-      const typed = key === 'return' ? digit : digit + key;
-      onStep(matches.find(({ number }) => String(number) === typed));
+      onStep(matches.find(({ number }) => String(number) === digit + key));
       return true;
     },
   });

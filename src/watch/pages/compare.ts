@@ -9,14 +9,14 @@ import { line, type Line } from '../../platform/text/line.ts';
 import { printable } from '../../platform/text/printable.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { textBlock } from '../screen/layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { pageKey, type Entry, type Page, type Session } from '../session/page.ts';
 import { currentGap, isPassing, stepOf, untilSolved } from '../session/state.ts';
 import { confirm } from '../actions/step-actions.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
+import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
 
-export const compareShortcut: Shortcut = {
-  keys: ['d'],
-  help: 'compare with the solution',
-  label: (state) => (isPassing(state) ? 'compare' : undefined),
+export const compareEntry: Entry = {
+  name: ENTRIES.compare,
   run(session) {
     const gap = currentGap(session.state);
     if (isPassing(session.state)) return open(session, gap);
@@ -40,11 +40,12 @@ function open(session: Session, gap: string | undefined): void {
 
 function comparePage(solutions: Omit<Comparison, 'mine'>, staysOpen: Page['staysOpen']): Page {
   const other = hasBonusTasks(solutions.solution) ? 'bonus answers' : 'reference solution';
-  const toggle = pageKey(['tab'], solutions.showsReference === true ? 'plain solution' : other, (session) =>
-    session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen)),
+  const toggle = pageKey(
+    SHARED_KEYS.layout.keys,
+    solutions.showsReference === true ? 'plain solution' : other,
+    (session) => session.show(comparePage({ ...solutions, showsReference: !solutions.showsReference }, staysOpen)),
   );
   return {
-    key: 'd',
     staysOpen,
     content: ({ saved }, { columns }) => [textBlock(compareLines({ ...solutions, mine: saved.source }, columns))],
     bindings: solutions.reference === undefined ? [] : [toggle],
@@ -67,8 +68,8 @@ export function compareLines(comparison: Comparison, columns: number): Line[] {
   const { reference, showsReference = false } = comparison;
   if (reference === undefined) return gapLines(comparison, columns);
   const offer = showsReference
-    ? 'This is the reference solution. Press tab for the plain one.'
-    : 'Press tab for the reference solution' +
+    ? 'This is the reference solution. Press t for the plain one.'
+    : 'Press t for the reference solution' +
       `${hasBonusTasks(reference) ? ', which also solves the tested bonus tasks' : ''}.`;
   const shown = showsReference ? { ...comparison, solution: reference } : comparison;
   return [...wrap(`  ${offer}`, columns).map((text) => line(text, 'dim')), ...gapLines(shown, columns)];

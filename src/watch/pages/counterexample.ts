@@ -6,20 +6,19 @@ import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { textBlock } from '../screen/layout.ts';
-import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import { pageKey, type Entry, type Page } from '../session/page.ts';
 import { search } from '../work/search.ts';
 import { showCounterexampleEvents } from '../actions/show-events.ts';
 import { shownFailure, stepOf, type WatchState } from '../session/state.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 const MAX_DIAGRAM_COLUMNS = 80;
 
-export const counterexampleShortcut: Shortcut = {
-  keys: ['w'],
-  help: 'find a counterexample',
-  label: ({ findings }) => (findings.counterexample === undefined ? undefined : 'counterexample'),
+export const counterexampleEntry: Entry = {
+  name: ENTRIES.counterexample,
+  isAvailable: (state) => isHuntable(stepOf(state)),
   run(session) {
     const { findings, tests } = session.state;
-    if (!isHuntable(stepOf(session.state))) return session.notify('The counterexample search covers steps 2 to 7.');
     // Until the running tests report, the findings describe the previous save.
     if (findings.counterexample !== undefined && !tests.isRunning) {
       return session.show(counterexamplePage(findings.counterexample));
@@ -42,12 +41,11 @@ function pageFor(result: HuntResult, state: WatchState): Page {
 
 function counterexamplePage(found: Counterexample): Page {
   return {
-    key: 'w',
     bindings: [pageKey(['e'], 'events', (session) => showCounterexampleEvents(session, found))],
     content: (_state, { columns }) => [textBlock(failureLines(found, Math.min(MAX_DIAGRAM_COLUMNS, columns)))],
   };
 }
 
 function reportPage(lines: readonly Line[]): Page {
-  return { key: 'w', content: () => [textBlock(lines)] };
+  return { content: () => [textBlock(lines)] };
 }

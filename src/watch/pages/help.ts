@@ -1,26 +1,23 @@
-import { helpLines, nameOf } from '../../terminal/bindings.ts';
+import { available, helpLines, nameOf } from '../../terminal/bindings.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Shortcut, Viewport } from '../session/page.ts';
-import type { WatchState } from '../session/state.ts';
+import type { Entry, Shortcut, Viewport } from '../session/page.ts';
 import { CHARSET_HELP } from '../../terminal/colour.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 const INTRODUCTION = 'Save the file to run its tests and see what your code does.';
 const BACKUPS =
   'Catch-up and reset back up your files to .workshop/backups first. ' +
   'Run `node rumor undo` to restore the latest backup.';
 
-/** Lists the shortcuts that `available` returns, so a new one needs no entry here. */
-export function helpShortcut(available: (state: WatchState, isPlain: boolean) => readonly Shortcut[]): Shortcut {
+/** Lists the keys that `shortcuts` returns, so a new one needs no text here. */
+export function keysEntry(shortcuts: (isPlain: boolean) => readonly Shortcut[]): Entry {
   return {
-    keys: ['?'],
-    help: 'show the keys',
-    run(session) {
+    name: ENTRIES.keys,
+    run: (session) =>
       session.show({
-        key: '?',
-        content: (state, viewport) => [textBlock(pageLines(available(state, viewport.plain), viewport))],
-      });
-    },
+        content: (state, viewport) => [textBlock(pageLines(available(shortcuts(viewport.plain), state), viewport))],
+      }),
   };
 }
 

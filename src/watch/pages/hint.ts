@@ -9,6 +9,7 @@ import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type W
 import { statusBlock } from './result.ts';
 import { kindOf } from '../../course/content/steps.ts';
 import { blocksOf } from '../../course/content/markdown.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 
 /** The hints for one gap, in the order that h reveals them. */
 interface Series {
@@ -16,9 +17,11 @@ interface Series {
   readonly hints: readonly Hint[];
 }
 
+const HELP = 'show a hint, or notes';
+
 export const hintShortcut: Shortcut = {
   keys: ['h'],
-  help: 'show a hint',
+  help: HELP,
   isAvailable: (state) => !hasNotes(state),
   label: () => 'hint',
   run: (session) => withSeries(session, (series) => reveal(session, series, false)),
@@ -26,7 +29,7 @@ export const hintShortcut: Shortcut = {
 
 export const notesShortcut: Shortcut = {
   keys: ['h'],
-  help: 'read notes on the solution',
+  help: HELP,
   isAvailable: hasNotes,
   label: () => 'why',
   run: (session) => session.show(notesPage),
@@ -76,7 +79,7 @@ function reveal(session: Session, series: Series, wantsNext: boolean): void {
   const { length } = series.hints;
   if (length === 0) return session.notify('This step has no hints.');
   if (wantsNext && seen >= length) {
-    return session.notify('That was the last hint. Press d to compare your code with the solution.');
+    return session.notify(`That was the last hint. To see the answer, ${inMenu(ENTRIES.compare)}.`);
   }
   const number = Math.min(length, wantsNext || seen === 0 ? seen + 1 : seen);
   session.dispatch({ type: 'activity', change: noteHints(activity, step, series.gap, number) });

@@ -1,34 +1,28 @@
 /** The incidents: a list, then each incident's evidence and diagnosis. `debrief.ts` has what follows. */
 import { readIncidents, type Incident } from '../../course/content/incidents.ts';
 import { investigate, type Investigation } from '../../course/incidents/investigation.ts';
-import { evidencePage, HEADINGS, type IncidentPage, type View } from '../../course/incidents/pages.ts';
+import { evidencePage, HEADINGS, VIEWS, type IncidentPage, type View } from '../../course/incidents/pages.ts';
 import { activeCounters, BY_NODE, type Order } from '../../course/incidents/tables.ts';
 import { MAX_VARIANT } from '../../course/incidents/variants.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { DIGITS } from '../../terminal/bindings.ts';
 import { askNumber } from '../actions/ask-number.ts';
-import { pageKey, type Session, type Shortcut } from '../session/page.ts';
-import { isPassing, stepOf } from '../session/state.ts';
-import { showDebrief } from './debrief.ts';
-import { backTo, showIncidentPage, simulate } from './incident-page.ts';
+import { pageKey, type Entry, type Session, type Shortcut } from '../session/page.ts';
+import { showDebrief, wayEntries, type Onward } from './debrief.ts';
+import { backTo, onEnter, showIncidentPage, simulate, type Extras } from './incident-page.ts';
+import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
+import type { ListedIncident } from '../../learner/model/course-map.ts';
 
-const RESUMED = 'You continue where you stopped. Press x to start over.';
+const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIES.startOver)}.`;
 
-export const incidentsShortcut: Shortcut = {
-  keys: ['g'],
-  help: 'diagnose incidents',
-  isAvailable: (state) => stepOf(state).reward === 'incidents' && isPassing(state),
-  label: () => 'diagnose incidents',
-  isHighlighted: true,
-  needsPass: true,
-  // As a request, so that a typo in an incident's files becomes a notice.
-  run: (session) =>
-    session.request({
-      run: () => readIncidents(ROOT),
-      onDone: (all) => new IncidentList(session, all, () => session.show(undefined)).show(),
-    }),
-};
+/** `toLibrary` is what follows the incident. */
+export function openIncident(session: Session, { id }: ListedIncident, toLibrary: () => void): void {
+  const all = readIncidents(ROOT);
+  const onward = { label: 'go on to your library', run: toLibrary };
+  new IncidentList(session, all, () => session.show(undefined), onward).open(all.find((each) => each.id === id)!);
+}
 
 type OpenVariant = (variant: number, startsOver?: boolean) => void;
 
@@ -36,8 +30,11 @@ export class IncidentList {
   readonly #session: Session;
   readonly #all: readonly Incident[];
   readonly #close: () => void;
+  readonly #onward: Onward | undefined;
 
-  constructor(session: Session, all: readonly Incident[], close: () => void) {
+  /** Without `onward`, each incident leads to the next one, and back to this list. */
+  constructor(session: Session, all: readonly Incident[], close: () => void, onward?: Onward) {
+    this.#onward = onward;
     this.#session = session;
     this.#all = all;
     this.#close = close;
@@ -49,14 +46,16 @@ export class IncidentList {
     const choices = this.#all.map(({ id, title, diagnosis }) =>
       diagnosis !== undefined && incidents.load(id)?.stage === 'remedies' ? `${title} (diagnosed)` : title,
     );
+    const first = this.#all.find(({ id }) => incidents.load(id)?.stage !== 'remedies') ?? this.#all[0]!;
     showIncidentPage(this.#session, { title: HEADINGS.list, choices }, [
-      pageKey(keys, 'open an incident', (_, key) => this.#open(this.#all[keys.indexOf(key)]!)),
+      onEnter(`incident ${first.number}`, () => this.open(first)),
+      pageKey(keys, 'open an incident', (_, key) => this.open(this.#all[keys.indexOf(key)]!)),
       backTo(this.#close),
     ]);
   }
 
   /** Without a variant, it continues the one that was open last. */
-  #open(incident: Incident, variant?: number, startsOver = false): void {
+  open(incident: Incident, variant?: number, startsOver = false): void {
     const { state, host } = this.#session;
     const wanted = variant ?? host.incidents.load(incident.id)?.variant ?? 1;
     simulate(
@@ -72,13 +71,16 @@ export class IncidentList {
     const { number } = incident;
     investigation.resume(incidents, startsOver);
     const again: OpenVariant = (variant, isAfresh) =>
-      this.#open(
+      this.open(
         this.#all.find((each) => each.number === number)!,
         variant,
         isAfresh,
       );
     const next = this.#all.find((each) => each.number === number + 1);
-    new Desk(this.#session, investigation, () => this.show(), again, next && (() => this.#open(next))).showBriefing();
+    const openNext = next && { label: 'next incident', run: () => this.open(next) };
+    const close = this.#onward === undefined ? () => this.show() : this.#close;
+    const ways = [this.#onward, openNext].filter((way) => way !== undefined);
+    new Desk(this.#session, investigation, close, again, ways).showBriefing();
     const isResumed = incident.diagnosis !== undefined && investigation.stage !== 'diagnosis';
     this.#session.notify([...notes, ...(isResumed ? [RESUMED] : [])].join(' ') || undefined);
   }
@@ -90,7 +92,7 @@ class Desk {
   readonly #investigation: Investigation;
   readonly #close: () => void;
   readonly #openVariant: OpenVariant;
-  readonly #openNext: (() => void) | undefined;
+  readonly #ways: readonly Onward[];
   #order: Order = BY_NODE;
 
   constructor(
@@ -98,9 +100,9 @@ class Desk {
     investigation: Investigation,
     close: () => void,
     open: OpenVariant,
-    openNext?: () => void,
+    ways: readonly Onward[],
   ) {
-    this.#openNext = openNext;
+    this.#ways = ways;
     this.#session = session;
     this.#investigation = investigation;
     this.#close = close;
@@ -108,71 +110,68 @@ class Desk {
   }
 
   showBriefing(): void {
-    const { briefing, attempt } = this.#investigation;
-    const hasVariants = attempt.incident.diagnosis?.culprit !== undefined;
-    const variant = hasVariants ? [pageKey(['n'], undefined, () => this.#askVariant())] : [];
-    const dashboard = {
-      ...pageKey(['return', 'o'], 'dashboard', () => this.#showEvidence('dashboard')),
-      isHighlighted: true,
-    };
+    const keys = [onEnter('dashboard', () => this.#showEvidence('dashboard')), backTo(this.#close)];
+    this.#show(this.#investigation.briefing, keys);
+  }
+
+  #entries(): Entry[] {
+    const { attempt } = this.#investigation;
     const onKey = (key: string): boolean => {
       if (key === 'y') this.#openVariant(attempt.variant, true);
       return true;
     };
     const question = { name: undefined, text: `${HEADINGS.startOver} (y/n)`, onKey };
-    const startOver = pageKey(['x'], undefined, (session) => session.ask(question));
-    this.#show(
-      briefing,
-      [dashboard, ...variant, startOver, backTo(this.#close)],
-      hasVariants ? 'n: another variant' : undefined,
-    );
+    const hasVariants = attempt.incident.diagnosis?.culprit !== undefined;
+    return [
+      ...VIEWS.map((view) => ({ name: `Show the ${view}`, run: () => this.#showEvidence(view) })),
+      ...(hasVariants ? [{ name: ENTRIES.variant, run: () => this.#askVariant() }] : []),
+      ...wayEntries(this.#ways),
+      { name: ENTRIES.startOver, run: (session) => session.ask(question) },
+    ];
   }
 
-  #show(page: IncidentPage, own: readonly Shortcut[] = [], keyHelp?: string): void {
-    const { stage } = this.#investigation;
+  #show(page: IncidentPage, own: readonly Shortcut[] = [], { keyHelp, entries = [] }: Extras = {}): void {
     const onward = {
-      diagnosis: pageKey(['d'], 'diagnose', () => this.#askCulprit()),
-      'follow-up': pageKey(['d'], 'next question', () => this.#askFollowUp()),
-      remedies: pageKey(['r'], 'remedies', () => this.#showDebrief()),
-    }[stage];
-    const hasDashboardKey = own.some(({ keys }) => keys.includes('o'));
+      diagnosis: onEnter('diagnose', () => this.#askCulprit()),
+      'follow-up': onEnter('next question', () => this.#askFollowUp()),
+      remedies: onEnter('remedies', () => this.#showDebrief()),
+    }[this.#investigation.stage];
     const bindings = [
       ...own,
-      ...(hasDashboardKey ? [] : [pageKey(['o'], 'dashboard', () => this.#showEvidence('dashboard'))]),
-      pageKey(['c'], 'counters', () => this.#showCounters()),
-      pageKey(['l'], 'logs', () => this.#showEvidence('logs')),
-      pageKey(['k'], 'keys', () => this.#showEvidence('keys')),
       onward,
+      this.#viewKey('dashboard'),
       pageKey(['h'], 'hint', () => this.#show(this.#investigation.nextHint())),
       backTo(() => this.showBriefing()),
     ];
-    showIncidentPage(this.#session, page, bindings, keyHelp);
+    showIncidentPage(this.#session, page, bindings, { keyHelp, entries: [...entries, ...this.#entries()] });
   }
 
-  #showCounters(): void {
+  #viewKey(view: View): Shortcut {
+    return pageKey(SHARED_KEYS.layout.keys, view, () => this.#showEvidence(view));
+  }
+
+  #showEvidence(view: View, node?: NodeId): void {
+    const nextView = this.#viewKey(VIEWS[(VIEWS.indexOf(view) + 1) % VIEWS.length]!);
+    if (view === 'counters') return this.#showCounters(nextView);
+    const page = evidencePage(this.#investigation.evidence, view, { node });
+    const keys = [nextView, this.#nodeKey((chosen) => this.#showEvidence(view, chosen))];
+    this.#show(page, keys, { keyHelp: node === undefined ? 'type a number for one node' : undefined });
+  }
+
+  #showCounters(nextView: Shortcut): void {
     const { evidence } = this.#investigation;
     const order = this.#order;
     const columns = ['node', ...activeCounters(evidence)] as const;
     const sort = (wanted: Order): void => {
       this.#order = wanted;
-      this.#showCounters();
+      this.#showCounters(nextView);
     };
-    const move = (_: Session, key: string): void => {
+    const move = pageKey(['left', 'right'], 'sort', (_, key) => {
       const by = columns.at((columns.indexOf(order.by) + (key === 'left' ? -1 : 1)) % columns.length)!;
       sort({ by, isAscending: by === 'node' });
-    };
-    const keys = [
-      pageKey(['left', 'right'], undefined, move),
-      pageKey(['s'], undefined, () => sort({ ...order, isAscending: !order.isAscending })),
-    ];
-    const keyHelp = order.by === 'node' ? 'left/right: sort by a column, s: reverse' : 's: reverse';
-    this.#show(evidencePage(evidence, 'counters', { order }), keys, keyHelp);
-  }
-
-  #showEvidence(view: View, node?: NodeId): void {
-    const page = evidencePage(this.#investigation.evidence, view, { node });
-    const keys = [this.#nodeKey((chosen) => this.#showEvidence(view, chosen))];
-    this.#show(page, keys, node === undefined ? 'type a number for one node' : undefined);
+    });
+    const reverse = { name: 'Reverse the order', run: () => sort({ ...order, isAscending: !order.isAscending }) };
+    this.#show(evidencePage(evidence, 'counters', { order }), [nextView, move], { entries: [reverse] });
   }
 
   #nodeKey(onNode: (node: NodeId) => void): Shortcut {
@@ -224,7 +223,7 @@ class Desk {
     const answer = (_: Session, key: string): void => this.#show(investigation.answerFollowUp(keys.indexOf(key)));
     showIncidentPage(this.#session, investigation.followUpQuestion, [
       pageKey(keys, 'answer', answer),
-      pageKey(['o'], 'dashboard', () => this.#showEvidence('dashboard')),
+      this.#viewKey('dashboard'),
       backTo(() => this.showBriefing()),
     ]);
   }
@@ -240,7 +239,7 @@ class Desk {
   }
 
   #showDebrief(): void {
-    showDebrief(this.#session, this.#investigation, () => this.showBriefing(), this.#openNext);
+    showDebrief(this.#session, this.#investigation, () => this.showBriefing(), this.#ways);
   }
 }
 

@@ -4,10 +4,11 @@ import { ownCountLines, ownFailureParts } from '../../runner/tests/render-own-te
 import { join, line, type Line } from '../../platform/text/line.ts';
 import { tellPrinted } from '../../platform/text/printable.ts';
 import { textBlock, type TextBlock } from '../screen/layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { pageKey, type Entry, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { showOwnEvents } from '../actions/show-events.ts';
 import { isPassing, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
 import { failingRun, viewRun } from '../actions/view-run.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 
 const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
   passed: line('  ok ', 'good'),
@@ -16,11 +17,8 @@ const MARKS: Readonly<Record<OwnTest['state'], Line>> = {
   waiting: line('  .  '),
 };
 
-export const ownTestsShortcut: Shortcut = {
-  keys: ['m'],
-  help: 'list my own tests',
-  label: ({ findings: { ownTests } }) =>
-    ownFailures(ownTests).length > 0 && !ownTests?.areExamples ? 'my tests' : undefined,
+export const ownTestsEntry: Entry = {
+  name: ENTRIES.ownTests,
   run(session) {
     session.host.runExamples();
     session.show(ownTestsPage(0));
@@ -30,7 +28,7 @@ export const ownTestsShortcut: Shortcut = {
 /** For the result page. Until the step passes, this is only a count, in a row that nothing else needs. */
 export function ownTestBlocks(state: WatchState): TextBlock[] {
   if (state.findings.ownTests?.areExamples) return [];
-  const count = ownCountLines(state.findings.ownTests, ' (press m)');
+  const count = ownCountLines(state.findings.ownTests, ` (${inMenu(ENTRIES.ownTests)})`);
   const failure = shownOwnFailure(state);
   if (failure === undefined) return [{ priority: isPassing(state) ? 'high' : 'low', lines: count }];
   const { message, location } = ownFailureParts(failure, true);
@@ -50,9 +48,8 @@ function ownTestsPage(index: number): Page {
     });
   }
   return {
-    key: 'm',
     bindings: [
-      onFailure('f', 'next failure', (session) => session.show(ownTestsPage(index + 1))),
+      onFailure('right', 'next failure', (session) => session.show(ownTestsPage(index + 1))),
       onFailure('e', 'events', showOwnEvents),
       onFailure('v', 'view', viewFailure),
     ],

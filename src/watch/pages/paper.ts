@@ -8,21 +8,18 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { join, line, type Line } from '../../platform/text/line.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Session, Shortcut } from '../session/page.ts';
+import type { Entry, Session } from '../session/page.ts';
 import { isPassing, stepOf } from '../session/state.ts';
 import { percent } from '../../platform/text/brief.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 const TRIALS = 50;
 const WIDTHS = [3, 12, 10, 14, 10];
 
-export const paperShortcut: Shortcut = {
-  keys: ['g'],
-  help: 'compare with the paper',
+export const paperEntry: Entry = {
+  name: ENTRIES.paper,
   isAvailable: (state) => stepOf(state).reward === 'paper' && isPassing(state),
-  label: () => 'compare with paper',
-  isHighlighted: true,
-  needsPass: true,
-  run: measure,
+  run: (session) => session.afterPass(() => measure(session)),
 };
 
 function measure(session: Session): void {
@@ -43,7 +40,7 @@ function measure(session: Session): void {
     onDone({ tables: [table], fault }) {
       if (fault !== undefined || table === undefined)
         return session.notify(fault?.sentence ?? 'There was nothing to measure.');
-      session.show({ key: 'g', content: (_state, { compact }) => [textBlock(figureLines(table, compact))] });
+      session.show({ content: (_state, { compact }) => [textBlock(figureLines(table, compact))] });
     },
   });
 }

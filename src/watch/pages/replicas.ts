@@ -59,14 +59,16 @@ function sequencePage(sequence: Sequence, { host }: Session): Page {
 function framePage(sequence: Sequence, index: number): Page {
   const { title, frames, show, onward } = sequence;
   const isLast = index === frames.length - 1;
-  const next = pageKey(['space'], isLast ? onward.label : 'next', () =>
+  const next = pageKey(['space'], isLast ? undefined : 'next', () =>
     show(isLast ? onward.page : framePage(sequence, index + 1)),
   );
+  const enter = pageKey(['return'], isLast ? onward.label : 'skip', () => show(isLast ? onward.page : undefined));
   return {
     bindings: [
-      { ...next, aliases: ['right', 'e'], isHighlighted: true },
+      { ...next, aliases: ['right'], isHighlighted: true },
       pageKey(['left'], index === 0 ? undefined : 'back', () => show(framePage(sequence, Math.max(0, index - 1)))),
-      { ...pageKey(['return'], isLast ? undefined : 'skip', () => show(undefined)), aliases: ['escape', 'i'] },
+      { ...enter, isHighlighted: isLast },
+      pageKey(['escape'], undefined, () => show(undefined)),
     ],
     content(state, viewport) {
       const heading = line(` ${title}  ${index + 1}/${frames.length}`, 'dim');
@@ -79,8 +81,7 @@ function framePage(sequence: Sequence, index: number): Page {
 }
 
 function guessPage(question: Question, session: Session, show: Show): Page {
-  const leave = { ...pageKey(['space'], 'your turn', () => show(undefined)), aliases: ['return', 'escape'] };
-  // A repeated answer must not start the catch-up.
-  const bindings = [{ ...leave, isHighlighted: true }, pageKey(['c'], undefined, () => undefined)];
+  const leave = { ...pageKey(['return'], 'your turn', () => show(undefined)), aliases: ['space', 'escape'] };
+  const bindings = [{ ...leave, isHighlighted: true }];
   return new SharedPage(session, counterGuessPage(question), { show, bindings: () => bindings }).page;
 }

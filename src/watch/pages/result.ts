@@ -19,6 +19,7 @@ import type { Block, PictureBlock, Priority, TextBlock } from '../screen/layout.
 import type { Page, Viewport } from '../session/page.ts';
 import { pictureBlock } from '../screen/picture.ts';
 import {
+  awaitedIn,
   isFailing,
   isPassing,
   isRewarded,
@@ -31,9 +32,11 @@ import {
 import { ownTestBlocks } from './own-tests.ts';
 import { actionLines, replayFromTakeaway, takeawayLines } from './takeaway.ts';
 import { unfinishedPicture } from '../screen/unfinished-picture.ts';
-import { leaveRun } from '../actions/next.ts';
 import { exampleShortcut } from './walkthrough.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
+import { dueGuessEntries } from './question.ts';
+import { menuLines } from '../shared/draw-blocks.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -41,7 +44,7 @@ const WATCH_THE_RUN = line('  It works. Watch your code run in a cluster.', 'goo
 const CLUSTER_AHEAD = line('  Once the tests pass, this code runs as a cluster of real processes.', 'dim');
 
 export const resultPage: Page = {
-  bindings: [leaveRun, replayFromTakeaway, exampleShortcut],
+  bindings: [replayFromTakeaway, exampleShortcut],
   content(state, viewport) {
     const { isRunning, early } = state.tests;
     const text = isRewarded(state) ? passingBlocks(state, viewport) : unfinishedBlocks(state, viewport);
@@ -64,6 +67,7 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
   const outcome = state.tests.early === undefined ? state.tests.outcome! : { step: 0, tests: [], printed: '' };
   // The header has the count of the required tests.
   const [, ...bonus] = verdictParts(WORKSHOP, outcome, { width: columns, keys: true }).counted;
+  const [onward, ...optional] = actionLines(state);
   const hasTakeaway = state.flow.page === 'takeaway';
   const takeaway = hasTakeaway ? [...takeawayLines(state, columns, compact), ...(compact ? [] : [[]])] : [];
   return [
@@ -71,7 +75,8 @@ function passingBlocks(state: WatchState, { columns, compact }: Viewport): TextB
     ...ownTestBlocks(state),
     { priority: 'essential', lines: missedBugLines(state), minRows: 1 },
     { priority: 'essential', lines: takeaway, minRows: 1 },
-    { priority: 'essential', lines: [isWatching(state) ? WATCH_THE_RUN : actionLines(state)[0]!] },
+    { priority: 'essential', lines: [isWatching(state) ? WATCH_THE_RUN : onward!] },
+    { priority: 'low', isExtra: true, lines: isWatching(state) ? [] : optional },
     { priority: 'low', isExtra: true, lines: hasTakeaway && !compact && isPassing(state) ? bonus : [] },
     { priority: 'low', isExtra: hasTakeaway, lines: problemSummaryLines(state) },
     { priority: 'high', lines: faultLines(state), minRows: 1 },
@@ -99,6 +104,9 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
     ...above,
     ...(isFailing(state) ? explanationBlocks(explained, givens) : taskBlocks(trimmed(explained))),
     { priority: 'essential', lines: brokenEarlierLines(state), minRows: 1 },
+    { priority: 'high', lines: catchUpLines(state) },
+    { priority: 'normal', lines: counterexampleLines(state), isExtra: true },
+    { priority: 'low', lines: menuLines(dueGuessEntries(state), '  '), isExtra: true },
     { priority: 'low', lines: counted },
     { priority: 'low', lines: stepOf(state).reward === 'cluster' ? [CLUSTER_AHEAD] : [] },
     ...below,
@@ -134,11 +142,11 @@ function problemBlocks(state: WatchState): { above: TextBlock[]; below: TextBloc
 
 export function problemSummaryLines(state: WatchState): Line[] {
   const { summary } = problemsOf(state);
-  return summary === undefined ? [] : [line(`  ${summary} (t to read)`, 'dim')];
+  return summary === undefined ? [] : [line(`  ${summary} (${inMenu(ENTRIES.tests)})`, 'dim')];
 }
 
 const EVIDENCE = { priority: 'high', keepsFirstRow: true } as const;
-/** The evidence is shortened before the reason is. The menu has the key that does what `replay` says. */
+/** The evidence is shortened before the reason is. The footer has the key that does what `replay` says. */
 const PARTS: Readonly<Record<string, Omit<TextBlock, 'lines'>>> = {
   did: EVIDENCE,
   expected: EVIDENCE,
@@ -186,7 +194,16 @@ function printedBlock(printed: string, compact: boolean): TextBlock {
 /** The search finds some mistakes that no test does. */
 export function missedBugLines(state: WatchState): Line[] {
   if (state.findings.counterexample === undefined || !isPassing(state)) return [];
-  return [line('  But your code fails in a case that the tests miss. Press w to see it.', 'suspect')];
+  return [line(`  But your code fails in a case that the tests miss: ${inMenu(ENTRIES.counterexample)}.`, 'suspect')];
+}
+
+function counterexampleLines(state: WatchState): Line[] {
+  if (state.findings.counterexample === undefined) return [];
+  return [line(`  For a minimal example, ${inMenu(ENTRIES.counterexample)}.`, 'dim')];
+}
+
+export function catchUpLines(state: WatchState): Line[] {
+  return awaitedIn(state) === undefined ? [] : [line(`  To use the solutions instead, ${inMenu(ENTRIES.catchUp)}.`)];
 }
 
 /** A failure may be the fault of an earlier step that is broken. */

@@ -3,21 +3,19 @@ import { resolve } from 'node:path';
 import { measureScorecard, scorecardLines } from '../../explore/scorecard/scorecard.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Shortcut } from '../session/page.ts';
-import { isRewarded, stepOf } from '../session/state.ts';
+import type { Entry } from '../session/page.ts';
+import { stepOf } from '../session/state.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 const SEED = 1;
 
-export const scorecardShortcut: Shortcut = {
-  keys: ['g'],
-  help: 'show your scorecard',
+export const scorecardEntry: Entry = {
+  name: ENTRIES.scorecard,
   isAvailable: (state) => stepOf(state).reward === 'scorecard',
-  label: (state) => (isRewarded(state) || state.flow.isPastMilestone === true ? 'scorecard' : undefined),
-  isHighlighted: true,
   run: (session) =>
     session.request({
       wait: { name: 'The scorecard', text: 'Running all five levels with each design …' },
       run: (signal) => measureScorecard(resolve(ROOT, session.state.code), { seed: SEED }, signal),
-      onDone: (card) => session.show({ key: 'g', content: () => [textBlock(scorecardLines(card, Infinity))] }),
+      onDone: (card) => session.show({ content: () => [textBlock(scorecardLines(card, Infinity))] }),
     }),
 };

@@ -2,13 +2,23 @@
 import { kindOf } from '../../course/content/steps.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { toggle } from '../../playback/player.ts';
-import { withPage } from '../../learner/model/flow.ts';
+import { pendingExperiment, withPage } from '../../learner/model/flow.ts';
 import { takeawayFor } from '../../learner/model/takeaway.ts';
 import { drawTakeaway } from '../screen/takeaway.ts';
-import { pageKey, type Shortcut } from '../session/page.ts';
-import { actionsIn, currentApplication, isPassing, phaseIn, stepOf, type WatchState } from '../session/state.ts';
-import { detourKey } from '../actions/next.ts';
-import { pressTo } from '../shared/draw-blocks.ts';
+import { pageKey, type Entry, type Shortcut } from '../session/page.ts';
+import {
+  actionsIn,
+  currentApplication,
+  isPassing,
+  isRewarded,
+  phaseIn,
+  stepOf,
+  type WatchState,
+} from '../session/state.ts';
+import { menuLines, pressEnter } from '../shared/draw-blocks.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
+import { follow } from '../actions/next.ts';
+import { dueGuessEntries } from './question.ts';
 
 /** A low window shows no picture beside the takeaway, so the usual playback key is missing there. */
 export const replayFromTakeaway: Shortcut = {
@@ -17,6 +27,12 @@ export const replayFromTakeaway: Shortcut = {
     session.dispatch({ type: 'played', run: 'standard', player: toggle(session.state.findings.players!.standard!) });
   }),
   isAvailable: ({ flow, findings }) => flow.page === 'takeaway' && findings.players?.standard !== undefined,
+};
+
+export const takeawayEntry: Entry = {
+  name: ENTRIES.takeaway,
+  isAvailable: (state) => isRewarded(state) && state.flow.page === 'run' && pendingExperiment(state.flow) === undefined,
+  run: (session) => follow(session, withPage(session.state.flow, 'takeaway')),
 };
 
 /** `replacesRun` says that the run's ending is not on the screen, so the takeaway repeats what it measured. */
@@ -33,18 +49,19 @@ export function takeawayLines(state: WatchState, columns: number, replacesRun = 
   return drawTakeaway(takeaway, columns);
 }
 
-/** A sentence for each action, the recommended one first. */
+/** What Enter does, and then what else the step has to offer. */
 export function actionLines(state: WatchState): Line[] {
   const { detour, onward } = actionsIn(state)!;
   const step = stepOf(state);
-  const sentences = [
-    isPassing(state) ? 'This step is done.' : undefined,
-    onward && pressTo('n', onward.label),
-    step.reward === 'cluster' ? pressTo('g', 'run your cluster') : undefined,
-    kindOf(step).hasApplications && !isPassing(state) ? pressTo('y', 'try it by hand') : undefined,
+  const isDone = isPassing(state);
+  const next = [isDone && 'This step is done.', onward && pressEnter(onward.label)].filter(Boolean).join(' ');
+  const reward = isDone && step.reward !== undefined && step.reward !== 'incidents' && ENTRIES[step.reward];
+  const entries = [detour?.label, reward, ...dueGuessEntries(state), kindOf(step).hasApplications && ENTRIES.byHand];
+  return [
+    line(`  ${next}`, 'good'),
+    ...menuLines(
+      entries.filter((entry) => typeof entry === 'string'),
+      '  ',
+    ),
   ];
-  const texts = [sentences.filter(Boolean).join(' ')];
-  if (detour !== undefined)
-    texts.splice(detour.isRecommended === true ? 0 : 1, 0, pressTo(detourKey(state)!, detour.label));
-  return texts.map((text) => line(`  ${text}`, 'good'));
 }

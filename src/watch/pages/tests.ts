@@ -5,17 +5,16 @@ import { dimmed, join, line, type Line } from '../../platform/text/line.ts';
 import { printedFor } from '../../runner/tests/failed-input.ts';
 import { tellPrinted } from '../../platform/text/printable.ts';
 import { textBlock } from '../screen/layout.ts';
-import type { Shortcut } from '../session/page.ts';
+import type { Entry } from '../session/page.ts';
 import { problemsOf, untilSolved } from '../session/state.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 const STILL_RUNNING = line('  The other tests are still running …', 'dim');
 
-export const testsShortcut: Shortcut = {
-  keys: ['t'],
-  help: 'list tests and bonus tasks',
+export const testsEntry: Entry = {
+  name: ENTRIES.tests,
   run(session) {
     session.show({
-      key: 't',
       staysOpen: untilSolved(session.state),
       content(state, { columns }) {
         const { outcome, early, isRunning } = state.tests;
@@ -53,7 +52,7 @@ function testLines(outcome: StepOutcome, columns: number): Line[] {
   if (!isDone(outcome)) {
     return [...required, [], line(`  Bonus tasks: ${bonus.length} (shown once the tests above pass)`, 'dim')];
   }
-  const heading = line('  Bonus tasks (optional; press n to skip)', 'bold');
+  const heading = line('  Bonus tasks (optional)', 'bold');
   const tasks = [heading, ...bonus.flatMap((test) => linesOf(test, outcome, columns))];
   if (bonus.every((test) => test.passed)) return [...required, [], ...tasks];
   return [...tasks, [], line('  Required tests', 'bold'), ...required];

@@ -6,31 +6,19 @@ import { drawWalkthrough } from '../../terminal-viewer/close-up/walkthrough.ts';
 import { FLIGHT_MS } from '../../playback/pace.ts';
 import { directionsBlock, withLesson } from '../screen/header.ts';
 import { textBlock, type Block } from '../screen/layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
-import {
-  currentApplication,
-  currentExample,
-  isFailing,
-  isRewarded,
-  isUntouched,
-  phaseIn,
-  stepOf,
-  type WatchState,
-} from '../session/state.ts';
+import { pageKey, type Entry, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { currentApplication, currentExample, isUntouched, phaseIn, stepOf, type WatchState } from '../session/state.ts';
 import { applicationOpening } from './replicas.ts';
-
-const KEY = 'i';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
 
 type Show = (page: Page | undefined) => void;
 
-export const walkthroughShortcut: Shortcut = {
-  keys: [KEY],
-  help: 'see how this step works',
+export const walkthroughEntry: Entry = {
+  name: ENTRIES.walkthrough,
   isAvailable: (state) => state.lesson.walkthrough !== undefined || kindOf(stepOf(state)).hasApplications,
-  label: (state) => (isRewarded(state) || isFailing(state) ? undefined : 'how it works'),
   run(session) {
     // Closing the walkthrough shows the task, even if the step's opening was on the screen before.
-    const show: Show = (page) => (page === undefined ? session.setHome(page) : session.show({ ...page, key: KEY }));
+    const show: Show = (page) => (page === undefined ? session.setHome(page) : session.show(page));
     show(firstPage(session.state, session, show));
   },
 };
@@ -69,9 +57,9 @@ function firstPage(
 
 /** For a step without a walkthrough. */
 function problemPage(problem: string, show: Show | undefined): Page {
-  const leave = { ...pageKey(['space'], 'your turn', () => show!(undefined)), isHighlighted: true };
+  const leave = { ...pageKey(['return'], 'your turn', () => show!(undefined)), isHighlighted: true };
   return {
-    bindings: show && [{ ...leave, aliases: ['right', 'return', 'escape'] }],
+    bindings: show && [{ ...leave, aliases: ['space', 'right', 'escape'] }],
     content: (state, viewport) => [
       textBlock([line('  The problem', 'bad'), line(`  ${inline(problem)}`)]),
       directionsBlock(state, viewport),
@@ -102,18 +90,26 @@ function rowPage(walkthrough: Walkthrough, index: number, show: Show): Page {
   return {
     bindings: [
       {
-        ...pageKey(['space'], isLast ? 'your turn' : 'next', () => goTo(index + 1)),
+        ...pageKey(['space'], isLast ? undefined : 'next', () => goTo(index + 1)),
         aliases: ['right'],
         isHighlighted: true,
       },
       pageKey(['left'], index === 0 ? undefined : 'back', () => goTo(index - 1)),
-      { ...pageKey(['return'], isLast ? undefined : 'skip to the task', () => goTo(count)), aliases: ['escape'] },
+      {
+        ...pageKey(['return'], isLast ? 'your turn' : 'skip to the task', () => goTo(count)),
+        aliases: ['escape'],
+        isHighlighted: isLast,
+      },
     ],
     content(state, { columns, unicode, compact }): Block[] {
       const isPlaying = state.playback.hasMotion && elapsed < durationOf(row) * FLIGHT_MS;
       const time = isPlaying ? elapsed / FLIGHT_MS : Infinity;
       return [
-        textBlock(compact ? withLesson(title, state, columns) : [join(title, line('. Press space to continue.')), []]),
+        textBlock(
+          compact
+            ? withLesson(title, state, columns)
+            : [join(title, line(isLast ? '' : '. Press space to continue.')), []],
+        ),
         {
           priority: 'essential',
           minRows: 2,

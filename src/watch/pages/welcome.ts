@@ -78,7 +78,7 @@ export function showWelcome(session: Session): void {
     name: undefined,
     onKey(key) {
       session.show(undefined);
-      return key !== 'q' && key !== 'j';
+      return key !== 'q' && key !== '?';
     },
   });
 }

@@ -55,7 +55,6 @@ export const hideNewsShortcut: Shortcut = {
   run: hide,
 };
 
-/** The keys are digits, because a late `c` would start a catch-up. */
 export const voteShortcut: Shortcut = {
   keys: ['1', '2', '3'],
   help: "vote in the class's poll",

@@ -3,25 +3,37 @@ import { line, type Line } from '../../platform/text/line.ts';
 import { BUSY } from '../../terminal/progress.ts';
 import { drawPlayer } from '../../terminal-viewer/layout/frame.ts';
 import { MIN_RING_ROWS } from '../../terminal-viewer/panels/network/geometry.ts';
-import { PAUSE, SPEED, STEP } from '../../terminal-viewer/playing/playback-keys.ts';
+import { PAUSE, STEP } from '../../terminal-viewer/playing/playback-keys.ts';
 import type { PictureBlock, Priority } from './layout.ts';
-import type { Shortcut, Viewport } from '../session/page.ts';
+import type { Entry, Shortcut, Viewport } from '../session/page.ts';
 import { isRewarded, type RunName, type WatchState } from '../session/state.ts';
 import { concludeGain } from '../../recording/story/gain.ts';
+import { ENTRIES } from '../../course/content/menu-entries.ts';
+import { changeSpeed, type Player } from '../../playback/player.ts';
 
 export const MIN_NETWORK_ROWS = 6;
 /** The ring, and its caption. */
 const WANTED_ROWS = MIN_RING_ROWS + 2;
 
-export const timelineShortcut: Shortcut = {
-  keys: ['tab'],
-  help: 'show network or timeline',
-  isAvailable: ({ findings }) => findings.players?.standard?.recording.frames[0]?.motion !== undefined,
-  run: (session) => session.dispatch({ type: 'picture', showsTimeline: session.state.showsTimeline !== true }),
-};
+export function pictureEntries(run: RunName): Entry[] {
+  const playerOf = ({ findings }: WatchState): Player | undefined => findings.players?.[run];
+  const views = [true, false].map((showsTimeline): Entry => ({
+    name: showsTimeline ? ENTRIES.timeline : ENTRIES.network,
+    isAvailable: (state) =>
+      playerOf(state)?.recording.frames[0]?.motion !== undefined && (state.showsTimeline === true) !== showsTimeline,
+    run: (session) => session.dispatch({ type: 'picture', showsTimeline }),
+  }));
+  const speeds = ([1, -1] as const).map((direction): Entry => ({
+    name: direction === 1 ? ENTRIES.faster : ENTRIES.slower,
+    isAvailable: (state) => playerOf(state) !== undefined,
+    run: (session) =>
+      session.dispatch({ type: 'played', run, player: changeSpeed(playerOf(session.state)!, direction) }),
+  }));
+  return [...views, ...speeds];
+}
 
 export function playbackShortcuts(run: RunName): Shortcut[] {
-  return [PAUSE, STEP, SPEED].map((binding) => ({
+  return [PAUSE, STEP].map((binding) => ({
     ...binding,
     isAlwaysListed: true,
     isAvailable: ({ findings }) => findings.players?.[run] !== undefined,

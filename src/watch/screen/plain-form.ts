@@ -12,19 +12,17 @@ import { allLines } from '../../learner/language/problem-lines.ts';
 import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
 import type { Page } from '../session/page.ts';
-import { byHandShortcut } from '../pages/by-hand.ts';
-import { detourShortcut } from '../actions/next.ts';
 import { ownTestBlocks } from '../pages/own-tests.ts';
 import { guessLines } from '../pages/question.ts';
-import { brokenEarlierLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
+import { brokenEarlierLines, catchUpLines, faultLines, missedBugLines, problemSummaryLines, resultPage } from '../pages/result.ts';
 import { actionLines, takeawayLines } from '../pages/takeaway.ts';
 import { walkthroughLines } from '../pages/walkthrough.ts';
 import { NO_HARM } from '../../recording/story/harm.ts';
 import type { View } from '../session/session.ts';
-import { shortcutsOn } from '../actions/shortcuts.ts';
-import { canRetryWithMoreTime, currentExample, harmBelowFailure, isFailing, isLastStep, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
-import { available, menuOf } from '../../terminal/bindings.ts';
+import { canRetryWithMoreTime, currentExample, harmBelowFailure, isFailing, isPassing, isRewarded, lessonPath, phaseIn, positionOf, problemsOf, stepOf, type WatchState } from '../session/state.ts';
+import { menuOf } from '../../terminal/bindings.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
+import { pageOf } from '../../learner/pages/flow-pages.ts';
 
 /** What to print when the view changes from `before` to `now`. */
 export function describeChanges(before: View | undefined, now: View, columns = Infinity): Line[] {
@@ -44,6 +42,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (tests.outcome !== earlier?.tests.outcome || hasLeftMilestone) lines.push(...resultLines(state, columns));
   addIfChanged(exampleLines);
   addIfChanged(brokenEarlierLines);
+  addIfChanged(catchUpLines);
   addIfChanged((of) => (isPassing(of) ? problemSummaryLines(of) : allLines(problemsOf(of))));
   addIfChanged(faultLines);
   const recording = findings.simulation?.recording;
@@ -53,13 +52,16 @@ export function describeChanges(before: View | undefined, now: View, columns = I
     lines.push(...story.map((text) => line(text)));
     if (isFailing(state)) lines.push(line(harmBelowFailure(state) ?? NO_HARM));
   }
-  if (findings.simulation !== undefined && findings.simulation !== earlier?.findings.simulation) lines.push(...closingLines(state, columns));
+  const hasLeftPage = earlier !== undefined && pageOf(earlier.flow) !== undefined && pageOf(state.flow) === undefined && !tests.isRunning;
+  if (hasLeftPage || (findings.simulation !== undefined && findings.simulation !== earlier?.findings.simulation)) lines.push(...closingLines(state, columns));
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(missedBugLines);
   addIfChanged(bannerLines);
   const { page } = now;
   if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));
   if (now.canceled !== undefined && now.canceled !== before?.canceled) lines.push(line(now.canceled));
+  const list = now.prompt?.list;
+  if (list !== undefined && list.rows !== before?.prompt?.list?.rows) lines.push([], line(list.title, 'bold'), ...list.rows);
   if (now.prompt !== undefined && now.prompt.text !== before?.prompt?.text) lines.push(line(now.prompt.text));
   if (now.notice !== undefined && now.notice !== before?.notice) lines.push(line(now.notice));
   // A terminal would break long lines in the middle of a word.
@@ -68,7 +70,7 @@ export function describeChanges(before: View | undefined, now: View, columns = I
 
 function pageLines(page: Page, state: WatchState, columns: number): Line[] {
   const blocks = page.content(state, { columns, unicode: false, compact: false, plain: true });
-  const keys = [...menuOf(page.bindings ?? [], state), ...(page.isModal === true ? ['q back'] : [])];
+  const keys = [...menuOf(page.bindings ?? [], state), ...(page.entries?.length ? ['? menu'] : []), ...(page.isModal === true ? ['q back'] : [])];
   const text = blocks.flatMap((block) => ('lines' in block ? block.lines : []));
   return keys.length === 0 ? text : [...text, line(`Keys: ${keys.join(', ')}`)];
 }
@@ -80,15 +82,12 @@ function exampleLines(state: WatchState): Line[] {
 
 function greeting(state: WatchState): Line[] {
   const step = stepOf(state);
-  const next = isLastStep(state) ? '' : ' n next step,';
-  const walkthrough = state.lesson.walkthrough === undefined ? '' : ' i how it works,';
-  const byHand = byHandShortcut.isAvailable!(state) ? ' y try it,' : '';
   return [
     [],
     line(`Step ${positionOf(step)}: ${step.title}`, 'bold'),
     line(`Lesson: ${lessonPath(state)}`),
     line(`Edit: ${placeOf(state)}`),
-    line(`Save the file to test it. Keys: h hint,${walkthrough}${byHand} p quiz, e events, v view, t tests, d compare, l list,${next} ? help, q quit.`),
+    line('Save the file to test it. Keys: enter next, h hint, e events, v view, l course, ? menu, q quit.'),
   ];
 }
 
@@ -100,7 +99,7 @@ function resultLines(state: WatchState, columns: number): Line[] {
   return [
     [],
     ...(levels === undefined ? verdictLines(WORKSHOP, outcome, { width: columns, keys: true }) : [line(`  Levels 1 to ${levels} pass.`, 'good')]),
-    ...(canRetryWithMoreTime(state) ? [line('  If your code is only slow, press r to retry with more time.')] : []),
+    ...(canRetryWithMoreTime(state) ? [line('  If your code is only slow, press enter to retry with more time.')] : []),
     ...guessLines(state),
     ...tellPrinted(printedFor(outcome, MOST_LINES)),
   ];
@@ -109,11 +108,5 @@ function resultLines(state: WatchState, columns: number): Line[] {
 /** What follows the run of passing code. */
 function closingLines(state: WatchState, columns: number): Line[] {
   if (!isRewarded(state)) return [];
-  const offers = available(shortcutsOn(undefined), state).filter((each) => each.isHighlighted === true && each !== detourShortcut);
-  return [
-    [],
-    ...takeawayLines(state, columns),
-    ...actionLines(state),
-    ...menuOf(offers, state).map((entry) => line(`Another key: ${entry}.`)),
-  ];
+  return [[], ...takeawayLines(state, columns), ...actionLines(state)];
 }

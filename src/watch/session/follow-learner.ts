@@ -18,7 +18,7 @@ export function followLearner(session: Session, saved: readonly Step[], wasPassi
   };
   const isNext = other === nextStep(current);
   if (isNext && wasPassing && !saved.includes(current)) return move();
-  const directions = `To go there, press l and type ${other.number}.`;
+  const directions = 'Press l to open another step.';
   session.notify(`You saved step ${other.number}, but this is step ${current.number}. ${directions}`);
   if (!isNext) return;
   session.when(hasResult, () => {

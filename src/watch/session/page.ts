@@ -1,4 +1,4 @@
-/** What a page implements, and what it may use. To add a page, register its shortcut in `shortcuts.ts`. */
+/** What a page implements, and what it may use. To add a page, register its entry in `actions/menu.ts`. */
 import type { Reading } from '../../course/claims/claims.ts';
 import type { Step } from '../../course/content/steps.ts';
 import type { Observe } from '../../course/incidents/investigation.ts';
@@ -33,13 +33,15 @@ export interface Page {
   readonly key?: string;
   /** Replaces the header, on a page that is not about the current step. */
   readonly title?: string;
-  /** The page's own keys. They hide any shortcut with the same key, in the menu too. */
+  /** The page's own keys. They hide any shortcut with the same key, in the footer too. */
   readonly bindings?: readonly Shortcut[];
-  /** The menu leaves out the usual shortcuts. */
+  /** The page's own entries, which come first in the menu. */
+  readonly entries?: readonly Entry[];
+  /** The footer leaves out the usual shortcuts. */
   readonly isModal?: boolean;
-  /** The usual shortcuts do not work either, because leaving by accident would lose what the learner did here. */
+  /** The usual keys and entries do not work either, because leaving by accident would lose the learner's place. */
   readonly isExclusive?: boolean;
-  /** It shows a page of the flow after a pass. Leaving it for any other page leads to the takeaway. */
+  /** It shows a page of the flow after a pass. Leaving it for any other page puts the flow at rest. */
   readonly isInFlow?: boolean;
   /** Rows that stay above the content while it scrolls. Plain mode does not ask for them. */
   pinned?(viewport: Viewport): Line[];
@@ -54,18 +56,24 @@ export interface Shortcut extends Binding<WatchState, Session> {
   readonly isHighlighted?: boolean;
   /** Any other key clears the notice. */
   readonly keepsNotice?: boolean;
-  /** If the pass on the screen is that of the previous save, the key waits for the new code to pass too. */
-  readonly needsPass?: boolean;
-  /** It stays in the menu of a modal page. */
+  /** It stays in the footer of a modal page. */
   readonly isAlwaysListed?: boolean;
 }
 
-/** One of a page's own keys. Without a label, it is not in the menu. */
+/** A named entry of the menu. */
+export interface Entry {
+  readonly name: string;
+  /** The menu lists only what applies. */
+  isAvailable?(state: WatchState): boolean;
+  run(session: Session): void;
+}
+
+/** One of a page's own keys. Without a label, it is not in the footer. */
 export function pageKey(keys: readonly string[], label: string | undefined, run: Shortcut['run']): Shortcut {
   return { keys, help: label ?? '', label: () => label, run };
 }
 
-/** A question that replaces the menu and takes the next key. */
+/** A question that replaces the footer and takes the next key. */
 export interface Prompt {
   readonly text: string;
   /** The subject of the notice that it was canceled, such as "The reset". Undefined if that needs no notice. */
@@ -74,11 +82,13 @@ export interface Prompt {
   readonly advice?: string | undefined;
   /** It continues the previous key, so its answer may be typed before it is shown. */
   readonly acceptsTypeAhead?: boolean;
+  /** What to choose from. It covers the page, which stays open below it. */
+  readonly list?: { readonly title: string; readonly rows: readonly Line[]; readonly selected: number };
   /** Returns false to pass the key on to the page. */
-  onKey(key: string): boolean;
+  onKey(key: string, isTypedAhead: boolean): boolean;
 }
 
-/** What replaces the menu while the learner waits. Escape or q cancels the wait. */
+/** What replaces the footer while the learner waits. Escape or q cancels the wait. */
 export interface Wait extends Pick<Prompt, 'text' | 'name' | 'advice'> {
   /** Other keys are ignored, because they are meant for the screen that is about to open. */
   readonly holdsKeys?: boolean;
@@ -118,6 +128,8 @@ export interface Session {
   request<Result>(request: Request<Result>): void;
   /** Calls `action` once, as soon as `condition` holds. */
   when(condition: (state: WatchState) => boolean, action: () => void): void;
+  /** Calls `action` at once, unless the pass on the screen is that of the previous save. The new code must pass too. */
+  afterPass(action: () => void): void;
   /** Wraps a callback, so that it does nothing once it has been dropped. */
   whileCurrent<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void;
 }

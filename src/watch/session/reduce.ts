@@ -3,10 +3,10 @@ import { isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/o
 import {
   afterFailure,
   afterRun,
+  atRest,
   leadsToDecision,
   restAfterRun,
   startFlow,
-  withPage,
   type Flow,
 } from '../../learner/model/flow.ts';
 import type { Progress } from '../../learner/progress/state-format.ts';
@@ -100,7 +100,6 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       return {
         ...state,
         saved: event.saved,
-        hasEdited: state.hasEdited === true || saved.source !== event.saved.source,
         editedGap: changedGap(saved.source, event.saved.source) ?? state.editedGap,
         tests: { isRunning: true, outcome: tests.outcome },
       };
@@ -159,7 +158,7 @@ function withFlow(state: WatchState, flow: Flow): WatchState {
   const next = { ...state, flow, progress, activity };
   // The learner has moved on from a milestone, and the next one has a run of its own.
   if (flow.isFirstRun) return { ...withPlayer(next, 'standard', undefined), hasSeenStory: false };
-  if (flow.page === 'run') return next;
+  if (flow.page === 'run' && state.flow.page === 'takeaway') return next;
   const player = state.findings.players?.standard;
   return withPlayer({ ...next, hasSeenStory: true }, 'standard', player && seek(player, Infinity));
 }
@@ -178,7 +177,7 @@ function withFindings(state: WatchState, findings: Findings): WatchState {
   const { recording } = findings.simulation;
   const recorded = withRecorded(finished, 'standard', recording);
   const isSkipped = recording === undefined && isRewarded(recorded) && state.flow.page === 'run';
-  return isSkipped ? withFlow(recorded, withPage(state.flow, 'takeaway')) : recorded;
+  return isSkipped ? withFlow(recorded, atRest(state.flow)) : recorded;
 }
 
 /** The first pass gets the whole story, unless a decision follows. Other runs go quickly to their result. */

@@ -1,6 +1,6 @@
 import type { Layout } from '../screen/layout.ts';
-import type { Host, Page, Prompt, Request, Session, Shortcut, Wait } from './page.ts';
-import { withPage } from '../../learner/model/flow.ts';
+import type { Host, Page, Prompt, Request, Session, Wait } from './page.ts';
+import { atRest } from '../../learner/model/flow.ts';
 import { pageOf } from '../../learner/pages/flow-pages.ts';
 import { showFlowPage } from '../shared/show-flow-page.ts';
 import { openingPage } from '../pages/walkthrough.ts';
@@ -11,9 +11,9 @@ import { hasResult, isPassing, isResting, stepOf, type RunName, type WatchState 
 import { NOT_PASSING } from '../actions/step-actions.ts';
 import { bindingFor } from '../../terminal/bindings.ts';
 import { advance, stillFor } from '../../playback/player.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
-const LATE_ANSWER = 'That question needs no answer now. For the next step, press n again.';
 const STILL_WAITING = 'The next screen is not ready yet. Wait a moment, or press q to cancel.';
 
 /** Everything that the screen is drawn from. */
@@ -39,8 +39,6 @@ export class WatchSession implements Session {
   /** Set while the prompt is a wait instead of a question. */
   #wait: AbortController | undefined;
   #lastKey: string | undefined;
-  /** A question was canceled, and no key has been pressed since. */
-  #isAnswerDue = false;
   /** The cluster starts by itself only the first time that its step turns from failing to passing. */
   #hasPassed = false;
 
@@ -147,6 +145,17 @@ export class WatchSession implements Session {
     });
   }
 
+  afterPass(action: () => void): void {
+    if (!isPassing(this.state) || hasResult(this.state)) return action();
+    const wait = this.#startWait({ name: 'Your last command', text: 'Waiting for the tests of your last save …' });
+    this.when(hasResult, () => {
+      if (wait.signal.aborted) return;
+      this.#endWait(wait);
+      if (isPassing(this.state)) action();
+      else this.notify(NOT_PASSING);
+    });
+  }
+
   whileCurrent<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
     const { signal } = this.#context;
     return (...args) => {
@@ -157,26 +166,25 @@ export class WatchSession implements Session {
   /** `layout` is that of the screen, which plain mode does not have. */
   press(key: string, layout?: Layout, isTypedAhead = false): void {
     if (key === 'ctrl-c') return this.host.quit();
-    const { prompt, page, home } = this.#view;
+    const { prompt, page } = this.#view;
     this.#lastKey = key;
-    const isLateNo = key === 'n' && this.#isAnswerDue && prompt === undefined && this.#view.canceled !== undefined;
-    this.#isAnswerDue = false;
-    if (isLateNo) return this.notify(LATE_ANSWER);
     const question = this.#wait === undefined ? prompt : undefined;
-    if (question === undefined && prompt?.onKey(key) === true) return;
+    if (question === undefined && prompt?.onKey(key, isTypedAhead) === true) return;
+    // Many people follow a key with Enter, and so does a terminal that reads whole lines.
+    if (isTypedAhead && key === 'return' && question === undefined) return;
     // Answering a question, quitting and spending a hint each need a look at the page first.
     const needsLook = question === undefined ? key === 'q' || key === 'h' : question.acceptsTypeAhead !== true;
     if (isTypedAhead && needsLook) return this.notify(TOO_EARLY);
-    const binding = bindingFor(bindingsOn(page ?? home, this.state, layout), key, this.state);
+    const binding = bindingFor(bindingsOn(this.#view, layout), key, this.state);
     // Any other late answer has no binding, and must leave the explanation on the screen.
     const canceled = binding === undefined ? this.#view.canceled : undefined;
     if (question !== undefined) this.#update({ notice: undefined, canceled: undefined, prompt: undefined });
     else if (binding?.keepsNotice !== true) this.#update({ notice: undefined, canceled });
-    if (question?.onKey(key) === true || binding === undefined) return;
+    if (question?.onKey(key, isTypedAhead) === true || binding === undefined) return;
     // A page that was only printed cannot be closed, so its key prints it again.
     const closesPage = key === page?.key && !this.host.plain && page.bindings?.includes(binding) !== true;
     if (closesPage) this.show(undefined);
-    else this.#run(binding, key);
+    else binding.run(this, key);
   }
 
   /** Plays a run for some time. Returns for how long its picture will then stay as it is. */
@@ -192,25 +200,10 @@ export class WatchSession implements Session {
     return stillFor(player);
   }
 
-  #run(binding: Shortcut, key: string): void {
-    const isOldPass = isPassing(this.state) && !hasResult(this.state);
-    if (binding.needsPass !== true || !isOldPass) return binding.run(this, key);
-    const wait = this.#startWait({
-      name: `Your last command (${key})`,
-      text: 'Waiting for the tests of your last save …',
-    });
-    this.when(hasResult, () => {
-      if (wait.signal.aborted) return;
-      this.#endWait(wait);
-      if (isPassing(this.state)) binding.run(this, key);
-      else this.notify(NOT_PASSING);
-    });
-  }
-
   /** Nothing may take over the screen unasked in plain mode, or while the learner is doing something else. */
   #startCluster(): void {
     if (!this.host.plain && this.prompt === undefined && this.page === undefined) this.host.runCluster();
-    else this.notify('Press g to run your nodes as real processes, then try killing one.');
+    else this.notify(`To run your nodes as real processes, ${inMenu(ENTRIES.cluster)}.`);
   }
 
   #startWait(wait: Wait): AbortController {
@@ -236,7 +229,6 @@ export class WatchSession implements Session {
   /** Stops the work that the prompt waits for, and returns the changes to the view. */
   #cancelPrompt(reason?: string): Partial<View> {
     const { name, advice = '' } = this.prompt ?? {};
-    this.#isAnswerDue = name !== undefined && this.#wait === undefined;
     this.#wait?.abort();
     this.#wait = undefined;
     const because = reason === undefined ? '' : `, because ${reason}`;
@@ -262,7 +254,7 @@ export class WatchSession implements Session {
     const hasLeftFlowPage = this.page?.isInFlow === true && 'page' in changes && changes.page?.isInFlow !== true;
     this.#view = { ...this.#view, ...changes };
     if (hasLeftFlowPage && pageOf(this.state.flow) !== undefined) {
-      const flow = withPage(this.state.flow, 'takeaway');
+      const flow = atRest(this.state.flow);
       this.#view = { ...this.#view, state: reduce(this.state, { type: 'flow', flow }) };
     }
     if (reason !== undefined || shown !== (this.page ?? this.#view.home)) {

@@ -4,7 +4,7 @@ import { readGaps } from '../../course/content/gap-state.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
 import type { Hint } from '../../course/content/hints.ts';
 import type { Questions } from '../../course/content/questions.ts';
-import { ALL_STEPS, fileOf, nextStep, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Problem } from '../../course/language/problem.ts';
 import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
@@ -24,7 +24,7 @@ import { isAtEnd, type Player } from '../../playback/player.ts';
 import { exampleOf, type Walkthrough } from '../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../recording/events/failing-event.ts';
 import { actionsOf, type Actions, type Flow } from '../../learner/model/flow.ts';
-import { applicationOf, isPass, phaseOf, type Phase, type Visit } from '../../learner/model/phase.ts';
+import { applicationOf, awaitedStep, isPass, phaseOf, type Phase, type Visit } from '../../learner/model/phase.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -48,8 +48,6 @@ export interface WatchState {
   readonly playback: Pick<Player, 'speed' | 'hasMotion'>;
   /** The learner has watched the story of passing code, since the step was opened. */
   readonly hasSeenStory?: boolean;
-  /** The step's file has changed since the step was opened. */
-  readonly hasEdited?: boolean;
   /** The index of the gap that was edited last, since the step was opened. */
   readonly editedGap?: number;
   /** The gap that made `test` fail, found by swapping reference functions into `source`. */
@@ -164,6 +162,11 @@ export function currentApplication(state: WatchState): Application {
   return APPLICATIONS[candidates.find((index) => index !== -1 && isWritten[index] !== false) ?? 0] ?? COUNTER;
 }
 
+/** The unfinished step that this one cannot run without. */
+export function awaitedIn(state: WatchState): Step | undefined {
+  return isRewarded(state) ? undefined : awaitedStep(stepOf(state), state.saved.files, state.tests.outcome);
+}
+
 export function canRetryWithMoreTime({ tests, isPatient }: WatchState): boolean {
   return isPatient !== true && !tests.isRunning && ranOutOfTime(tests.outcome);
 }
@@ -187,10 +190,6 @@ export function isFailing(state: WatchState): boolean {
 export function harmBelowFailure(state: WatchState): string | undefined {
   const recording = state.findings.simulation?.recording;
   return recording !== undefined && isFailing(state) ? harmIn(recording, stepOf(state).improves) : undefined;
-}
-
-export function isLastStep(state: WatchState): boolean {
-  return nextStep(stepOf(state)) === undefined;
 }
 
 /** Whether the learner has yet to edit the step's file. */

@@ -1,5 +1,4 @@
 /** Turns the blocks of a page of `src/learner/pages` into those of the terminal's layout. */
-import { labelOf } from '../../course/content/steps.ts';
 import type { Action, Block } from '../../learner/pages/page.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';
 import { listText } from '../../platform/text/list.ts';
@@ -76,14 +75,15 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
       return block.isExtra === true ? [extra(...gap, reading)] : [reading];
     }
     case 'command':
-      return [line(` ${block.label}: ${block.command}`)];
+      return [join(line(` ${block.label}: `), line(block.command, 'bold'))];
+    case 'form':
+      return menuLines([block.title]);
     case 'file':
       return [[], line(` ${block.note} ${details.fileNote}`, 'dim')];
     case 'trials':
       return [textBlock(trialLines(block.model, viewport))];
     case 'replicas': {
-      const keys = block.others.map(({ key, name }) => `${key} ${name}`).join('  ');
-      const heading = line(` ${block.title}, replica ${details.replica}.  left/right switch  ${keys}`);
+      const heading = line(` ${block.title}, replica ${details.replica}. Left and right select a replica.`);
       return [heading, frameBlock(block.frame, viewport, details.replica)];
     }
     default:
@@ -126,19 +126,20 @@ function itemLine(item: string): Line {
   return join(line(`  ${inline(item.slice(0, end))}`, 'bold'), line(inline(item.slice(end))));
 }
 
-export function pressTo(key: string, label: string): string {
-  return `Press ${key} to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+export function pressEnter(label: string): string {
+  return `Press enter to ${label[0]!.toLowerCase()}${label.slice(1)}.`;
+}
+
+/** Points out entries of the menu. */
+export function menuLines(entries: readonly string[], indent = ' '): Line[] {
+  const names = entries.map((entry) => `"${entry}"`);
+  return names.length === 0 ? [] : [line(`${indent}In the menu (?): ${names.join(', ')}`, 'dim')];
 }
 
 function offerLines(actions: readonly Action[]): Line[] {
-  const press = ({ key, label, isPrimary }: Action): string => pressTo(isPrimary === true ? 'enter' : key, label);
-  const primary = actions.find(({ isPrimary }) => isPrimary);
-  if (primary === undefined) return [line(` ${actions.map(press).join(' ')}`, 'good')];
-  const others = actions
-    .filter((action) => action !== primary)
-    .map(
-      ({ key, name, run }) => `${key} for ${typeof run === 'object' ? `step ${labelOf(run.number)} (${name})` : name}`,
-    );
-  const alternatives = others.length === 0 ? [] : [line(` Or press ${others.join(', or ')}.`, 'dim')];
-  return [line(` ${press(primary)}`, 'good'), ...alternatives];
+  const others = actions.filter(({ isPrimary }) => !isPrimary).map(({ label }) => label);
+  const primary = actions
+    .filter(({ isPrimary }) => isPrimary)
+    .map(({ label }) => line(` ${pressEnter(label)}`, 'good'));
+  return [...primary, ...menuLines(others)];
 }

@@ -15,6 +15,8 @@ import type { TryJob } from '../../runner/recording/try-application.ts';
 import { viewRun } from '../actions/view-run.ts';
 import type { Session } from '../session/page.ts';
 import { standingsIn, stepOf } from '../session/state.ts';
+import { readIncidents, type Incident } from '../../course/content/incidents.ts';
+import { UsageError } from '../../platform/refusal.ts';
 
 const TRY_PROGRAM = join(ROOT, 'src/runner/recording/try-child.ts');
 
@@ -30,13 +32,19 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
     files: () => session.state.saved.files,
     takeaways: () => session.state.lesson.takeaways ?? [],
     decisions: () => ALL_STEPS.flatMap((step) => experimentsOf(ROOT, step).filter(isDecision)),
+    incidents: listIncidents,
     // Watch mode opens a decision only on code that passes.
     hasSolution: () => true,
     activity: () => session.state.activity,
     addActivity(change) {
       if (Object.keys(change).length > 0) session.dispatch({ type: 'activity', change });
     },
-    finish: (experiment) => session.dispatch({ type: 'flow', flow: withFinished(session.state.flow, experiment) }),
+    finish({ id }) {
+      const { flow } = session.state;
+      // The map also opens the decisions of other steps.
+      const own = flow.experiments.find((experiment) => experiment.id === id);
+      if (own !== undefined) session.dispatch({ type: 'flow', flow: withFinished(flow, own) });
+    },
     notify: (text) => session.notify(text),
     async measure(runs, readings, signal, onRun) {
       const requests = runs.map(({ args }) => requestOf(args, session));
@@ -67,6 +75,16 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
       );
     },
   };
+}
+
+/** A typo in an incident's files must not keep the learner from the steps. `node rumor incident` explains it. */
+function listIncidents(): Incident[] {
+  try {
+    return readIncidents(ROOT);
+  } catch (error) {
+    if (error instanceof UsageError) return [];
+    throw error;
+  }
 }
 
 /** Writes a page's file, and says where it is. */

@@ -1,5 +1,4 @@
 /** Plays a page's run, and then shows its conclusion. Ten rows cannot hold both the picture and the explanation. */
-import { LETTERS } from '../../course/content/questions.ts';
 import type { Conclusion, RunBlock } from '../../learner/pages/page.ts';
 import { join, line } from '../../platform/text/line.ts';
 import { isAtEnd, seek } from '../../playback/player.ts';
@@ -79,8 +78,7 @@ export class PlayedRun {
     const outcome = this.#outcome;
     if (this.stage === 'playing' || outcome === undefined) {
       const skip = pageKey(['return'], 'skip to the result', () => this.#skip());
-      // A repeated answer must not start the catch-up or another experiment.
-      return [...(this.#session.host.plain ? [] : [skip]), pageKey(LETTERS, undefined, () => undefined)];
+      return this.#session.host.plain ? [] : [skip];
     }
     const hasMore = this.stage === 'result' && 'verdict' in outcome;
     return hasMore ? [pageKey(['return'], 'why?', () => this.#conclude('explanation'))] : [];

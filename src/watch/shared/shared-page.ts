@@ -1,22 +1,24 @@
-/** Shows a page of `src/learner/pages` in watch mode, and gives its actions their keys. */
+/** Shows a page of `src/learner/pages` in watch mode, and gives its actions their keys and menu entries. */
 import { LETTERS } from '../../course/content/questions.ts';
 import type { Action, Block, FormBlock, OpenPage, Page as Model } from '../../learner/pages/page.ts';
 import { line, textOf } from '../../platform/text/line.ts';
 import { askNumber } from '../actions/ask-number.ts';
-import { incidentsShortcut } from '../pages/incidents.ts';
 import { textBlock } from '../screen/layout.ts';
-import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
+import { pageKey, type Entry, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { drawBlocks } from './draw-blocks.ts';
 import { pageHost, saveFile } from './page-host.ts';
 import { PlayedRun } from './played-run.ts';
+import type { Destination } from '../../learner/model/course-map.ts';
 
 const PLAIN = { columns: Infinity, unicode: false, compact: false, plain: true };
 const BACKWARD = ['up', 'left', '-'];
 
-export interface Placement extends Omit<Page, 'content' | 'bindings' | 'title'> {
+export interface Placement extends Omit<Page, 'content' | 'bindings' | 'entries' | 'title'> {
   /** The keys that follow the page's own. */
   bindings(page: SharedPage): readonly Shortcut[];
   show(page: Page): void;
+  /** For a page whose actions lead elsewhere. */
+  goTo?(to: Destination): void;
 }
 
 export class SharedPage {
@@ -25,8 +27,9 @@ export class SharedPage {
   run: PlayedRun | undefined;
   readonly #session: Session;
   readonly #placement: Placement;
-  /** It changes in place, because the session cancels a page's work when it is given another page. */
+  /** These two change in place, because the session cancels a page's work when it is given another page. */
   readonly #bindings: Shortcut[] = [];
+  readonly #entries: Entry[] = [];
   #blocks: Block[] = [];
   #work: AbortController | undefined;
   #replica = 0;
@@ -48,7 +51,7 @@ export class SharedPage {
       const details = { title, run: this.run, replica: this.#replica, fileNote: this.#fileNote, isRepeat };
       return drawBlocks(this.#blocks, details, state, viewport);
     };
-    this.page = { ...placement, title, content, bindings: this.#bindings };
+    this.page = { ...placement, title, content, bindings: this.#bindings, entries: this.#entries };
     this.#readBlocks();
   }
 
@@ -60,6 +63,10 @@ export class SharedPage {
       if (!this.#isOpen) unsubscribe();
       else if (type === 'testing') this.#restart();
     });
+  }
+
+  get awaitsAnswer(): boolean {
+    return this.#blocks.some(({ kind }) => kind === 'choices');
   }
 
   get #isOpen(): boolean {
@@ -116,11 +123,23 @@ export class SharedPage {
     const file = this.#blocks.find((block) => block.kind === 'file');
     if (file !== undefined) this.#fileNote = saveFile(file.name, file.content);
     const own = this.#blocks.flatMap((block) => this.#keysOf(block));
-    const placed = this.#placement.bindings(this);
-    // What leads on comes before the viewer in the menu.
-    const leading = placed.filter(({ isHighlighted }) => isHighlighted);
     const view = this.run === undefined ? [] : [this.run.viewKey()];
-    this.#bindings.splice(0, Infinity, ...new Set([...own, ...leading, ...view, ...placed]));
+    const all = [...own, ...view, ...this.#placement.bindings(this)];
+    // Of two bindings for one key, the first counts.
+    this.#bindings.splice(
+      0,
+      Infinity,
+      ...all.filter((each) => each === all.find(({ keys }) => keys[0] === each.keys[0])),
+    );
+    this.#entries.splice(0, Infinity, ...this.#blocks.flatMap((block) => this.#entriesOf(block)));
+  }
+
+  #entriesOf(block: Block): Entry[] {
+    if (block.kind === 'form') return [{ name: block.title, run: () => this.#ask(block, []) }];
+    const actions = block.kind === 'offers' ? block.actions : block.kind === 'replicas' ? block.others : [];
+    return actions
+      .filter(({ isPrimary }) => !isPrimary)
+      .map(({ label, run }) => ({ name: label, run: () => this.#perform(run) }));
   }
 
   #keysOf(block: Block): Shortcut[] {
@@ -128,15 +147,8 @@ export class SharedPage {
       case 'choices':
         return [pageKey(LETTERS, 'predict', (_, key) => block.choose(key))];
       case 'buttons':
-        return block.actions.map(actionKey);
-      case 'offers': {
-        const hasPrimary = block.actions.some(({ isPrimary }) => isPrimary);
-        return block.actions.map((each) =>
-          actionKey(hasPrimary && !each.isPrimary ? { ...each, name: undefined } : each),
-        );
-      }
-      case 'form':
-        return [{ ...pageKey(['return'], block.title.toLowerCase(), () => this.#ask(block, [])), isHighlighted: true }];
+      case 'offers':
+        return block.actions.flatMap((action) => this.#keyOf(action));
       case 'run':
         return this.run?.keys() ?? [];
       case 'trials': {
@@ -144,15 +156,17 @@ export class SharedPage {
           block.select(block.model.index + (BACKWARD.includes(key) ? -1 : 1));
         // Plain mode may read whole lines, which cannot contain arrow keys.
         const keys = this.#session.host.plain ? ['-', '+'] : ['up', 'down'];
-        return [{ ...pageKey(keys, 'try a value', select), aliases: ['left', 'right', '-', '+'], isHighlighted: true }];
+        return [{ ...pageKey(keys, 'try a value', select), aliases: ['left', 'right'], isHighlighted: true }];
       }
       case 'replicas': {
         const choose = pageKey(['left', 'right'], undefined, (_, key) => {
           this.#replica = key === 'left' ? 0 : 1;
           this.#present();
         });
-        const unlisted = block.others.map((each) => ({ ...each, name: undefined }));
-        return [...[...block.actions[this.#replica]!, ...block.shared, ...unlisted].map(actionKey), choose];
+        return [
+          ...[...block.actions[this.#replica]!, ...block.shared].flatMap((action) => this.#keyOf(action)),
+          choose,
+        ];
       }
       default:
         return [];
@@ -185,20 +199,19 @@ export class SharedPage {
   #showAnswer(form: FormBlock, answer: readonly string[]): void {
     this.#readBlocks();
     const lines = answer.map((text, index) => line(` ${text}`, (['bold', 'plain', 'dim'] as const)[index]));
-    const bindings = [
-      pageKey(['return'], 'try again', () => this.#ask(form, [])),
-      pageKey(['q'], undefined, () => this.#placement.show({ ...this.page })),
-      ...this.#bindings.filter(({ keys }) => keys[0] !== 'return'),
-    ];
+    const back = pageKey(['return'], 'back', () => this.#placement.show({ ...this.page }));
+    const bindings = [{ ...back, aliases: ['q', 'escape'] }];
     this.#placement.show({ ...this.page, title: form.title, bindings, content: () => [textBlock(lines)] });
   }
-}
 
-function actionKey({ name, key, isPrimary = false, run }: Action): Shortcut {
-  const binding = pageKey([isPrimary ? 'return' : key], name, (session) => {
+  #keyOf({ label, key, isPrimary = false, run }: Action): Shortcut[] {
+    const [pressed, name] = isPrimary ? ['return', label[0]!.toLowerCase() + label.slice(1)] : (key ?? []);
+    if (pressed === undefined) return [];
+    return [{ ...pageKey([pressed], name, () => this.#perform(run)), isHighlighted: isPrimary }];
+  }
+
+  #perform(run: Action['run']): void {
     if (typeof run === 'function') run();
-    else if (run === 'incidents') incidentsShortcut.run(session, key);
-    else session.host.goTo(run);
-  });
-  return { ...binding, aliases: isPrimary ? [key] : [], isHighlighted: isPrimary };
+    else this.#placement.goTo!(run);
+  }
 }

@@ -1,11 +1,12 @@
 import { pageOf } from '../../learner/pages/flow-pages.ts';
-import { detourShortcut, next } from '../actions/next.ts';
-import { jumpToStep } from '../pages/steps.ts';
-import { pageKey, type Session, type Shortcut } from '../session/page.ts';
+import { next } from '../actions/next.ts';
+import { pageKey, type Session } from '../session/page.ts';
 import { isRewarded } from '../session/state.ts';
 import { SharedPage } from './shared-page.ts';
+import { goTo } from '../pages/map.ts';
 
 const back = pageKey(['q'], undefined, (session) => session.show(undefined));
+const answerFirst = pageKey(['return'], undefined, (session) => session.notify('Predict first: press a, b or c.'));
 
 /** Shows the page that the flow has reached, with the keys that lead on from it. */
 export function showFlowPage(session: Session): void {
@@ -16,16 +17,7 @@ export function showFlowPage(session: Session): void {
     // These pages are about the code that passed, so a save ends them.
     staysOpen: (state) => isRewarded(state) && !state.tests.isRunning,
     show: (page) => session.show(page),
-    bindings({ model: { title, leadsOn }, run }) {
-      // While a run plays, Enter skips it.
-      const hasEnter = leadsOn === true && (run?.stage !== 'playing' || session.host.plain);
-      if (title !== undefined) {
-        const onward = hasEnter ? { ...next, keys: ['return'], aliases: ['n'], isHighlighted: true } : next;
-        return [...(leadsOn === true ? [onward] : []), jumpToStep, back];
-      }
-      const enter: Shortcut[] = hasEnter ? [{ ...next, keys: ['return'], label: undefined }] : [];
-      const offersDetour = run === undefined ? session.host.plain && leadsOn === true : run.stage === 'explanation';
-      return [...enter, ...(offersDetour ? [detourShortcut] : []), next, back];
-    },
+    goTo: (to) => goTo(session, to),
+    bindings: ({ awaitsAnswer }) => [awaitsAnswer ? answerFirst : next, back],
   }).show();
 }

@@ -13,8 +13,8 @@ export async function recordFindings(copy: ReleaseCopy): Promise<Files> {
   copy.run('catch-up', '8');
   copyFileSync(join(copy.root, LAST_STEP.replace('steps', 'solutions')), join(copy.root, LAST_STEP));
   const watch = copy.terminal('start 8 --no-open');
-  for (const key of ['', 'b', '+', '+']) await watch.press(key, 30);
-  for (const key of ['n', 'n', 'n', '\r', '\r', `${CLUSTER_NODES}\r`, '5\r']) await watch.press(key, 3);
+  for (const key of ['', '\r', '\x1b[B', '\x1b[B']) await watch.press(key, 30);
+  for (const key of ['l', 'f\r', '?', '1\r', `${CLUSTER_NODES}\r`, '5\r']) await watch.press(key, 3);
   await watch.press('100\r', 20);
   await watch.close();
   return copy.collect(LAST_STEP, '.workshop/state.json', '.workshop/incidents.json', '.workshop/record.json');
@@ -66,7 +66,7 @@ async function decide(page: Page, url: string, source: string): Promise<void> {
   await page.click('#guide .decision tr:has-text("30 rounds")');
   await page.waitForSelector('#guide .decision >> text=This meets the goals');
   await page.reload();
-  for (const label of ['Finish the course', 'See your findings']) await page.click(`#tests button:text("${label}")`);
+  await choose(page, '#steps :text("Your findings")');
   await page.fill('.cluster-size input >> nth=0', String(CLUSTER_NODES));
   await page.click('.cluster-size button');
   await page.waitForSelector(`.cluster-size >> text=With ${CLUSTER_NODES} nodes`);

@@ -17,7 +17,7 @@ export async function recordFolder(copy: ReleaseCopy): Promise<Files> {
   copy.save(SECOND_STEP, ATTEMPT);
   const watch = copy.terminal('start');
   await watch.press('', 4);
-  for (const key of ['\r', 'b', '\r']) await watch.press(key, 1.5);
+  for (const key of ['\r', '\r', '\r']) await watch.press(key, 1.5);
   await watch.close();
   copy.run('hint', '2');
   copy.run('catch-up', '3');
@@ -72,7 +72,8 @@ export async function recordRoom(copy: ReleaseCopy): Promise<Files> {
   if (copy.has('src/watch/room/membership.ts')) {
     const watch = copy.terminal('start 3 --no-open');
     await watch.press('', 4);
-    await watch.press('j', 3);
+    // "Join a class" is the last entry but one.
+    for (const key of ['?', '\x1b[6~'.repeat(5), '\x1b[A', '\r']) await watch.press(key, 1);
     await watch.press(`127.0.0.1 ${ROOM_SECRET}\r`, 2);
     await watch.press(`${LEARNER}\r`, 3);
     await watch.press('\r', 5);

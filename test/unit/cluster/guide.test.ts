@@ -52,7 +52,7 @@ test('the guide leads from a crash to the write that survives', () => {
   const { after, screen } = cluster();
   expect(after(undefined)).toContain('k kills node 0');
   expect(after({ do: 'kill', id: 0 }, { type: 'crashed', node: 0 })).toContain('Watch its peers');
-  expect(after(undefined, ...believe('dead'))).toContain('After 1 round, all peers see node 0 dead. Press b');
+  expect(after(undefined, ...believe('dead'))).toContain('After 1 round, all peers see node 0 dead. Press r');
   expect(after({ do: 'start', id: 0 }, { type: 'restarted', node: 0 })).toContain('joining');
   expect(after(undefined, ...believe('alive'))).toContain('Press w to write "a"');
   expect(after(write(0, 'a'), ...hold(A, 0))).toContain('writes "a" v1 by 0. Watch it spread');
@@ -133,7 +133,7 @@ test('it announces no result before a write is reported, and says when one is ov
 });
 
 test('it asks to resume a paused node, which could never detect a crash', () => {
-  expect(cluster([2]).after({ do: 'kill', id: 0 }, { type: 'crashed', node: 0 })).toContain('Press 2, then s');
+  expect(cluster([2]).after({ do: 'kill', id: 0 }, { type: 'crashed', node: 0 })).toContain('Press 2, then z');
 });
 
 test('the two sides never write the same value', () => {

@@ -40,14 +40,9 @@ function reloaded(page: DecisionPage, decision = DECISION, code = 'first'): Deci
 
 test.each([
   ['the title', { title: 'decide when to forget' }, 'first', '30 rounds'],
-  ['the code', {}, 'second', '30 rounds (out of date; repeat it in step 08)'],
-  [
-    'the scenario',
-    { run: [...DECISION.run, '--loss', '0.1'] },
-    'first',
-    '30 rounds (out of date; repeat it in step 08)',
-  ],
-  ['what is measured', { goals: DECISION.goals.toReversed() }, 'first', 'out of date; step 08 offers it'],
+  ['the code', {}, 'second', '30 rounds (out of date)'],
+  ['the scenario', { run: [...DECISION.run, '--loss', '0.1'] }, 'first', '30 rounds (out of date)'],
+  ['what is measured', { goals: DECISION.goals.toReversed() }, 'first', 'out of date'],
 ])('a finding says whether a change to %s has outdated it', async (_, change, code, outcome) => {
   expect(findingOf(reloaded(await afterTrying(2), { ...DECISION, ...change }, code)).outcome).toBe(outcome);
 });
@@ -66,9 +61,9 @@ test('a finding compares the winner with the values on both sides, after a reloa
   });
 });
 
-test('a decision that was not won says where to find it, and the file has the command of one that was', async () => {
+test('a decision that was not won says so, and the file has the command of one that was', async () => {
   const text = findingsMarkdown([findingOf(await afterTrying(1)), findingOf(await afterTrying(2))]);
-  expect(text).toContain('not decided yet; step 08 offers it');
+  expect(text).toContain('not decided yet');
   expect(text).toMatch(/`node rumor play 8 .* --remember-dead 30`/);
 });
 

@@ -9,7 +9,7 @@ import {
   actionsOf,
   afterFailure,
   afterRun,
-  repeatExperiment,
+  atRest,
   restAfterRun,
   startFlow,
   withFinished,
@@ -83,30 +83,38 @@ describe('after the first run', () => {
   });
 });
 
-describe('the detour', () => {
-  const deciding = () => afterRun(startFlow(EXPERIMENTS, [], true));
+describe('a decision', () => {
+  const SECOND = { ...DECISION, id: 'decide-again' };
+  const deciding = (experiments = EXPERIMENTS) => afterRun(startFlow(experiments, [], true));
+  const follow = (flow: Flow, action: 'onward' | 'bypass') => actionsIn(flow, 4)[action]!.to as Flow;
 
-  test('from a decision is the prediction', () => {
-    expect(actionsIn(deciding(), 4).detour).toMatchObject({ label: 'Break it: drop packets', isRecommended: true });
+  test('has no way on until it is won, except by name', () => {
+    expect(actionsIn(deciding(), 4)).toMatchObject({ onward: undefined, detour: undefined });
+    expect(follow(deciding(), 'bypass').page).toBe('takeaway');
+    expect(follow(withFinished(deciding(), DECISION), 'onward').page).toBe('takeaway');
   });
 
-  test('is a decision until it is won, and it keeps its runs', () => {
-    const flow = withPage(deciding(), 'takeaway');
-    expect(actionsIn(flow, 4).detour).toMatchObject({ label: 'Decide on k', isRecommended: true });
-    expect(actionsIn(flow, 4).detour?.to.decision).toBe(flow.decision);
+  test('that was left is the next thing again, and keeps its runs', () => {
+    const flow = atRest(deciding());
+    expect(flow.page).toBe('run');
+    expect(follow(flow, 'onward')).toMatchObject({ page: 'decision', decision: flow.decision });
   });
 
-  test('from a prediction is the next prediction, before a decision that was skipped', () => {
-    const flow = afterRun(startFlow([...EXPERIMENTS, { ...PREDICTION, id: 'crash', title: 'crash' }], [], true));
-    expect(actionsIn(actionsIn(flow, 4).detour!.to, 4).detour?.label).toBe('Break it: crash');
+  test('is followed by the next one, through the prediction that leads to it', () => {
+    const predicting = follow(withFinished(deciding([DECISION, PREDICTION, SECOND]), DECISION), 'onward');
+    expect(predicting).toMatchObject({ page: 'prediction', experiment: PREDICTION });
+    const second = follow(predicting, 'onward');
+    expect(second).toMatchObject({ page: 'decision', experiment: SECOND });
+    expect(follow(withFinished(second, SECOND), 'onward').page).toBe('takeaway');
   });
 
-  test('ends with the last experiment, and they then come around in turn', () => {
-    const flow = withFinished(withFinished(withFinished(deciding(), DECISION), PREDICTION), DECISION);
-    expect(flow.finished).toEqual(['decide-on-k', 'drop-packets']);
-    expect(actionsIn(flow, 4).detour).toBeUndefined();
-    expect(repeatExperiment(flow)?.page).toBe('prediction');
-    expect(repeatExperiment(repeatExperiment(flow)!)?.page).toBe('decision');
+  test('leaves the later predictions as a detour, until they are finished', () => {
+    const flow = atRest(withFinished(deciding(), DECISION));
+    expect(actionsIn(flow, 4)).toMatchObject({
+      detour: { to: { experiment: PREDICTION } },
+      onward: { to: { number: 5 } },
+    });
+    expect(actionsIn(withFinished(flow, PREDICTION), 4).detour).toBeUndefined();
   });
 });
 
@@ -147,7 +155,7 @@ test('the end of the course credits only the steps that were not caught up', () 
   expect(finishOf(upTo(8)).title).toBe('This is your cluster. You wrote all 8 steps.');
   expect(finishOf(upTo(9).with(2, 'caught up'))).toMatchObject({
     title: 'This is your cluster. You wrote 7 of its 8 steps.',
-    offers: [{ topic: 'counting likes' }],
+    offers: [{ step: { number: 10 } }],
   });
 });
 

@@ -4,23 +4,26 @@ import { isDecision, SEEDS } from '../../../src/course/claims/decision.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import { APPLICATIONS, COUNTER } from '../../../src/course/content/applications.ts';
 import { decisionsOf, experimentsOf } from '../../../src/course/content/experiments.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../../../src/course/content/steps.ts';
 import { DecisionPage } from '../../../src/learner/model/decision.ts';
 import { mergeActivity, NO_ACTIVITY } from '../../../src/learner/model/record/activity.ts';
 import type { Standing, Written } from '../../../src/learner/model/standing.ts';
 import { byHandPage } from '../../../src/learner/pages/by-hand.ts';
 import { decisionPage } from '../../../src/learner/pages/decision.ts';
-import { finishPage, summaryPage } from '../../../src/learner/pages/ending.ts';
+import { finishPage, libraryPage, summaryPage } from '../../../src/learner/pages/ending.ts';
 import { findingsPage } from '../../../src/learner/pages/findings.ts';
 import type { Action, Block, OpenPage, PageHost } from '../../../src/learner/pages/page.ts';
 import { counterGuessPage, predictionPage } from '../../../src/learner/pages/prediction.ts';
 import { faultFrame } from '../../../src/recording/replicas/frame.ts';
 import type { Recording } from '../../../src/recording/recording.ts';
 import { ROOT } from '../support/cli.ts';
+import { courseMap } from '../../../src/learner/model/course-map.ts';
+import { noteIncident } from '../../../src/learner/model/record/incident-activity.ts';
 
 const DECISION = decisionsOf(ROOT)[2]!;
 const PREDICTION = experimentsOf(ROOT, ALL_STEPS[1]!).find((each) => !isDecision(each)) as Prediction;
 const GUESS = { text: 'How many?', answers: ['all', 'half', 'few'], right: 'c', because: 'Writes collide.' } as const;
+const INCIDENT = { id: 'outage', number: 1, title: 'Outage' };
 const SIGNAL = new AbortController().signal;
 
 /** The first `passed` steps are done. Every reading of every run is 1. */
@@ -33,6 +36,7 @@ function open(page: OpenPage, { step = 2, passed = step, file = 'own', hasSoluti
     files: () => ALL_STEPS.map(() => ({ file, codeId: () => 'code' }) as Written),
     takeaways: () => [],
     decisions: () => [DECISION],
+    incidents: () => [INCIDENT],
     hasSolution: () => hasSolution,
     activity: () => activity,
     addActivity: (change) => void (activity = mergeActivity(activity, change)),
@@ -58,7 +62,7 @@ function open(page: OpenPage, { step = 2, passed = step, file = 'own', hasSoluti
 }
 
 function press(actions: readonly Action[], key: string): void {
-  (actions.find((action) => action.key === key)!.run as () => void)();
+  (actions.find((action) => action.key?.[0] === key || action.label === key)!.run as () => void)();
 }
 
 test('a prediction holds its run until the answer, and is finished by its conclusion', async () => {
@@ -101,14 +105,37 @@ test('a decision offers a run to watch, unless it shows a withheld solution', ()
   expect(open(page, { file: 'starter', hasSolution: false }).block('buttons').actions).toEqual([]);
 });
 
-test('the summary leads to the next step first, and the findings link to an open decision', () => {
-  const offers = open(summaryPage, { step: 5 }).block('offers').actions;
-  expect(offers.map(({ run, isPrimary }) => [run, isPrimary])).toEqual([
-    [ALL_STEPS[5], true],
-    [ALL_STEPS[8], undefined],
-    [ALL_STEPS[9], undefined],
-  ]);
-  expect(open(findingsPage, { step: 8 }).block('points').step).toBe(ALL_STEPS[1]);
+test('the summary leads only to the next step, and the library offers the optional ones', () => {
+  const stepsOn = (page: OpenPage, step: number) =>
+    open(page, { step })
+      .block('offers')
+      .actions.map(({ run }) => (run as { step: Step }).step.number);
+  expect([stepsOn(summaryPage, 5), stepsOn(libraryPage, 8)]).toEqual([[6], [10, 9]]);
+});
+
+test('the findings lead to an incident until one is diagnosed, and then to the library', () => {
+  const { host, block } = open(findingsPage, { step: 8 });
+  const next = () => block('offers').actions.find(({ isPrimary }) => isPrimary)!.run;
+  expect(next()).toEqual({ kind: 'incident', incident: INCIDENT });
+  const progress = { variant: 2, stage: 'remedies', hints: 0, tried: {}, estimated: [] } as const;
+  host.addActivity(noteIncident(host.activity(), INCIDENT.id, progress));
+  expect(next()).toEqual({ kind: 'library' });
+});
+
+test("the map has the course in order, with the learner's choice, and a decision opens once its step passes", async () => {
+  const { host, block, settled } = open(decisionPage(new DecisionPage(DECISION)));
+  const row = () => courseMap(host).find(({ code }) => code === 'd1')!;
+  expect(
+    courseMap(host)
+      .map(({ code }) => code)
+      .join(' '),
+  ).toBe('1 2 d1 3 4 5 6 7 8 i1 f e 9 10');
+  expect(row()).toMatchObject({ note: 'not decided yet', to: { kind: 'decision' } });
+  block('trials').select(1);
+  await settled();
+  // Every value meets the goals here, and the findings name the first that does.
+  expect(row().note).toBe(DECISION.options[0]!.label);
+  expect(courseMap({ ...host, standings: () => ALL_STEPS.map(() => 'open') })[2]!.to).toMatchObject({ kind: 'step' });
 });
 
 test('an estimate is stored, and becomes part of the file', async () => {
@@ -122,10 +149,10 @@ test("each application's moves outlast the page, up to a limit", async () => {
   const history = new Map();
   const { host, block, settled } = open(byHandPage(COUNTER, history));
   await settled();
-  for (let count = 0; count <= 100; count++) press(block('replicas').actions[1]!, 'l');
+  for (let count = 0; count <= 100; count++) press(block('replicas').actions[1]!, '1');
   expect(host.notify).toHaveBeenCalledOnce();
   press(block('replicas').shared, 'u');
-  press(block('replicas').others, 'tab');
+  press(block('replicas').others, `Try the ${APPLICATIONS[1]!.name}`);
   expect(host.tryApplication.mock.lastCall!.slice(0, 2)).toEqual([APPLICATIONS[1], []]);
   expect(open(byHandPage(COUNTER, history)).host.tryApplication.mock.lastCall![1]).toHaveLength(99);
 });
@@ -138,6 +165,7 @@ test('the wording of every page', async () => {
     open(summaryPage, { step: 5 }),
     open(finishPage, { step: 8 }),
     open(findingsPage, { step: 8 }),
+    open(libraryPage, { step: 8 }),
     open(byHandPage(COUNTER, new Map())),
   ];
   const wording = [];
@@ -146,7 +174,7 @@ test('the wording of every page', async () => {
     const words: string[] = [];
     JSON.stringify([{ title: model.title }, model.blocks()], (key, value) => {
       if (/^(title|text|label|note|caption|headline|command)$/.test(key) && value) words.push(value);
-      return /^(model|run|step)$/.test(key) ? undefined : value;
+      return /^(model|run|to)$/.test(key) ? undefined : value;
     });
     wording.push([`# ${model.name}`, ...words].join('\n'));
   }

@@ -39,6 +39,8 @@ export function workshopCopy(): string {
 export interface Drive {
   readonly pid: number;
   press(keys: string): void;
+  /** Opens watch mode's menu, and runs the entry that starts with `name`. */
+  choose(name: string): Promise<void>;
   /** Waits until the screen shows `text`, and answers with the whole screen. */
   shows(text: string | RegExp): Promise<string>;
   signal(name: NodeJS.Signals): void;
@@ -87,7 +89,18 @@ export function drive(root: string, args: readonly string[], wrapper = '', { col
       void ended.then((code) => reject(new Error(`ended with ${code} before it showed ${String(text)}:\n${screen()}`)));
       look();
     });
+  async function choose(name: string): Promise<void> {
+    child.stdin.write('?');
+    for (let row = 1; ; row++) {
+      const menu = await waitFor(`select row ${row} of the menu, on the way to "${name}"`, shown(new RegExp(`^> *${row} `, 'm')));
+      if (menu.includes(` ${row}  ${name}`)) break;
+      child.stdin.write('\x1b[B');
+    }
+    child.stdin.write('\r');
+    await waitFor('close the menu', shown(/^(?![^]*enter open)/));
+  }
   return {
+    choose,
     pid: child.pid!,
     press: (keys) => void child.stdin.write(keys),
     signal: (name) => void spawnSync('pkill', [`-${name.replace('SIG', '')}`, '-P', String(child.pid)]),

@@ -45,7 +45,7 @@ describe.each(SIZES)('at $columns by $rows', (size) => {
     for (const mark of [2, 5, 9, 12]) {
       let viewer = openViewer(lossy, { round: 10, mark, canRerun: true });
       const [, peer] = /considers node (\d+) dead/.exec(screenOf(viewer))!;
-      viewer = press(viewer, 'w', size);
+      viewer = press(viewer, 'y', size);
       let seen = screenOf(viewer);
       expect(seen).toContain(`know that ${peer} is dead`);
       const rows = whyLines(lossy, 10, mark, size.columns - 1, true).map(textOf);

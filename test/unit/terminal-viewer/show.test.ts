@@ -130,7 +130,7 @@ describe('with keys', () => {
       return replay('push', scenario);
     };
     void playFilm(film, world.io, { keys: true, round: 3, rerun });
-    expect((await drive(world, 'L', 'L', 'L'))[0]).toContain('RECORDING');
+    expect((await drive(world, 'd', 'd', 'd'))[0]).toContain('RECORDING');
     expect(asked.map((scenario) => lossIn(scenario, 4))).toEqual([0.05]);
     grant();
     await settled();

@@ -3,7 +3,7 @@ import { openViewer, statusOf, update, type Viewer } from '../../../src/terminal
 import { keyOf } from '../../../src/terminal/keys.ts';
 import { drawHelp } from '../../../src/terminal-viewer/panels/help.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { isCutIn, lossIn } from '../../../src/sim/changes.ts';
+import { isCutIn, isDownIn, lossIn } from '../../../src/sim/changes.ts';
 import { filmOf, replay } from './films.ts';
 import { BELIEFS } from '../../../src/view/topics/beliefs.ts';
 import { press as pressKey, VIEWER_KEYS } from '../../../src/terminal-viewer/playing/viewer-keys.ts';
@@ -100,19 +100,19 @@ describe('the viewer', () => {
 });
 
 it('tells why a node believes what it does, and goes back with any key', () => {
-  expect(press(open(3), 'w').notice).toContain('select a node');
-  const asked = press(open(3), '1', '7', 'w');
+  expect(press(open(3), 'y').notice).toContain('select a node');
+  const asked = press(open(3), '1', '7', 'y');
   expect(asked).toMatchObject({ why: { scroll: 0 }, mark: 17 });
-  expect(update(press(open(), 'tab', 'w'), TICK).player.round).toBe(0);
+  expect(update(press(open(), 'tab', 'y'), TICK).player.round).toBe(0);
   expect(press(asked, 'q')).toMatchObject({ why: undefined, over: false, mark: 17 });
   expect(press(asked, 'ctrl-c').over).toBe(true);
 });
 
 describe('the help', () => {
-  it.each(['?', 'h'])('opens with %s, and goes back with almost any key', (key) => {
+  it.each(['?'])('opens with %s, and goes back with almost any key', (key) => {
     const open3 = open(3);
     expect(press(open3, key).help).toBe(0);
-    for (const back of ['?', 'h', 'q', 'escape', 'm', 'o', 'n', '7']) expect(press(open3, key, back)).toEqual(open3);
+    for (const back of ['?', 'h', 'q', 'escape', 'm', 'o', 's', '7']) expect(press(open3, key, back)).toEqual(open3);
     expect(press(open3, key, 'ctrl-c').over).toBe(true);
   });
 
@@ -128,7 +128,7 @@ describe('the help', () => {
 
   it('lists every key that does something, and explains the theory', () => {
     const page = text(80, 24).replaceAll(/[\s/]+/g, ' ');
-    const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'down', 'up', '0-9', 'esc', 'w', 'm', 'o', 'n', 'k', 'c', 'l', 'L', '?', 'q'];
+    const named = ['space', 'left', 'right', 'home', 'end', '+', '-', 'tab', 'down', 'up', '0-9', 'esc', 'y', 'm', 'o', 's', 'k', 'r', 'c', 'D', 'd', '?', 'q'];
     for (const key of named) expect(page).toMatch(new RegExp(` ${key.replace(/[?+]/, '\\$&')} `));
     expect(page).toContain('"theory" is the mean-field curve');
     expect(page).toContain('never stop spreading the rumor.');
@@ -151,10 +151,10 @@ describe('the help', () => {
 });
 
 it('the less and the more of loss are the keys that say so', () => {
-  const more = grant(press(open(3), 'tab', 'L', 'right'));
+  const more = grant(press(open(3), 'tab', 'd', 'right'));
   expect(lossIn(more.player.recording.scenario, 4)).toBe(0.05);
-  expect(press(more, 'left', 'l').wanted!.scenario.faults).not.toContainEqual(expect.objectContaining({ loss: 0.05, at: 4 }));
-  expect(keysOf(more)).toContain('l/L loss down/up');
+  expect(press(more, 'left', 'D').wanted!.scenario.faults).not.toContainEqual(expect.objectContaining({ loss: 0.05, at: 4 }));
+  expect(keysOf(more)).toContain('d/D loss up/down');
 });
 
 describe('a change of the world', () => {
@@ -166,7 +166,9 @@ describe('a change of the world', () => {
     expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, wanted: undefined, notice: 'node 17 goes down in round 4 (space to resume)' });
     expect(viewer.player.recording.frames[4]!.crashed).toBe(1);
     expect(viewer.player.recording.frames.slice(0, 4)).toEqual(film.frames.slice(0, 4));
-    expect(keysOf(viewer)).toContain('k revive');
+    expect(keysOf(viewer)).toContain('r restart');
+    expect(press(viewer, 'k')).toMatchObject({ wanted: undefined, notice: 'node 17 is down; r restarts it' });
+    expect(isDownIn(press(viewer, 'r').wanted!.scenario, 17, 9)).toBe(false);
   });
 
   it('goes on playing if it was', () => {
@@ -180,13 +182,13 @@ describe('a change of the world', () => {
   });
 
   it('raises and lowers the loss', () => {
-    expect(press(open(3), 'L').wanted!.scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', loss: 0.05, at: 4 }]);
-    expect(press(open(3), 'l')).toMatchObject({ wanted: undefined, notice: 'loss stays at 0%' });
+    expect(press(open(3), 'd').wanted!.scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', loss: 0.05, at: 4 }]);
+    expect(press(open(3), 'D')).toMatchObject({ wanted: undefined, notice: 'loss stays at 0%' });
   });
 
   it('to the next seed starts anew, if this run was playing or is over', () => {
     for (const before of [update(open(), TICK), open(last)]) {
-      const viewer = grant(press(before, 'n'));
+      const viewer = grant(press(before, 's'));
       expect(viewer).toMatchObject({ player: { round: 0, isPlaying: true } });
       expect(viewer.player.recording.scenario.seed).toBe(film.scenario.seed + 1);
     }
@@ -199,22 +201,22 @@ describe('a change of the world', () => {
   });
 
   it('to the next seed stays paused in the same round', () => {
-    const viewer = grant(press(open(3), 'n'));
+    const viewer = grant(press(open(3), 's'));
     expect(viewer).toMatchObject({ player: { round: 3, isPlaying: false }, notice: 'seed 8 (space to resume)' });
     expect(viewer.player.recording.scenario.seed).toBe(film.scenario.seed + 1);
   });
 
   it('comes on top of the one that is being recorded', () => {
-    const asked = press(open(3), 'L', 'L', 'L');
+    const asked = press(open(3), 'd', 'd', 'd');
     expect(lossIn(asked.wanted!.scenario, 4)).toBe(0.2);
-    expect(press(asked, 'c', 'n').wanted).toMatchObject({ restart: true, scenario: { seed: film.scenario.seed + 1 } });
-    expect(isCutIn(press(asked, 'c', 'n').wanted!.scenario, 4)).toBe(true);
+    expect(press(asked, 'c', 's').wanted).toMatchObject({ restart: true, scenario: { seed: film.scenario.seed + 1 } });
+    expect(isCutIn(press(asked, 'c', 's').wanted!.scenario, 4)).toBe(true);
     expect(press(asked, 'right').player.round).toBe(4);
   });
 
   it('is not taken for another one that was wanted meanwhile', () => {
-    const first = press(open(3), 'L');
-    const second = press(first, 'L');
+    const first = press(open(3), 'd');
+    const second = press(first, 'd');
     expect(update(second, { type: 'film', of: first.wanted!, film: replay('push', first.wanted!.scenario) })).toBe(second);
     expect(update(second, { type: 'refused', of: first.wanted!, sentence: 'no' })).toBe(second);
     expect(lossIn(grant(second).player.recording.scenario, 4)).toBe(0.1);
@@ -236,7 +238,7 @@ describe('a change of the world', () => {
   it('is not offered where the run cannot be played again', () => {
     const viewer = openViewer(film, { round: 3, canRerun: false });
     expect(keysOf(viewer)).not.toContain('n next seed');
-    expect(press(viewer, 'n')).toEqual(viewer);
+    expect(press(viewer, 's')).toEqual(viewer);
   });
 });
 

@@ -3,7 +3,7 @@ import { COUNTER, openingFrames } from '../../../src/course/content/applications
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { APPLICATIONS_STEP } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { failing, FAILURE, GREEN, openSession, tested } from './fake-session.ts';
+import { entry, failing, FAILURE, GREEN, openSession, tested } from './fake-session.ts';
 
 const files = Array<'own'>(10).fill('own');
 
@@ -16,8 +16,8 @@ test('a passing counter is rewarded, offers its experiment, and leads to the obv
   expect(watch.after(tested({ ...outcome, tests: [waiting] })).words()).not.toContain('Your counter passes');
   watch.after(tested(outcome));
   expect(watch.after('return').words()).toContain('Your counter passes.');
-  expect(watch.after('b').words()).toContain('Experiment: crash before gossip');
-  expect(watch.after('n').words()).toContain('The obvious shopping cart');
+  expect(watch.after(entry('Break it')).words()).toContain('Experiment: crash before gossip');
+  expect(watch.after('q', 'return').words()).toContain('The obvious shopping cart');
   expect(watch.after('return').words()).not.toContain('Your counter passes');
 });
 
@@ -26,9 +26,4 @@ test("e steps through a failure's history", () => {
   const watch = openSession({ step: 10, files }).after(failing({ ...FAILURE, input }));
   expect(watch.words()).toContain('replica 0: wrong');
   expect(watch.after('e').words()).toContain('Replica 0 takes a like.');
-});
-
-test.each([5, 8])('step %i, at which a course can end, offers the like counter', (step) => {
-  const watch = openSession({ step, files: files.slice(0, step) }).after(tested({ ...GREEN, step }), 'a');
-  expect(watch.host.goTo).toHaveBeenCalledWith(APPLICATIONS_STEP);
 });

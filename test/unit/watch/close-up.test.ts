@@ -9,9 +9,10 @@ import { fillGaps, starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { gapsOf } from '../../../src/runner/tests/hint-choice.ts';
 import { runOf } from '../recording/step-runs.ts';
-import { FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
+import { entry, FAILURE, found, GREEN, openSession, RED, tested } from './fake-session.ts';
 import { drawEvent } from '../../../src/terminal-viewer/close-up/event.ts';
 import { drawWalkthrough } from '../../../src/terminal-viewer/close-up/walkthrough.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const spread = await runOf(2, { rounds: 2 });
 
@@ -40,7 +41,7 @@ test.each(
   ]),
 )("at $columns x $rows, step $step.number's walkthrough has whole cards and labels", ({ step, columns, rows }) => {
   const watch = untouched(step.number);
-  watch.resize(columns, rows).after('i');
+  watch.resize(columns, rows).after(entry(ENTRIES.walkthrough));
   for (const row of watch.walkthrough.rows) {
     const start = watch.screen();
     watch.draw().layout.animate!(10_000);
@@ -53,12 +54,12 @@ test.each(
     watch.after('space');
   }
   expect(watch.screen()).not.toMatch(/How it works|The problem/);
-  expect(watch.after('i', 'right', 'right', 'left').screen()).toMatch(/The problem +2\//);
+  expect(watch.after(entry(ENTRIES.walkthrough), 'right', 'right', 'left').screen()).toMatch(/The problem +2\//);
   expect(watch.save().screen()).not.toContain('The problem');
 });
 
 test('a tall window keeps the earlier messages of the same run in view', () => {
-  const watch = untouched(5).resize(100, 30).after('i');
+  const watch = untouched(5).resize(100, 30).after(entry(ENTRIES.walkthrough));
   for (let i = 0; i < 7; i++) watch.after('space');
   expect(watch.screen()).toMatch(/lost[^]*timer fires[^]*ping-req \{seq: 2, target: 3\}[^]*ping \{seq: 2, origin: 0\}/);
   expect(watch.screen()).not.toContain('push {');

@@ -2,7 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
 import { classifyTodo } from '../../../src/host/failure/failure.ts';
 import { textOf, widthOf } from '../../../src/platform/text/line.ts';
-import { failing, explainedBy, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import {
+  explainedBy,
+  failing,
+  FAILURE,
+  found,
+  GREEN,
+  KEYS,
+  openSession,
+  recording,
+  RED,
+  RESET,
+  tested,
+  TESTS,
+} from './fake-session.ts';
 import type { TestOutcome } from '../../../src/runner/tests/outcome.ts';
 import { openPlayer, seek } from '../../../src/playback/player.ts';
 
@@ -39,10 +52,11 @@ test.each([
 });
 
 test.each([
-  ['tests', 't'],
+  ['tests', TESTS],
   ['steps', 'l'],
   ['hint', 'h'],
-  ['help', '?'],
+  ['menu', '?'],
+  ['help', KEYS],
 ])('the %s page', async (name, key) => {
   await expect(busyScreen().resize(80, 24).after(key).screen(false)).toMatchFileSnapshot(`golden/${name}.txt`);
 });
@@ -157,31 +171,30 @@ describe('the header', () => {
   });
 });
 
-describe('the menu', () => {
-  test.each([20, 40, 60, 80])('always offers help and quitting (%i columns)', (columns) => {
-    expect(openSession().resize(columns, 40).screen()).toMatch(/\? help {2}q quit$/);
+describe('the footer', () => {
+  test.each([20, 40, 60, 80])('always offers the menu and quitting (%i columns)', (columns) => {
+    expect(openSession().resize(columns, 40).screen()).toMatch(/\? menu {2}q quit$/);
   });
 
   test('offers a hint to a learner who is stuck, and the next step to one who is not', () => {
-    expect(openSession().after(tested(RED)).screen()).toMatch(/\n h hint {2}\? help {2}q quit$/);
-    expect(openSession({ step: 3, files: [] }).screen()).toContain('c catch up');
-    expect(openSession().after(tested(GREEN), 'return').screen()).toContain('n next step');
-    expect(openSession({ files: ['starter'] }).screen()).toContain('  p guess  ');
+    expect(openSession().after(tested(RED)).screen()).toMatch(/\n h hint {2}l course {2}\? menu {2}q quit$/);
+    expect(openSession({ step: 3, files: [] }).screen()).toMatch(/enter go to step 1/);
+    expect(openSession().after(tested(GREEN), 'return').screen()).toContain('enter next step');
   });
 
   test('offers more time to code that was stopped', () => {
     const watch = openSession().after(tested({ ...RED, tests: [{ ...FAILURE, isStopped: true }] }));
-    expect(watch.screen()).toContain('r retry with more time');
-    expect(watch.after('r').session.state.isPatient).toBe(true);
+    expect(watch.screen()).toContain('enter retry with more time');
+    expect(watch.after('return').session.state.isPatient).toBe(true);
     expect(watch.host.runTests).toHaveBeenCalledOnce();
     expect(watch.screen()).not.toContain('more time');
   });
 
   test('gives way to a question, but not to a notice', () => {
-    expect(openSession().after('x').words()).toMatch(
+    expect(openSession().after(RESET).words()).toMatch(
       /Reset 01-peer-selection\/select-peers\.ts to the starter.* \[y\/N\]$/,
     );
-    expect(openSession().after('x', 'n').screen()).toMatch(/ Nothing was changed\.\n h hint.*q quit$/);
+    expect(openSession().after(RESET, 'n').screen()).toMatch(/ Nothing was changed\.\n h hint.*q quit$/);
   });
 });
 
@@ -203,10 +216,10 @@ describe('the result page', () => {
     }));
     const withBonus = (outcome: typeof RED) =>
       openSession().after(tested({ ...outcome, tests: [...outcome.tests, ...bonus] }), found({ simulation: {} }));
-    expect(withBonus(GREEN).screen()).toContain('Bonus tasks: 1 of 2 done (press t to list them)');
-    expect(withBonus(GREEN).after('t').screen()).toMatch(/ok task 0: part 1\n {2}\. {2}task 1: part 2\n {4}no/);
+    expect(withBonus(GREEN).screen()).toContain('Bonus tasks: 1 of 2 done (press ? and choose "List the tests")');
+    expect(withBonus(GREEN).after(TESTS).screen()).toMatch(/ok task 0: part 1\n {2}\. {2}task 1: part 2\n {4}no/);
     expect(withBonus(RED).screen()).not.toContain('Bonus');
-    expect(withBonus(RED).after('t').screen()).toContain('Bonus tasks: 4 (shown once the tests above pass)');
+    expect(withBonus(RED).after(TESTS).screen()).toContain('Bonus tasks: 4 (shown once the tests above pass)');
   });
 
   test('says that v opens the run that a failure names', () => {
@@ -256,12 +269,12 @@ describe('the result page', () => {
       .after(tested({ ...RED, tests: [], trouble }))
       .screen();
     expect(screen).toMatch(
-      /failed to run.*\n {4}Unexpected token\n {4}Press x to restore the starter\.\n {4}at steps\/x\.ts:3/,
+      /failed to run.*\n {4}Unexpected token\n {4}To restore the starter, .*"Reset this step"\.\n {4}at steps\/x\.ts:3/,
     );
   });
 });
 
-test('the list marks steps whose files have changed, and says why others fail', () => {
+test("the map keeps a step's last result, and says why others fail", () => {
   const list = (files: readonly ('own' | 'starter')[], passed: boolean, first = 'step 1') => {
     const results = Object.fromEntries(
       [1, 2, 3].map((step) => [step, { of: step === 1 ? first : `step ${step}`, passed }]),
@@ -270,11 +283,7 @@ test('the list marks steps whose files have changed, and says why others fail', 
       .after('l')
       .words();
   };
-  expect(list(['own', 'own', 'own'], true, 'older')).toMatch(
-    /1 not tested Peer selection 2 done.*Its tests will rerun/,
-  );
-  expect(list(['starter', 'own', 'own'], false)).toMatch(
-    /1 not started Peer selection 2 not done.*step 1 is unfinished/,
-  );
-  expect(list(['own', 'own', 'own'], true)).not.toContain('Each step builds');
+  expect(list(['own', 'own', 'own'], true, 'older')).toMatch(/1 Peer selection done 2 Push done/);
+  expect(list(['starter', 'own', 'own'], false)).toMatch(/1 Peer selection not started 2 Push needs step 1/);
+  expect(list(['own', 'own', 'own'], true)).not.toContain('needs step');
 });

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 import { activityIn } from '../../../src/learner/progress/folder-activity.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
 import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
@@ -60,21 +61,25 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     // A busy machine skips frames, so no particular round is sure to appear.
     await loop.shows(/round +[1-9]\d*\/\d+/);
 
-    loop.press('n');
+    loop.press('\r');
     await loop.shows('Random peer selection: each node');
-    loop.press('n\r');
+    loop.press('\r');
+    await loop.shows(/Step 2 of[^]*The problem/);
+    loop.press('\r');
     await loop.shows('Implement push on line');
     loop.press('h');
     await loop.shows(/Hint 1 of \d/);
     loop.press('h');
     await loop.shows(/Hint 2 of \d/);
-    loop.press('t');
+    await loop.choose(ENTRIES.tests);
     await loop.shows('  .  ');
     loop.press('l');
-    await loop.shows('<- you are here');
-    loop.press('?');
+    await loop.shows('you are here');
+    loop.press('q');
+    await loop.shows('? menu');
+    await loop.choose(ENTRIES.keys);
     await loop.shows('Catch-up and reset back up');
-    loop.press('?');
+    loop.press('\r');
     await loop.shows('Implement push on line');
     loop.press('q');
 
@@ -111,12 +116,13 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     const loop = drive(root, ['start', '--no-open']);
 
     await loop.shows('Press any key');
-    loop.press(' p');
-    // As long as the lesson's question stands there, c answers it.
-    await loop.shows('Guess first');
+    loop.press(' ');
+    await loop.shows('The problem');
+    await loop.choose(ENTRIES.guess);
+    await loop.shows('Guess first:');
     loop.press('b');
     await loop.shows('You guessed b.');
-    loop.press('c');
+    await loop.choose(ENTRIES.catchUp);
     await loop.shows('Catch up to which step');
     loop.press('3');
     await loop.shows('Caught up: step 1, 2.');
@@ -131,8 +137,8 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     expect(loadProgress(join(root, STATE_FILE)).progress.current).toBe(4);
 
     loop.press('l');
-    expect((await loop.shows('Press a step number')).match(/^ +\d +caught up /gm)).toHaveLength(3);
-    loop.press('2');
+    expect((await loop.shows('you are here')).match(/ caught up *$/gm)).toHaveLength(3);
+    loop.press('2\r');
     await loop.shows(/Step 2 of \d+: Push +all \d+ pass/);
     await loop.shows(/round +\d+\//);
     loop.press('v');
@@ -141,12 +147,12 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     await loop.shows('PAUSED');
     expect(await loop.shows('q back')).toContain('Push, standard run');
     loop.press('q');
-    await loop.shows('n next step');
+    await loop.shows('enter decide');
 
-    loop.press('x');
+    await loop.choose(ENTRIES.reset);
     await loop.shows('to the starter?');
     loop.press('n');
-    expect(await loop.shows('Nothing was changed.')).toMatch(/n next step.*q quit/);
+    expect(await loop.shows('Nothing was changed.')).toMatch(/enter decide.*q quit/);
 
     loop.press('v');
     await loop.shows('q back');
@@ -166,7 +172,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
     writeFileSync(editor, 'printf "\\033[1;1Hyou edit $1"\nread line\necho "$line" >> "$1"\n');
     const loop = drive(root, ['start', '1', `--editor 'sh ${editor}'`]);
     await loop.shows(/Step 1 of \d+/);
-    loop.press('l2');
+    loop.press('l2\r');
     await loop.shows(`you edit ${join(root, STEP_2)}`);
     loop.press('// by hand\r');
     await loop.shows(/Step 2 of \d+: Push +0 of/);
@@ -205,11 +211,11 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
 
     const again = drive(root, ['start', '1', '--no-open']);
     await again.shows(/all \d+ pass/);
-    again.press('x');
+    await again.choose(ENTRIES.reset);
     await again.shows('[y/N]');
     again.press('y');
     await again.shows('Reset to the starter');
-    again.press('r');
+    await again.choose(ENTRIES.rerun);
     await again.shows(wayBack);
     again.press('q');
     await again.ended;

@@ -6,6 +6,7 @@ import { solutionOf } from '../../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
 import { ROOT, rumor } from '../support/cli.ts';
 import { drive, HAS_TERMINAL, workshopCopy } from '../support/terminal.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const PANEL = { columns: 81, rows: 10 };
 const README_EXAMPLE = 'return current === undefined || update.version > current.version;';
@@ -54,7 +55,7 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     await watch.shows(/line \d+: a missing value is undefined, not null; use `current === undefined`\s+x /);
     writeFileSync(path(3), `${solutionOf(ROOT, STEPS[2]!)}export const same = (value) => value;\n`);
     expect(await watch.shows(/all \d+ pass/)).not.toContain('not null');
-    watch.press('t');
+    await watch.choose(ENTRIES.tests);
     await watch.shows(/types: line \d+: `value` needs a type/);
   });
 
@@ -74,15 +75,15 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
     fillFirstGap(1, INDEXING);
     expect(await watch.shows(/all \d+ pass[^]*picked/)).not.toContain('Hint 1');
     watch.press('\r');
-    await watch.shows('n next step');
-    watch.press('n');
+    await watch.shows('enter next step');
+    watch.press('\r');
     await watch.shows(/code command was not found[^]*PATH/);
     watch.press('q');
     await watch.ended;
 
     const again = start();
     await again.shows(/all \d+ pass/);
-    again.press('n');
+    again.press('\r');
     expect(await again.shows(/Step 2 of \d+: Push +0 of/)).not.toContain('was not found');
   });
 });

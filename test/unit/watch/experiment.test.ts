@@ -14,8 +14,10 @@ import { loadCode } from '../../../src/course/source/load-code.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
 import { ROOT } from '../support/cli.ts';
-import { found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';
+import { entry, found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
+const BREAK_IT = entry('Break it');
 const PICTURE = 'Peer selection';
 const simulation = { recording: recording() };
 
@@ -63,13 +65,12 @@ function passingStep(number: number, setup: Setup = {}) {
   return { ...watch, finish, experiments: lesson.experiments.flatMap((each) => (isDecision(each) ? [] : each)) };
 }
 
-test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every page fits 81x10', async (number) => {
+test.each([2, 3, 4, 5, 6, 7])('step %i points to its experiments, and every page fits 81x10', async (number) => {
   const watch = passingStep(number);
   expect(watch.experiments).toHaveLength({ 4: 2, 7: 4 }[number] ?? 1);
-  expect(watch.screen()).toContain(`Press b to break it: ${watch.experiments[0]!.title}.`);
-  expect(watch.screen()).toMatch(/b break it {2}n (next step|summary)/);
-  for (const { question } of watch.experiments) {
-    watch.after('b');
+  expect(watch.screen()).toContain(`"Break it: ${watch.experiments[0]!.title}"`);
+  for (const { title, question } of watch.experiments) {
+    watch.after(entry(`Break it: ${title}`));
     for (const text of [question.text, ...question.answers]) expect(watch.words()).toContain(text);
     watch.after(question.right);
     await watch.finish();
@@ -83,20 +84,19 @@ test.each([2, 3, 4, 5, 6, 7])('step %i offers its experiments first, and every p
   expect(finishedExperiments(watch.session.state.activity, stepOf(watch.session.state))).toEqual(
     watch.session.state.flow.experiments.map(({ id }) => id),
   );
-  expect(watch.after('b').session.state.flow.experiment).toBe(watch.session.state.flow.experiments[0]);
 });
 
 test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
   const watch = passingStep(4, { activity: { guesses: { 'rumor-decay/guess': { answer: 'b', time: 1 } } } });
   watch.session.play('standard', 60_000);
-  expect(watch.screen()).toMatch(/break it[^]*each node was picked[^]*g compare with paper/);
+  expect(watch.screen()).toMatch(/Press enter[^]*each node was picked[^]*enter next step/);
   expect(watch.screen()).not.toMatch(/You guessed|more line/);
 });
 
 describe('an experiment', () => {
   test('on a slow network has no other fault', async () => {
     const watch = passingStep(5);
-    watch.after('b', 'c');
+    watch.after(BREAK_IT, 'c');
     await watch.finish();
     const { scenario } = watch.host.measure.mock.lastCall![0][0]!;
     expect(scenario.faults).toEqual([{ type: 'link', from: 'all', to: 'all', latency: 600, at: 5 }]);
@@ -104,7 +104,7 @@ describe('an experiment', () => {
 
   test("closes with the run's own figures, and opens the viewer on the round that it asked about", async () => {
     const watch = passingStep(3);
-    watch.after('b', 'a');
+    watch.after(BREAK_IT, 'a');
     await watch.finish();
     expect(watch.words()).toContain('20 of 40 replicas still returned the old value');
     watch.after('v');
@@ -115,21 +115,23 @@ describe('an experiment', () => {
   });
 
   test('is not offered while the step fails', () => {
-    const watch = passingStep(2).after(tested(RED), 'b');
-    expect(watch.screen()).not.toMatch(/break it|Experiment/);
+    const watch = passingStep(2).after(tested(RED));
+    expect(watch.entries().join()).not.toContain('Break it');
   });
 
-  test.each([[['b']], [['b', 'a']]])('lets n move on after the keys %j, and changes no progress', (keys) => {
+  test('needs an answer before Enter leads on, and changes no progress', async () => {
     const watch = passingStep(2);
     const { progress } = watch.session.state;
-    watch.after(...keys, 'n');
-    expect(watch.host.goTo).toHaveBeenCalledWith(ALL_STEPS[2]);
+    expect(watch.after(BREAK_IT, 'return').words()).toContain('Predict first');
+    watch.after('a');
+    await watch.finish();
+    expect(watch.after('return', 'return').host.goTo.mock.calls).toEqual([[ALL_STEPS[2]]]);
     expect(watch.session.state.progress).toEqual(progress);
   });
 
   test('ignores a repeated answer while it plays, and skips to its result on enter', async () => {
     const watch = passingStep(2);
-    watch.after('b', 'c', 'c', 'b');
+    watch.after(BREAK_IT, 'c', 'c', 'b');
     await watch.finish(100);
     expect(watch.words()).toContain(watch.experiments[0]!.question.text);
     expect(watch.screen()).toContain('enter skip');
@@ -139,7 +141,7 @@ describe('an experiment', () => {
 
   test.each(['q', 'save'])('does not come back after %s', async (action) => {
     const watch = passingStep(2);
-    watch.after('b', 'a');
+    watch.after(BREAK_IT, 'a');
     if (action === 'save') watch.save();
     else watch.after(action);
     await watch.finish();
@@ -150,7 +152,7 @@ describe('an experiment', () => {
     const watch = passingStep(2);
     const fault = { sentence: 'node 3 threw', round: 4, place: 'push.ts:9' };
     watch.host.record.mockResolvedValue({ printed: '', fault });
-    watch.after('b', 'a');
+    watch.after(BREAK_IT, 'a');
     await watch.finish();
     expect(watch.words()).toContain('failed in this experiment: node 3 threw at push.ts:9');
   });
@@ -158,8 +160,8 @@ describe('an experiment', () => {
   test('prints the run, the result and the explanation in plain mode', async () => {
     const watch = passingStep(2, { plain: true });
     const printed = () => describeChanges(undefined, watch.session.view).map(textOf).join('\n');
-    expect(printed()).toMatch(/Press b to break it[^]*Press n to continue to step 3/);
-    watch.after('b', 'b');
+    expect(printed()).toMatch(/Press enter to continue to step 3[^]*Break it/);
+    watch.after(BREAK_IT, 'b');
     await watch.finish();
     expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
   });
@@ -168,7 +170,7 @@ describe('an experiment', () => {
 describe('a decision', () => {
   function openDecision(step: number, setup?: Setup) {
     const watch = passingStep(step, { ...setup, activity: { finished: {} } });
-    watch.after('b');
+    watch.after('return');
     return watch;
   }
 
@@ -179,14 +181,14 @@ describe('a decision', () => {
     for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
     for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
     expect(watch.screen()).not.toContain('more line');
-    expect(watch.after('return').words()).toMatch(/Price .*7,758 to 7,758.* In use/);
+    expect(watch.after(entry(ENTRIES.bypass)).words()).toMatch(/Price .*7,758 to 7,758.* In use/);
     expect(watch.screen()).not.toContain('more line');
   });
 
   test('runs the chosen value first, keeps the others on screen, and is finished by a win', async () => {
     const watch = openDecision(4);
     await watch.finish();
-    watch.after('down', 'right', '+');
+    watch.after('down', 'right', 'down');
     await watch.finish();
     const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
     expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3, 5]);

@@ -17,6 +17,7 @@ import type { Host } from '../../../src/watch/session/page.ts';
 import type { WatchEvent } from '../../../src/watch/session/reduce.ts';
 import type { Findings, Lesson, WatchState } from '../../../src/watch/session/state.ts';
 import type { StepOutcome, TestOutcome } from '../../../src/runner/tests/outcome.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 export function explainedBy(explanation: Explanation) {
   return { explanation, given: explanation.given, message: explanationText(explanation) };
@@ -47,6 +48,17 @@ export const REPLACED = { hasSucceeded: true, notice: 'Replaced.' };
 export const tested = (outcome: StepOutcome): WatchEvent => ({ type: 'tested', outcome });
 export const failing = (test = FAILURE): WatchEvent => ({ type: 'failing', test });
 export const found = (findings: Findings): WatchEvent => ({ type: 'found', findings });
+
+/** An entry to choose from the menu, by the start of its name. */
+export const entry = (name: string) => ({ entry: name });
+export const [RESET, CATCH_UP, TESTS, COMPARE, KEYS] = [
+  entry(ENTRIES.reset),
+  entry(ENTRIES.catchUp),
+  entry(ENTRIES.tests),
+  entry(ENTRIES.compare),
+  entry(ENTRIES.keys),
+];
+export type Move = string | WatchEvent | ReturnType<typeof entry>;
 
 /** Three rounds of step 01. */
 export function recording() {
@@ -134,13 +146,20 @@ export function openSession({
       return driver;
     },
     draw: (unicode = true) => drawScreen(session.view, size, unicode),
-    /** Presses keys and dispatches events, in order. */
-    after(...actions: (string | WatchEvent)[]) {
+    /** Presses keys, chooses entries and dispatches events, in order. */
+    after(...actions: Move[]) {
       for (const action of actions) {
         if (typeof action === 'string') session.press(action, plain ? undefined : driver.draw().layout);
+        else if ('entry' in action) choose(action.entry);
         else session.dispatch(action);
       }
       return driver;
+    },
+    /** The names in the menu. */
+    entries() {
+      const names = driver.after('?').session.prompt!.list!.rows.map((row) => textOf(row).slice(5));
+      driver.after('q');
+      return names;
     },
     save: (text = `${session.state.saved.source} `) =>
       driver.after({ type: 'testing', isSave: true, saved: { ...saved, source: text } }),
@@ -152,5 +171,11 @@ export function openSession({
     /** The screen with its line breaks and indentation removed. */
     words: () => driver.screen().replaceAll(/\s+/g, ' '),
   };
+  function choose(name: string): void {
+    const names = driver.entries();
+    const number = names.findIndex((each) => each.startsWith(name)) + 1;
+    if (number === 0) throw new Error(`the menu lacks "${name}", and has: ${names.join(', ')}`);
+    driver.after('?', ...String(number).split(''), 'return');
+  }
   return driver;
 }

@@ -34,9 +34,7 @@ test.each([
   [4, GREEN],
 ])('saving step %i says how to get there', (number, outcome) => {
   const watch = save([number], outcome === GREEN).after(tested(outcome));
-  expect(watch.resize(81, 10).screen()).toContain(
-    `You saved step ${number}, but this is step 2. To go there, press l and type ${number}.`,
-  );
+  expect(watch.resize(81, 10).screen()).toContain(`You saved step ${number}, but this is step 2. Press l`);
   expect(watch.host.goTo).not.toHaveBeenCalled();
 });
 

@@ -7,11 +7,13 @@ import { investigate, type Observe } from '../../../src/course/incidents/investi
 import { observerOf } from '../../../src/learner/incidents/observe.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { IncidentList } from '../../../src/watch/pages/incidents.ts';
-import { openSession } from './fake-session.ts';
+import { entry, openSession } from './fake-session.ts';
 
 const INCIDENTS = readIncidents(ROOT);
 const observation = await investigate(INCIDENTS[0]!, 1, false, observerOf('solutions'));
 const observe: Observe = async () => observation.attempt.symptom;
+
+const TO_REMEDIES = ['return', 'return'];
 
 /** Opens an incident whose diagnosis is stored. Every run has the evidence of incident 1, which is quick. */
 async function openDiagnosed(number: number, store = memoryStore()) {
@@ -28,27 +30,27 @@ async function openDiagnosed(number: number, store = memoryStore()) {
 
 test('starting over needs a yes', async () => {
   const { watch, storage } = await openDiagnosed(1);
-  expect(watch.after('x').words()).toContain('erase your diagnosis');
+  expect(watch.after(entry('Start over')).words()).toContain('erase your diagnosis');
   watch.after('n');
   expect(storage.load('bad-routes')).toMatchObject({ stage: 'remedies' });
-  watch.after('x', 'y');
+  watch.after(entry('Start over'), 'y');
   await vi.waitFor(() => expect(storage.load('bad-routes')).toMatchObject({ stage: 'diagnosis' }));
 });
 
 test('one incident leads to the next', async () => {
   const { watch } = await openDiagnosed(1);
-  expect(watch.after('r').words()).toContain('n next incident');
-  watch.after('n');
+  expect(watch.after(...TO_REMEDIES, 'return').words()).toContain('enter next incident');
+  watch.after('return');
   await vi.waitFor(() => expect(watch.words()).toContain('Incident 2'));
 });
 
 test('the sizing questions continue after a restart', async () => {
   const { watch, store } = await openDiagnosed(6);
-  watch.after('r', 's');
+  watch.after(...TO_REMEDIES, entry('Size a cluster'));
   await vi.waitFor(() => expect(watch.words()).toContain('question 1 of 6'));
   watch.after('3', 'return');
   await vi.waitFor(() => expect(watch.words()).toContain('next question'));
-  const restarted = (await openDiagnosed(6, store)).watch.after('r', 's');
+  const restarted = (await openDiagnosed(6, store)).watch.after(...TO_REMEDIES, entry('Size a cluster'));
   await vi.waitFor(() => expect(restarted.words()).toContain('question 2 of 6'));
 });
 
@@ -56,7 +58,13 @@ test('a finished request leaves no listener on a signal that outlives it', async
   const { watch } = await openDiagnosed(1);
   const { signal } = new AbortController();
   watch.host.request.mockImplementation((task) => void task(signal));
-  watch.after('r', 'a');
+  watch.after(...TO_REMEDIES, 'a');
   await vi.waitFor(() => expect(watch.words()).toContain('Remedy a'));
   expect(getEventListeners(signal, 'abort')).toEqual([]);
+});
+
+test('the list of incidents fits 81x10', () => {
+  const watch = openSession().resize(81, 10);
+  new IncidentList(watch.session, INCIDENTS, () => {}).show();
+  expect(watch.screen()).toMatch(/1 {2}Bad routes[^]*6 {2}After the deploy[^]*enter incident 1/);
 });

@@ -3,13 +3,15 @@ import { CLUSTER_KEYS } from '../../../src/cluster/live.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
-import { shortcutsOn } from '../../../src/watch/actions/shortcuts.ts';
+import { bindingsOn, WATCH_KEYS } from '../../../src/watch/actions/shortcuts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { available, keysOf } from '../../../src/terminal/bindings.ts';
+import { keysOf, nameOf } from '../../../src/terminal/bindings.ts';
 import { EVENT_KEYS } from '../../../src/terminal-viewer/events/page.ts';
 import { VIEWER_KEYS } from '../../../src/terminal-viewer/playing/viewer-keys.ts';
 import { runOf } from '../recording/step-runs.ts';
-import { found, GREEN, openSession, RED, tested } from './fake-session.ts';
+import { COMPARE, found, GREEN, KEYS, openSession, RED, tested, TESTS } from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
+import { textOf } from '../../../src/platform/text/line.ts';
 
 const recorded = found({ simulation: { recording: await runOf(5) } });
 
@@ -27,25 +29,57 @@ test.each(Object.entries({ VIEWER_KEYS, EVENT_KEYS, CLUSTER_KEYS }))('%s give ea
   expect(collisionsIn(keys)).toEqual([]);
 });
 
+test('a letter has one meaning on every screen', () => {
+  const meanings = new Map<string, Set<string>>();
+  for (const binding of [...WATCH_KEYS, ...VIEWER_KEYS, ...EVENT_KEYS, ...CLUSTER_KEYS]) {
+    for (const key of binding.keys.filter((each) => /^[a-pr-z]$/i.test(each))) {
+      meanings.set(key, new Set([...(meanings.get(key) ?? []), binding.help]));
+    }
+  }
+  expect([...meanings].filter(([, helps]) => helps.size > 1)).toEqual([]);
+});
+
+test('watch mode has ten keys', () => {
+  expect(new Set(WATCH_KEYS.map(nameOf)).size).toBe(10);
+});
+
 test.each(ALL_STEPS)('no page of step $number gives a key two meanings, or lists it twice', ({ number }) => {
   for (const outcome of [GREEN, RED]) {
-    for (const path of ['', 'd', 'h', 'l', 'm', 'p', 't', 'b', 'ba', 'baq', ...(number === 7 ? ['g', 'g1'] : [])]) {
+    for (const moves of [[], ['h'], [COMPARE], [TESTS], ['return'], ['return', 'return'], ['l', 'f', 'return']]) {
       const watch = open(number, outcome)
         .resize(300, 30)
-        .after(...path.split(''));
-      const { state, page, home, prompt } = watch.session.view;
-      expect(collisionsIn(available(shortcutsOn(watch.draw().layout), state))).toEqual([]);
-      expect(collisionsIn(available((page ?? home).bindings ?? [], state))).toEqual([]);
-      const menu = prompt === undefined ? watch.screen().split('\n').at(-1)!.trim().split('  ') : [];
-      expect(collisionsIn(menu.map((entry) => ({ keys: entry.split(' ')[0]!.split('/') })))).toEqual([]);
+        .after(...moves);
+      const { view } = watch.session;
+      const keys = bindingsOn(view, watch.draw().layout).map((binding) => ({ keys: binding.keys.slice(0, 1) }));
+      expect(collisionsIn(keys).filter((key) => key !== 'up')).toEqual([]);
+      const footer = view.prompt === undefined ? watch.screen().split('\n').at(-1)!.trim().split('  ') : [];
+      expect(collisionsIn(footer.map((text) => ({ keys: text.split(' ')[0]!.split('/') })))).toEqual([]);
     }
   }
 });
 
-test('the Compare page lists what b does there', () => {
-  const watch = open(4).after('d');
-  expect(watch.screen()).toContain('b bonus answers');
-  expect(watch.screen()).not.toContain('break it');
+test('the menu lists only what applies, and leaves the page below it open', () => {
+  const [passing, failing] = [open(4).entries(), open(4, RED).entries()];
+  expect(passing).toEqual(expect.arrayContaining([ENTRIES.paper, ENTRIES.bypass, 'Break it: let every node write']));
+  expect(failing.filter((name) => !passing.includes(name))).toEqual([ENTRIES.guess]);
+  expect(failing).not.toContain(ENTRIES.paper);
+  const deciding = open(4).after('return');
+  const { page } = deciding.session;
+  expect(deciding.after('?', 'down', 'q').session.page).toBe(page);
+});
+
+test('an entry that no longer applies does nothing', () => {
+  const watch = open(8).after('?', { type: 'tested', outcome: RED }, 'return');
+  expect(watch.host.runCluster).not.toHaveBeenCalled();
+  expect(watch.words()).toContain('no longer applies');
+});
+
+test('every row of a list can be reached at 81x10', () => {
+  const watch = open(4).resize(81, 10).after('l', 'pageup', 'pageup');
+  for (const row of watch.session.prompt!.list!.rows) {
+    expect(watch.screen()).toContain(`>${textOf(row)}`);
+    watch.after('down');
+  }
 });
 
 test('a run before a decision fast-forwards, and Space asks for its story', () => {
@@ -65,7 +99,7 @@ test('a run before a decision fast-forwards, and Space asks for its story', () =
 });
 
 test('a run does not play behind another page, where Space scrolls', () => {
-  const watch = open(5).resize(81, 10).after('?', 'space');
+  const watch = open(5).resize(81, 10).after(KEYS, 'space');
   expect(watch.draw().layout.run).toBeUndefined();
   expect(watch.draw().layout.position).toBeGreaterThan(0);
 });

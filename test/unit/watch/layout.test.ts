@@ -9,12 +9,11 @@ import { ALL_STEPS, type Step } from '../../../src/course/content/steps.ts';
 import { planRun } from '../../../src/course/incidents/queries.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { layOut } from '../../../src/watch/screen/layout.ts';
-import { shortcutsOn } from '../../../src/watch/actions/shortcuts.ts';
 import { line, textOf, widthOf } from '../../../src/platform/text/line.ts';
 import { ROOT } from '../support/cli.ts';
-import { found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
-import { available } from '../../../src/terminal/bindings.ts';
+import { COMPARE, entry, found, GREEN, openSession, recording, RED, tested, type Move } from './fake-session.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const SIZES = [
   [60, 8],
@@ -77,7 +76,7 @@ function unreadableWords(watch: Watch, columns: number, rows: number, notice?: s
   let seen = screen;
   // Extra lines, such as those below a failure that is shown whole, are not announced.
   const hasExtras = isFailing || blocks.some((block) => block.isExtra === true);
-  for (let mustPage = hasExtras; mustPage || /\d+ more lines? .*q (back|quit)/.test(screen); mustPage = false) {
+  for (let mustPage = hasExtras; mustPage || /(↓|down:) \d+ more lines?/.test(screen); mustPage = false) {
     screen = watch.after('pagedown').screen();
     seen += `\n${screen}`;
   }
@@ -97,14 +96,15 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
   for (const outcome of [RED, GREEN]) {
     const open = () => {
       const watch = openSession({ ...setup, files: ALL_STEPS.map(() => 'own') });
-      // The searches and simulations behind some keys need child processes. Only step 07's list does not.
-      if (step.reward !== 'incidents') watch.host.request.mockImplementation(() => undefined);
+      // The searches and simulations behind some entries need child processes.
+      watch.host.request.mockImplementation(() => undefined);
       return watch.after(tested({ ...outcome, step: step.number, printed: 'one\ntwo\n' }), findings);
     };
-    const keys = available(shortcutsOn(undefined), open().session.state).flatMap((each) =>
-      each.keys[0] === 'w' ? [] : [[...each.keys]],
-    );
-    for (const [index, sequence] of [[], ...keys, ['d', 'y'], ['h', 'h', 'h']].entries()) {
+    const entries = open()
+      .entries()
+      .filter((name) => name !== ENTRIES.counterexample);
+    const single: Move[] = ['return', 'h', 'e', 'v', ...entries.map(entry)];
+    for (const [index, sequence] of [[], ...single.map((move) => [move]), [COMPARE, 'y'], ['h', 'h', 'h']].entries()) {
       for (const [sizeIndex, [columns, rows]] of SIZES.entries()) {
         const watch = open()
           .resize(columns, rows)
@@ -116,7 +116,7 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
         }
         const notice = notices[(index + sizeIndex) % notices.length];
         const missing = unreadableWords(watch, columns, rows, notice, outcome === RED);
-        expect(missing, `${sequence.join()} at ${columns}x${rows}`).toEqual([]);
+        expect(missing, `${JSON.stringify(sequence)} at ${columns}x${rows}`).toEqual([]);
       }
     }
   }
@@ -130,13 +130,11 @@ test("an incident's briefing, evidence and hints can be read in full", async () 
     const run = planRun(query, runForArguments);
     return { scenario: run.scenario, ...observeRun(run, createNode) };
   });
-  watch.after(tested({ ...GREEN, step: step.number }), 'g');
-  await expect.poll(() => watch.words()).toContain('open an incident');
-  watch.after('1');
+  watch.after(tested({ ...GREEN, step: step.number }), 'l', 'i', '1', 'return');
   await expect.poll(() => watch.words()).toContain('Incident 1');
-  const titles = { o: 'Dashboard', c: 'Counters', l: 'Main events', k: 'Stored keys', h: 'Hints', q: 'Incident 1' };
+  const titles = ['Dashboard', 'Counters', 'Main events', 'Stored keys'].map((title) => ['t', title] as const);
   for (const [columns, rows] of SIZES) {
-    for (const [key, title] of Object.entries(titles)) {
+    for (const [key, title] of [...titles, ['h', 'Hints'], ['q', 'Incident 1']]) {
       expect(watch.resize(columns, rows).after(key).session.page?.title).toContain(title);
       expect(unreadableWords(watch, columns, rows), `${title} at ${columns}x${rows}`).toEqual([]);
     }
@@ -155,7 +153,7 @@ describe.each(ALL_STEPS)('step $number', (step) => {
     // The whole node starts from its screen.
     if (columns > 80 && step.number !== 9) expect(watch.screen()).toContain('README.md');
     for (const question of [lesson.questions.guess, lesson.questions.last ?? []].flat()) {
-      watch.after(question === lesson.questions.guess ? 'p' : 'f');
+      watch.after(question === lesson.questions.guess ? entry(ENTRIES.guess) : entry(ENTRIES.review));
       // In the smallest windows, long options are on the second screen. They are never split.
       if (rows < 10 && !watch.words().includes(`a ${question.answers[0]}`)) watch.after('end');
       else if (rows >= 10) expect(watch.words()).toContain(question.text);

@@ -5,7 +5,8 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { writeRoomLink } from '../../../src/watch/room/help-request.ts';
 import { MembershipKeeper } from '../../../src/watch/room/membership.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
-import { openSession, RED, tested } from './fake-session.ts';
+import { entry, openSession, RED, tested } from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const ANN = { address: '10.0.0.1', secret: 'a-b', name: '-Ann' };
 
@@ -55,13 +56,13 @@ test('a folder that another terminal has in the room does not join twice', () =>
   expect(start).not.toHaveBeenCalled();
 });
 
-test('j asks for a code, and once joined, leaves only after y', () => {
-  const watch = openSession().after(tested(RED), 'j');
+test('the menu asks for a code, and once joined, leaves only after y', () => {
+  const watch = openSession().after(tested(RED), entry(ENTRIES.join));
   expect(watch.host.joinClass).toHaveBeenCalledOnce();
   watch.host.nameInClass.mockReturnValue('Ann');
-  expect(watch.after('j').words()).toContain('You are in the class as Ann');
+  expect(watch.after(entry(ENTRIES.leave)).words()).toContain('You are in the class as Ann');
   watch.after('n');
   expect(watch.host.leaveClass).not.toHaveBeenCalled();
-  watch.after('j', 'y');
+  watch.after(entry(ENTRIES.leave), 'y');
   expect(watch.host.leaveClass).toHaveBeenCalledOnce();
 });

@@ -5,7 +5,23 @@ import { describe, expect, test, vi } from 'vitest';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { offerUpdate } from '../../../src/watch/actions/step-actions.ts';
 import { followLearner } from '../../../src/watch/session/follow-learner.ts';
-import { failing, FAILURE, GREEN, openSession, recording, RED, REPLACED, tested } from './fake-session.ts';
+import {
+  CATCH_UP,
+  COMPARE,
+  entry,
+  failing,
+  FAILURE,
+  GREEN,
+  KEYS,
+  openSession,
+  recording,
+  RED,
+  REPLACED,
+  RESET,
+  tested,
+  type Move,
+} from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const input = { printed: [], printedCount: 0, inspect: 'nodes', histories: [{ node: 0, events: [], notes: [] }] };
 const WITH_EVENTS = { ...RED, tests: [{ ...FAILURE, input }] };
@@ -38,7 +54,7 @@ function slowSession(step = 2) {
   host.takeTerminal.mockImplementation(() => void effects.push('e'));
   host.catchUp.mockImplementation(async (_step, signal?: AbortSignal) => {
     await later(undefined);
-    if (signal?.aborted !== true) effects.push('c4');
+    if (signal?.aborted !== true) effects.push('catch-up');
     return REPLACED;
   });
 
@@ -65,31 +81,32 @@ const CHANGES: Readonly<Record<string, (watch: Watch) => void>> = {
   },
   'the page changed': ({ session }) => session.show({ content: () => [] }),
 };
-const REQUESTS = ['h', 'e', 'v', 'c4'];
+const MOVES: Readonly<Record<string, Move[]>> = { h: ['h'], e: ['e'], v: ['v'], 'catch-up': [CATCH_UP, '4'] };
+const REQUESTS = Object.keys(MOVES);
 
 describe.each(Object.entries(CHANGES))('when %s', (reason, change) => {
   test.each([
-    ['x', 'y'],
-    ['c', '4'],
-    ['c1', '0'],
-    ['d', 'y'],
+    [[RESET], 'y'],
+    [[CATCH_UP], '4'],
+    [[CATCH_UP, '1'], '0'],
+    [[COMPARE], 'y'],
     ['update', 'y'],
-  ])('the question after %s is canceled, and %s does nothing', async (keys, reply) => {
+  ] as const)('the question after %j is canceled, and %s does nothing', async (moves, reply) => {
     const watch = slowSession();
-    if (keys === 'update') offerUpdate(watch.session);
-    else watch.after(...keys.split(''));
+    if (moves === 'update') offerUpdate(watch.session);
+    else watch.after(...moves);
     change(watch);
     watch.after(reply);
     await watch.answerAll();
     const { reset, catchUp, updateStarters } = watch.host;
     for (const action of [reset, catchUp, updateStarters]) expect(action).not.toHaveBeenCalled();
-    expect(watch.session.page?.key).toBeUndefined();
+    expect(watch.words()).not.toContain('solution:');
     expect(watch.resize(81, 10).words()).toContain(`was canceled, because ${reason}.`);
   });
 
   test.each(REQUESTS)('the work for %s is dropped, and its wait ends', async (keys) => {
     const watch = slowSession();
-    watch.after(...keys.split(''));
+    watch.after(...MOVES[keys]!);
     await watch.answer(0);
     change(watch);
     await watch.answerAll();
@@ -109,7 +126,7 @@ test('in any order of answers, a request acts exactly once, unless something cam
     for (const { keys, answers, next } of rounds) {
       // A gap is located only once for the same source.
       if (watch.session.state.located !== undefined) watch.save();
-      watch.after(tested(WITH_EVENTS), ...keys.split(''));
+      watch.after(tested(WITH_EVENTS), ...MOVES[keys]!);
       for (const index of answers) await watch.answer(index);
       if (next === 'completes') await watch.answerAll();
       const isComplete = next === 'completes' || watch.session.prompt === undefined;
@@ -132,12 +149,12 @@ describe('a wait', () => {
     expect(watch.effects).toEqual(['e']);
   });
 
-  test('gives way to a question', async () => {
+  test('gives way to the menu', async () => {
     const watch = slowSession();
-    watch.after('c', '4', 'x');
+    watch.after(CATCH_UP, '4', '?');
     await watch.answerAll();
     expect(watch.effects).toEqual([]);
-    expect(watch.words()).toMatch(/The catch-up was canceled.*Reset 02-push/);
+    expect(watch.words()).toMatch(/Menu.*The catch-up was canceled/);
   });
 
   test('ends if its work throws', async () => {
@@ -153,9 +170,9 @@ describe('a wait', () => {
 });
 
 describe.each([
-  ['n', 2, 'goTo'],
-  ['g', 8, 'runCluster'],
-] as const)('%s on the pass of the previous save', (key, step, action) => {
+  ['return', 2, 'goTo'],
+  [entry(ENTRIES.cluster), 8, 'runCluster'],
+] as const)('%j on the pass of the previous save', (key, step, action) => {
   const pressed = () => openSession({ step }).after(tested(GREEN), 'return').save().after(key);
 
   test('acts once the new code passes too', () => {
@@ -171,13 +188,13 @@ describe.each([
   });
 });
 
-test.each(['v', 'x', '?'])('the first pass does not start the cluster over %s', (key) => {
+test.each(['v', '?', RESET, KEYS])('the first pass does not start the cluster over %j', (key) => {
   const watch = slowSession(8).save().after(key, tested(GREEN));
   expect(watch.host.runCluster).not.toHaveBeenCalled();
-  expect(watch.words()).toContain('Press g');
+  expect(watch.words()).toContain(ENTRIES.cluster);
 });
 
-test.each(['x', '?'])('a late pass does not follow a save to the next step after %s', (key) => {
+test.each(['?', RESET, KEYS])('a late pass does not follow a save to the next step after %j', (key) => {
   const watch = slowSession().save();
   followLearner(watch.session, [ALL_STEPS[2]!], false);
   expect(watch.after(key, tested(GREEN)).host.goTo).not.toHaveBeenCalled();
@@ -190,21 +207,11 @@ test('no hint is spent on a failure that the running tests turn into a pass', as
   expect(watch.session.state.activity.hints).toEqual({});
 });
 
-test('a late "no" to a canceled question does not open the next step', () => {
-  const watch = slowSession();
-  watch.after(tested(GREEN), 'return', 'x');
-  watch.save();
-  watch.after(tested(GREEN), 'n');
-  expect(watch.host.goTo).not.toHaveBeenCalled();
-  watch.after('n');
-  expect(watch.host.goTo).toHaveBeenCalledOnce();
-});
-
 test('Enter after an answer does not reach the page, which would cancel the work', async () => {
   const watch = slowSession();
   const skip = { keys: ['return'], help: 'skip', run: () => watch.session.setHome(undefined) };
   watch.session.setHome({ content: () => [], bindings: [skip] });
-  watch.after('c', '4', 'return');
+  watch.after(CATCH_UP, '4', 'return');
   await watch.answerAll();
-  expect(watch.effects).toEqual(['c4']);
+  expect(watch.effects).toEqual(['catch-up']);
 });

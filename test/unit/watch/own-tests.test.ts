@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OwnTest } from '../../../src/runner/tests/own-tests.ts';
-import { FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import { entry, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 function failure(title: string, seed: number): OwnTest {
   const run = { seed, replay: `node rumor play 2 --seed ${seed} --round 4 --node 1` };
@@ -30,7 +31,7 @@ test('once the step passes, the first failure is explained, and progress is unch
 });
 
 test('the list opens the run of any failure', async () => {
-  const { host } = openSession({ code: 'solutions' }).after(tested(RED), OWN, 'm', 'f', 'v');
+  const { host } = openSession({ code: 'solutions' }).after(tested(RED), OWN, entry(ENTRIES.ownTests), 'right', 'v');
   host.record.mockResolvedValue({ printed: '', film: recording() });
   await new Promise(setImmediate);
   expect(host.view.mock.lastCall![0]).toMatchObject({
@@ -40,9 +41,9 @@ test('the list opens the run of any failure', async () => {
 });
 
 test('the examples run on request, and appear only in the list', () => {
-  const watch = openSession().after(tested(GREEN), 'm');
+  const watch = openSession().after(tested(GREEN), entry(ENTRIES.ownTests));
   expect(watch.host.runExamples).toHaveBeenCalledOnce();
   watch.after(found({ ownTests: { tests, printed: '', areExamples: true } }));
   expect(watch.screen()).toContain('Example tests: 0 passing, 2 failing');
-  expect(watch.after('m').screen()).not.toMatch(/failing|my first|my tests/);
+  expect(watch.after('q').screen()).not.toMatch(/failing|my first|my tests/);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
-import { found, GREEN, openSession, RED, tested, type Setup } from './fake-session.ts';
+import { found, GREEN, KEYS, openSession, RED, RESET, tested, type Move, type Setup } from './fake-session.ts';
 import type { WatchEvent } from '../../../src/watch/session/reduce.ts';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
@@ -12,7 +12,7 @@ import { readWalkthrough } from '../../../src/course/content/walkthroughs.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 
 /** What is printed at the start, and after each action. */
-function printed(setup: Setup, ...actions: (string | WatchEvent)[]) {
+function printed(setup: Setup, ...actions: Move[]) {
   const watch = openSession({ ...setup, plain: true });
   const changesSince = (before?: typeof watch.session.view) =>
     describeChanges(before, watch.session.view).map(textOf).join('\n');
@@ -52,11 +52,11 @@ test('a broken earlier step is reported once it is known', () => {
 });
 
 test('a page is printed each time that its key is pressed', () => {
-  const [, first, second, list, again] = printed({}, 'h', 'h', 'l', 'l');
+  const [, first, second, list, typed, , again] = printed({}, 'h', 'h', 'l', '3', 'q', 'l');
   expect(first).toContain('Hint 1 of 2: First');
   expect(second).toContain('Hint 2 of 2: Second');
-  expect(list).toContain('Press a step number');
-  expect(again).toBe(list);
+  expect(list).toContain('d1    Decide the fanout');
+  expect([typed, again]).toEqual(['', list]);
 });
 
 test('an untouched step prints its problem once, and its task prints an example', () => {
@@ -70,7 +70,7 @@ test('an untouched step prints its problem once, and its task prints an example'
 });
 
 test('help describes only keys that work in plain mode', () => {
-  const help = printed({}, '?')[1];
+  const help = printed({}, KEYS)[1];
   expect(help).toContain('v  print the failing run');
   expect(help).not.toMatch(/screen|close a page|scroll/i);
 });
@@ -78,8 +78,8 @@ test('help describes only keys that work in plain mode', () => {
 test('the last step does not offer another one', () => {
   const step = REQUIRED_STEPS.at(-1)!.number;
   const text = printed({ step }, tested({ ...GREEN, step }), found({ simulation: {} })).join('\n');
-  expect(text).toContain('Press n to finish');
-  expect(text).not.toMatch(/n next|for the next/);
+  expect(text).toContain('Press enter to finish');
+  expect(text).not.toMatch(/next step|for the next/);
 });
 
 test('long lines are wrapped between words', () => {
@@ -93,7 +93,7 @@ test('long lines are wrapped between words', () => {
 });
 
 test('a confirmation and its answer are printed', () => {
-  const [, question, answer] = printed({}, 'x', 'n');
+  const [, question, answer] = printed({}, RESET, 'n');
   expect(question).toContain('to the starter?');
   expect(answer).toBe('Nothing was changed.');
 });

@@ -8,7 +8,24 @@ import { currentHints } from '../../../src/watch/pages/hint.ts';
 import { offerUpdate } from '../../../src/watch/actions/step-actions.ts';
 import { gapsOf } from '../../../src/runner/tests/hint-choice.ts';
 import { ROOT } from '../support/cli.ts';
-import { BROKEN, failing, FAILURE, found, GREEN, openSession, recording, RED, tested } from './fake-session.ts';
+import {
+  BROKEN,
+  CATCH_UP,
+  COMPARE,
+  entry,
+  failing,
+  FAILURE,
+  found,
+  GREEN,
+  KEYS,
+  openSession,
+  recording,
+  RED,
+  RESET,
+  tested,
+  TESTS,
+} from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const TYPES = found({
   problems: [{ kind: 'type', file: 'steps/01-peer-selection/select-peers.ts', line: 1, message: 'Type mismatch.' }],
@@ -74,46 +91,47 @@ describe('results', () => {
     expect([starts(1, RED, GREEN), starts(8, GREEN, GREEN)]).toEqual([0, 0]);
   });
 
-  test('w opens a counterexample that the tests miss, and a save closes it', () => {
+  test('the menu opens a counterexample that the tests miss, and a save closes it', () => {
     const watch = openSession({ step: 2 }).after(tested(GREEN), COUNTEREXAMPLE);
-    expect(watch.screen()).toContain('a case that the tests miss. Press w to see it');
-    expect(watch.after('w').screen()).toContain('the counterexample');
+    expect(watch.screen()).toContain('a case that the tests miss');
+    expect(watch.after(entry(ENTRIES.counterexample)).screen()).toContain('the counterexample');
     watch.host.request.mockImplementation(() => undefined);
-    expect(watch.save().after('w').screen()).not.toContain('the counterexample');
+    expect(watch.save().after(entry(ENTRIES.counterexample)).screen()).not.toContain('the counterexample');
     expect(watch.host.request).toHaveBeenCalledOnce();
   });
 });
 
 describe('a notice', () => {
-  const noticed = () => openSession().after(tested(RED), 'n');
+  const noticed = () => openSession().after(tested(RED), 'return');
 
   test('ends with the next key or save', () => {
-    expect(noticed().screen()).toContain('not passing yet');
-    expect(noticed().after('t').screen()).not.toContain('not passing yet');
-    expect(noticed().save().screen()).not.toContain('not passing yet');
+    expect(noticed().screen()).toContain('Next, edit');
+    expect(noticed().after('l').screen()).not.toContain('Next, edit');
+    expect(noticed().save().screen()).not.toContain('Next, edit');
   });
 
   test('survives scrolling, and a test run that no save caused', () => {
     const watch = noticed();
     watch.after('down', { type: 'testing', isSave: false, saved: watch.session.state.saved }, tested(RED));
-    expect(watch.screen()).toContain('not passing yet');
+    expect(watch.screen()).toContain('Next, edit');
   });
 });
 
 describe('moving between steps', () => {
-  test('n goes on only while the step passes', () => {
-    expect(openSession().after(tested(GREEN), 'n').host.goTo).toHaveBeenCalledWith(STEPS[1]);
-    expect(openSession().after(tested(RED), 'n').host.goTo).not.toHaveBeenCalled();
-    expect(openSession().after(tested(GREEN)).save().after(failing(), 'n').host.goTo).not.toHaveBeenCalled();
+  test('Enter goes on only while the step passes', () => {
+    expect(openSession().after(tested(GREEN), 'return', 'return').host.goTo.mock.calls).toEqual([[STEPS[1]]]);
+    expect(openSession().after(tested(RED), 'return', 'return').host.goTo).not.toHaveBeenCalled();
+    const failed = openSession().after(tested(GREEN), 'return').save().after(failing(), 'return');
+    expect(failed.host.goTo).not.toHaveBeenCalled();
   });
 
   test.each([
-    [['l', '4'], [4]],
-    [['l', '9'], [9]],
-    [['l', '1', '0'], [10]],
+    [['l', '4', 'return'], [4]],
+    [['l', '1', '0', 'return'], [10]],
     [['l', '1', 'return'], [1]],
-    [['l', '1', '7'], []],
-    [['4'], []],
+    [['l', 'down', 'return'], [2]],
+    [['l', '1', '7', 'return'], []],
+    [['4', 'return'], []],
   ])('%j goes to %j', (keys, steps) => {
     expect(
       openSession()
@@ -197,15 +215,15 @@ describe('hints', () => {
     expect(last(RED)).toBe('The lines of three, shuffled');
     expect(
       openSession()
-        .after(tested({ ...GREEN, gaps }), 'n')
+        .after(tested({ ...GREEN, gaps }), 'return')
         .screen(),
-    ).toContain('not passing yet');
+    ).toContain('Next, edit');
   });
 });
 
 describe('confirmations', () => {
-  test.each(['y', 'n', 'x', 'escape'])('reset, answered with %s', (key) => {
-    expect(openSession().after('x', key).host.reset).toHaveBeenCalledTimes(key === 'y' ? 1 : 0);
+  test.each(['y', 'n', 'return', 'escape'])('reset, answered with %s', (key) => {
+    expect(openSession().after(RESET, key).host.reset).toHaveBeenCalledTimes(key === 'y' ? 1 : 0);
   });
 
   test.each(['y', 'n'])('update, answered with %s', (key) => {
@@ -224,51 +242,53 @@ describe('confirmations', () => {
   ])('catch-up, answered with %j', (keys, steps) => {
     expect(
       openSession()
-        .after('c', ...keys)
+        .after(CATCH_UP, ...keys)
         .host.catchUp.mock.calls.map(([step]) => step.number),
     ).toEqual(steps);
   });
 
-  test('the solution needs a yes unless the step passes, and the bonus solution needs tab', () => {
-    expect(openSession().after(tested(RED), 'd').words()).toContain('Show the solution anyway? [y/N]');
-    expect(openSession().after(tested(RED), 'd', 'q').screen()).toContain('The solution stays hidden.');
-    expect(openSession().after(tested(RED), 'd', 'y').screen()).toContain('solution:');
-    const watch = openSession().after(tested(GREEN), 'd');
-    expect(watch.screen()).toContain('Press tab for the reference solution');
-    expect(watch.after('tab').screen()).toContain('This is the reference solution');
-    expect(watch.after('tab').screen()).toContain('Press tab for the reference solution');
+  test('the solution needs a yes unless the step passes, and the bonus solution needs t', () => {
+    expect(openSession().after(tested(RED), COMPARE).words()).toContain('Show the solution anyway? [y/N]');
+    expect(openSession().after(tested(RED), COMPARE, 'q').screen()).toContain('The solution stays hidden.');
+    expect(openSession().after(tested(RED), COMPARE, 'y').screen()).toContain('solution:');
+    const watch = openSession().after(tested(GREEN), COMPARE);
+    expect(watch.screen()).toContain('Press t for the reference solution');
+    expect(watch.after('t').screen()).toContain('This is the reference solution');
+    expect(watch.after('t').screen()).toContain('Press t for the reference solution');
   });
 
   test('Ctrl-C quits even during a question', () => {
-    expect(openSession().after('x', 'ctrl-c').host.quit).toHaveBeenCalledOnce();
+    expect(openSession().after(RESET, 'ctrl-c').host.quit).toHaveBeenCalledOnce();
   });
 });
 
 describe('pages', () => {
-  test.each(['t', 'l', '?'])('%s opens a page that the same key, escape or q closes', (key) => {
-    for (const close of [key, 'escape', 'q']) {
+  test.each(['return', 'escape', 'q'])('%s closes a page', (key) => {
+    const watch = openSession().after(tested(GREEN), 'return', TESTS, key);
+    expect(watch.session.page).toBeUndefined();
+    expect([watch.host.quit, watch.host.goTo].flatMap(({ mock }) => mock.calls)).toEqual([]);
+  });
+
+  test.each(['l', '?'])('%s opens a list that the same key, escape, q or a save closes', (key) => {
+    for (const close of [key, 'escape', 'q', 'save']) {
       const watch = openSession().after(key);
-      expect(watch.session.page?.key).toBe(key);
-      expect(watch.after(close).session.page).toBeUndefined();
+      expect(watch.session.prompt?.list).toBeDefined();
+      expect((close === 'save' ? watch.save() : watch.after(close)).session.prompt).toBeUndefined();
       expect(watch.host.quit).not.toHaveBeenCalled();
     }
   });
 
-  test.each([[['t']], [['d', 'y']]])('%j stays open while the learner types, until the tests pass', (keys) => {
+  test.each([[[TESTS]], [[COMPARE, 'y']]])('%j stays open while the learner types, until the tests pass', (keys) => {
     const watch = openSession().after(tested(RED), ...keys);
-    expect(watch.save().after(tested(BROKEN)).save().after(tested(RED)).session.page?.key).toBe(keys[0]);
+    expect(watch.save().after(tested(BROKEN)).save().after(tested(RED)).session.page).toBeDefined();
     expect(watch.save().after(tested(GREEN)).session.page).toBeUndefined();
-  });
-
-  test.each(['l', '?'])('a save closes %s', (key) => {
-    expect(openSession().after(key).save().session.page).toBeUndefined();
   });
 
   test('scrolling stops at both ends, and restarts on another page', () => {
     const position = (...keys: string[]) =>
       openSession()
         .resize(60, 8)
-        .after('?', ...keys)
+        .after(KEYS, ...keys)
         .draw().layout.position;
     const last = position('end');
     expect(last).toBeGreaterThan(6);
@@ -278,13 +298,7 @@ describe('pages', () => {
       last - 6,
       0,
     ]);
-    expect(position('down', 'l')).toBe(0);
-  });
-
-  test('the list of incidents fits 81x10, and q closes it', () => {
-    const watch = openSession({ step: 7, code: 'solutions' }).after(tested({ ...GREEN, step: 7 }), 'g');
-    expect(watch.resize(81, 10).screen()).toMatch(/1 {2}Bad routes[^]*6 {2}After the deploy[^]*open an incident/);
-    expect(watch.after('q').session.page).toBeUndefined();
+    expect(position('down', 'q')).toBe(0);
   });
 });
 
@@ -299,22 +313,21 @@ describe('the questions of a lesson', () => {
   const lesson = { questions: { last, guess } };
   const untouched = (activity = {}) => openSession({ files: ['starter'], lesson, activity });
 
-  test('wait behind p: a review, and a guess that is saved', () => {
+  test('wait in the menu: a review, and a guess that is saved', () => {
     const watch = untouched();
     expect(watch.screen()).not.toMatch(/When did it stop|And now/);
-    expect(watch.after('p', 'f').screen()).toMatch(/From last time: When did it stop\?\n {4}a {2}soon\n/);
+    expect(watch.after(entry(ENTRIES.review)).screen()).toMatch(/From last time: When did it stop\?\n {4}a {2}soon\n/);
     expect(watch.after('a').words()).toMatch(/When did it stop\?.*The answer is b\).*It took long\./);
-    expect(watch.after('q', 'p').screen()).toContain('Guess first: And now?');
+    expect(watch.after('q', entry(ENTRIES.guess)).screen()).toContain('Guess first: And now?');
     expect(watch.after('c').screen()).not.toContain('And now?');
     expect(watch.session.state.activity.guesses).toMatchObject({ 'peer-selection/guess': { answer: 'c' } });
   });
 
-  test('are not asked again once the learner has started or guessed, except with p', () => {
+  test('are not asked again once the learner has started or guessed, except from the menu', () => {
     expect(openSession({ lesson }).screen()).not.toContain('When did it stop?');
     const guessed = untouched({ guesses: { 'peer-selection/guess': { answer: 'a', time: 1 } } });
     expect(guessed.screen()).not.toMatch(/When did it stop|p guess/);
-    expect(guessed.after('p').screen()).toContain('And now?');
-    expect(guessed.after('escape', 'c').screen()).toContain('Catch up to which step');
+    expect(guessed.after(entry(ENTRIES.guess)).screen()).toContain('And now?');
   });
 
   test.each([
@@ -329,14 +342,19 @@ describe('the questions of a lesson', () => {
     });
     expect(watch.after(tested(RED)).words()).not.toContain('So it is');
     expect(watch.after(tested(GREEN)).words()).not.toContain('So it is');
-    expect(watch.after('p').words()).toContain(`And now? ${sentence}`);
+    expect(watch.after(entry(ENTRIES.answer)).words()).toContain(`And now? ${sentence}`);
   });
 });
 
 describe('a key that was typed ahead', () => {
-  test.each(['xy', 'c4', 'tq', 'th'])('does not act in %s', ([first, second]) => {
-    const { session, host, screen } = openSession().after(tested(RED), first!);
-    session.press(second!, undefined, true);
+  test.each([
+    [RESET, 'y'],
+    [CATCH_UP, '4'],
+    [TESTS, 'q'],
+    [TESTS, 'h'],
+  ])('does not act in %j %s', (first, second) => {
+    const { session, host, screen } = openSession().after(tested(RED), first);
+    session.press(second, undefined, true);
     expect(screen()).toContain('it was ignored');
     expect([host.reset, host.catchUp, host.quit].flatMap(({ mock }) => mock.calls)).toEqual([]);
     expect(session.state.activity.hints).toEqual({});
@@ -344,7 +362,13 @@ describe('a key that was typed ahead', () => {
 
   test('may jump to a step', () => {
     const { session, host } = openSession().after('l');
-    for (const key of '10') session.press(key, undefined, true);
-    expect(host.goTo).toHaveBeenCalledWith(ALL_STEPS[9]);
+    for (const key of ['return', '1', '0', 'return']) session.press(key, undefined, true);
+    expect(host.goTo.mock.calls).toEqual([[ALL_STEPS[9]]]);
+  });
+
+  test('does not lead on if it is Enter, which a terminal that reads lines sends with every key', () => {
+    const { session, host } = openSession({ plain: true }).after(tested(GREEN), 'h');
+    session.press('return', undefined, true);
+    expect(host.goTo).not.toHaveBeenCalled();
   });
 });

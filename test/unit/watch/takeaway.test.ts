@@ -8,7 +8,20 @@ import { initialState, reduce } from '../../../src/watch/session/reduce.ts';
 import type { WatchState } from '../../../src/watch/session/state.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
 import { ROOT } from '../support/cli.ts';
-import { failing, FAILURE, found, GREEN, openSession, recording, RED, tested, type Setup } from './fake-session.ts';
+import {
+  entry,
+  failing,
+  FAILURE,
+  found,
+  GREEN,
+  openSession,
+  recording,
+  RED,
+  tested,
+  TESTS,
+  type Setup,
+} from './fake-session.ts';
+import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 
 const takeaways = takeawaysOf(ROOT);
 const simulated = found({ simulation: { recording: recording() } });
@@ -22,12 +35,22 @@ function justPassed(number: number, setup: Setup = {}) {
   return watch.save(solutionOf(ROOT, step)).after(tested({ ...GREEN, step: number }), simulated);
 }
 
+/** Skips the run, and whatever else comes before the takeaway. */
+function toTakeaway(watch: ReturnType<typeof openSession>) {
+  watch.after('return');
+  while (watch.session.state.flow.page !== 'takeaway') {
+    const isAsking = watch.session.state.flow.page === 'prediction';
+    watch.after(...(isAsking ? [entry('Decide where')] : []), entry(ENTRIES.bypass));
+  }
+  return watch;
+}
+
 describe('a takeaway', () => {
   test.each(ALL_STEPS)('of step $number is whole at 81x10, above the next action', ({ number }) => {
-    const watch = justPassed(number).after('return', 'return');
+    const watch = toTakeaway(justPassed(number));
     const { headline, points } = takeaways[number - 1]!;
     for (const text of [headline, ...points.map((point) => point.text)]) expect(watch.words()).toContain(text);
-    expect(watch.screen()).toMatch(/[Pp]ress [bn] /);
+    expect(watch.screen()).toMatch(/Press enter /);
     expect(watch.screen()).not.toContain('more line');
   });
 
@@ -38,14 +61,14 @@ describe('a takeaway', () => {
     expect(watch.screen()).toContain('each node was picked');
     expect(watch.screen()).not.toMatch(/press|break it|next step|Eventual/i);
     watch.session.play('standard', 60_000);
-    expect(watch.screen()).toMatch(/Eventual[^]*Press b to break it/);
+    expect(watch.screen()).toMatch(/Eventual[^]*Press enter/);
     expect(watch.resize(120, 30).screen()).toMatch(/Eventual[^]*each node was picked/);
   });
 
-  test.each(['n', 'b'])('is not skipped by %s', (key) => {
-    const watch = justPassed(3).after(key);
+  test('is not skipped by Enter', () => {
+    const watch = justPassed(3).after('return');
     expect(watch.screen()).toContain('Eventual consistency');
-    expect(watch.after('n').host.goTo.mock.calls).toEqual([[ALL_STEPS[3]]]);
+    expect(watch.after('return').host.goTo.mock.calls).toEqual([[ALL_STEPS[3]]]);
   });
 
   test('is still due after a restart during the first run, and only then', () => {
@@ -61,12 +84,14 @@ describe('a takeaway', () => {
     const pass = tested({ ...GREEN, step: 3 });
     expect(watch.save().after(pass, simulated).screen()).toContain('Eventual consistency');
     expect(watch.after('space').screen()).not.toContain('Eventual consistency');
-    expect(watch.after('return').save().after(tested(RED)).screen()).not.toContain('Eventual consistency');
+    expect(watch.after(entry(ENTRIES.takeaway)).save().after(tested(RED)).screen()).not.toContain(
+      'Eventual consistency',
+    );
   });
 
   test('is printed after the run in plain mode', () => {
     const printed = describeChanges(undefined, justPassed(3, { plain: true }).session.view).map(textOf);
-    expect(printed.join('\n')).toMatch(/\nend: [^]*Eventual consistency[^]*Press b[^]*Press n/);
+    expect(printed.join('\n')).toMatch(/\nend: [^]*Eventual consistency[^]*Press enter[^]*Break it/);
   });
 
   test("comes from any list in an instructor's recap", () => {
@@ -85,8 +110,8 @@ describe('a takeaway', () => {
   test('of step 02 repeats the measured growth where it replaces the run', () => {
     const growth = [10, 100, 1000].map((nodes, index) => ({ nodes, rounds: 7 + 5 * index }));
     const measured = { ...recording(), gain: { metric: 'reach', mechanism: 'push gossip', growth } as const };
-    const watch = justPassed(2).after(found({ simulation: { recording: measured } }), 'return', 'return');
-    expect(watch.words()).toMatch(/1,000 nodes in 7, 12 and 17 rounds.*Press b/);
+    const watch = toTakeaway(justPassed(2).after(found({ simulation: { recording: measured } })));
+    expect(watch.words()).toMatch(/1,000 nodes in 7, 12 and 17 rounds.*Press enter/);
   });
 });
 
@@ -105,32 +130,34 @@ describe('a decision', () => {
     watch.session.play('standard', 4000);
     expect(watch.screen()).toMatch(/> fanout 1[^]*try a value/);
     expect(watch.resize(100, 50).words()).not.toContain('Push gossip');
-    expect(watch.words()).toContain('n takeaway');
-    expect(watch.after('n').words()).toContain('Push gossip: a rumor reaches');
-    expect(watch.after('n').host.goTo.mock.calls).toEqual([[ALL_STEPS[2]]]);
+    expect(watch.after(entry(ENTRIES.bypass)).words()).toContain('Push gossip: a rumor reaches');
+    expect(watch.after('return').host.goTo.mock.calls).toEqual([[ALL_STEPS[2]]]);
   });
 
-  test('that was tried leads to the takeaway first, and so does a save', () => {
-    const watch = justPassed(2).after('n', 'down', 'n');
-    expect(watch.screen()).toContain('Push gossip');
+  test('is not skipped by Enter, q or a save, and the takeaway does not give it away', () => {
+    const watch = justPassed(2).resize(100, 50).after('return', 'return', 'return', 'down', 'return');
+    expect(watch.session.state.flow.page).toBe('decision');
+    expect(watch.after('q').words()).not.toContain('Push gossip');
+    expect(watch.after('return').session.state.flow.page).toBe('decision');
+    expect(watch.save().after(tested({ ...GREEN, step: 2 }), 'return').session.state.flow.page).toBe('decision');
     expect(watch.host.goTo).not.toHaveBeenCalled();
-    expect(justPassed(2).after('n').save().session.state.flow.page).toBe('takeaway');
   });
 });
 
 describe('the summary', () => {
   test('after step 05 has the five ideas, what is missing, and one step that fixes it', () => {
-    const watch = justPassed(5).after('n', 'n', 'n');
+    const watch = toTakeaway(justPassed(5)).after('return');
     for (const takeaway of takeaways.slice(0, 5)) expect(watch.words()).toContain(takeaway!.headline);
-    expect(watch.words()).toMatch(/only slow.*enter to fix that in step 06.*9 for step 09.*a for step 10/);
+    expect(watch.words()).toMatch(/only slow.*enter to fix that in step 06/);
+    expect(watch.words()).not.toMatch(/step (09|10)/);
     expect(watch.screen()).not.toContain('more line');
-    expect(watch.after('return', '9', 'a').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6, 9, 10]);
+    expect(watch.after('return').host.goTo.mock.calls.map(([step]) => step.number)).toEqual([6]);
   });
 });
 
 test("the course ends on a run of the learner's cluster", () => {
-  const watch = justPassed(8).after('return', 'n', 'n');
-  expect(watch.words()).toMatch(/This is your cluster.*enter skip to the result n findings/);
+  const watch = toTakeaway(justPassed(8)).after('return');
+  expect(watch.words()).toMatch(/This is your cluster.*enter skip to the result/);
   expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 
@@ -142,13 +169,13 @@ describe("step 09's milestone", () => {
     const watch = open().after(failing(inLevel(4)), simulated);
     expect(watch.screen()).toContain('3 levels pass');
     watch.after(tested({ ...RED, step: 9, tests: [inLevel(4)] }), 'return');
-    expect(watch.words()).toMatch(/A whole node.*Press n to go on to level 4/);
-    expect(watch.after('n').screen()).toContain('x level 4: fails');
+    expect(watch.words()).toMatch(/A whole node.*Press enter to go on to level 4/);
+    expect(watch.after('return').screen()).toContain('x level 4: fails');
   });
 
   test("leaves the previous save's failure out of the list of tests", () => {
     const watch = open().after(tested({ ...RED, step: 9, tests: [inLevel(2)] }));
-    watch.save().after(failing(inLevel(4)), 't');
+    watch.save().after(failing(inLevel(4)), TESTS);
     expect(watch.words()).toMatch(/3 levels pass.*level 4: fails/);
     expect(watch.words()).not.toContain('level 2');
   });

@@ -6,16 +6,19 @@ import { revealPanel } from '../layout.ts';
 import { renderPoints } from '../shared/render-blocks.ts';
 import { currentActions, currentVisit, moveOn } from './visit.ts';
 
-/** At most one is primary. While an experiment is unfinished, none competes with it. */
+/** The next thing is primary, unless it would leave a prediction that is still open. */
 export function renderActions(): HTMLElement[] {
-  const { skip, detour, onward, review } = currentActions()!;
+  const { skip, onward, bypass, detour, review } = currentActions()!;
   const { page, experiment, finished } = currentVisit().flow;
   if (skip !== undefined) return [renderAction(skip, 'link')];
-  const isBusy = (page === 'decision' || page === 'prediction') && !finished.includes(experiment!.id);
-  const main = detour?.isRecommended === true && page !== 'decision' && page !== 'finish' ? detour : onward;
-  const actions = [detour, onward].filter((each) => each !== undefined);
-  const buttons = actions.map((each) => renderAction(each, each === main && !isBusy ? 'primary' : ''));
-  return review === undefined ? buttons : [...buttons, renderAction(review, 'link')];
+  const isBusy = page === 'prediction' && !finished.includes(experiment!.id);
+  const styled = [
+    [onward, isBusy ? '' : 'primary'],
+    [detour, ''],
+    [bypass, 'link'],
+    [review, 'link'],
+  ] as const;
+  return styled.flatMap(([action, style]) => (action === undefined ? [] : [renderAction(action, style)]));
 }
 
 function renderAction({ label, to }: Action, style: string): HTMLElement {

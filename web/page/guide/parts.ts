@@ -26,10 +26,10 @@ import { counterGuessPage } from '../../../src/learner/pages/prediction.ts';
 import type { Move } from '../../../src/sim/histories/history.ts';
 import {
   afterRun,
+  atRest,
   leadsToDecision,
   restAfterRun,
   withFinished,
-  withPage,
   type Flow,
 } from '../../../src/learner/model/flow.ts';
 import { applicationOf, isPass, type Pass, type Phase } from '../../../src/learner/model/phase.ts';
@@ -230,7 +230,7 @@ function onwardPart(label: string, run: () => void): Part {
 
 function actionsPart(): Part {
   const actions = renderActions();
-  const action = actions.find((each) => each.matches('.primary')) ?? actions.at(-1);
+  const action = actions.find((each) => each.matches('.primary')) ?? actions[0];
   return { key: action!.outerHTML, render: () => el('div', { class: 'onward row' }, action!) };
 }
 
@@ -347,11 +347,12 @@ function takeawayParts(phase: Pass, lesson: Lesson): Part[] {
 function flowPageParts(open: OpenPage, lesson: Lesson, { page, experiment, finished }: Flow): Part[] {
   const finish = (each: Experiment): void =>
     advanceFlow((flow) => (flow.experiments.includes(each) ? withFinished(flow, each) : flow));
+  const { onward, bypass } = currentActions() ?? {};
   const isAsking = page === 'prediction' && !finished.includes(experiment!.id);
   return [
     ...(page === 'decision' ? [subheading('Your decision')] : []),
     { key: `${page} ${experiment?.id}`, render: () => renderPage(open, lesson, finish) },
-    ...(isAsking || currentActions()?.onward === undefined ? [] : [actionsPart()]),
+    ...(isAsking || (onward ?? bypass) === undefined ? [] : [actionsPart()]),
   ];
 }
 
@@ -368,7 +369,7 @@ function renderStandardRun(args: string, opensAtResult: boolean): HTMLElement {
     const isInUse = isQuick && (figure.isChanged || !figure.stage.isAtEnd);
     // A takeaway that was skipped to before the run was recorded still needs its figures.
     if (!currentVisit().flow.isFirstRun) advanceFlow((now) => now);
-    else advanceFlow((now) => (isInUse ? withPage(now, 'takeaway') : afterRun(now)));
+    else advanceFlow((now) => (isInUse ? atRest(now) : afterRun(now)));
   }
   // A takeaway appears beside the run, but a decision replaces it.
   const onEnd = (): void => void (isQuick ? setTimeout(leave, restAfterRun(flow)) : leave());

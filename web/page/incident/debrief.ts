@@ -20,6 +20,7 @@ import { revealPanel } from '../layout.ts';
 import { play } from '../simulation/simulation.ts';
 import { renderEvidence, renderRemedy, renderTable } from './evidence.ts';
 import { renderPage, renderProse, showEvidence, whileSimulating } from './panel.ts';
+import { linkTo } from '../destination-link.ts';
 
 export function renderDebrief(investigation: Investigation, lesson: Lesson, signal: AbortSignal): HTMLElement {
   const { incident, symptom, swap, isReference } = investigation.attempt;
@@ -83,12 +84,14 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
       return [renderQuestion({ investigation, questions, signal }, investigation.firstOpen(questions))];
     });
   if (incident.hasSizing)
-    sizing.append(button(`${HEADINGS.sizing}${investigation.hasEstimates ? ': continue' : ''}`, size, 'primary'));
+    sizing.append(button(`${HEADINGS.sizing}${investigation.hasEstimates ? ': continue' : ''}`, size));
   showComparison();
   const story = el('details', {}, el('summary', {}, HEADINGS.explanation), renderProse(incident.explanation));
   const next = articles.find((article) => article.incident?.number === incident.number + 1);
-  const onward =
-    next === undefined ? '' : el('p', {}, el('a', { href: `#${next.id}` }, `Next incident: ${next.incident!.title}`));
+  const library = linkTo({ kind: 'library' }, 'Go on to your library');
+  library.className = 'primary';
+  const toNext = next === undefined ? '' : el('a', { href: `#${next.id}` }, `Next incident: ${next.incident!.title}`);
+  const onward = el('p', { class: 'row wrap' }, library, toNext);
   return el('div', {}, el('h3', {}, `${HEADINGS.remedies} Try one.`), comparison, outcome, story, sizing, onward);
 }
 

@@ -1,5 +1,5 @@
 /** What the browser edition provides to a page of `src/learner/pages`. */
-import { lessons } from 'generated:page';
+import { articles, lessons } from 'generated:page';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import type { Figure } from '../../../src/course/claims/measures.ts';
 import type { PageHost } from '../../../src/learner/pages/page.ts';
@@ -27,6 +27,7 @@ export function pageHost(
     files: writtenSteps,
     takeaways: () => lessons.map(({ takeaway }) => takeaway),
     decisions: () => lessons.flatMap(({ experiments }) => experiments.filter(isDecision)),
+    incidents: () => articles.flatMap(({ incident }) => incident ?? []),
     hasSolution: (each) => lessonOf(each).solution !== undefined,
     activity: () => activityStore.read(),
     addActivity,

@@ -1,17 +1,15 @@
 /** Turns the blocks of a page of `src/learner/pages` into elements. */
-import { articles, documents } from 'generated:page';
+import { documents } from 'generated:page';
 import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
 import { trialRows } from '../../../src/browser-viewer/trials.ts';
 import { LETTERS } from '../../../src/course/content/questions.ts';
-import type { Step } from '../../../src/course/content/steps.ts';
 import type { Takeaway } from '../../../src/course/content/takeaways.ts';
-import { withPage } from '../../../src/learner/model/flow.ts';
 import type { Action, Block, FormBlock, ReplicasBlock, TrialsBlock } from '../../../src/learner/pages/page.ts';
 import { saveFile } from '../dom.ts';
 import { ReplicaFigure } from '../guide/replicas.ts';
-import { currentVisit, moveOn } from '../guide/visit.ts';
 import { showDocument } from '../lesson/markdown.ts';
 import { ConcludedRun } from './concluded-run.ts';
+import { linkTo } from '../destination-link.ts';
 
 export interface BlockView<Shown = Block> {
   show(block: Shown): HTMLElement[];
@@ -44,9 +42,11 @@ function render(block: Block): HTMLElement[] {
     case 'list':
       return [el('ul', {}, ...block.items.map((item) => el('li', {}, item)))];
     case 'points': {
-      const { takeaway, step } = block;
+      const { takeaway, to } = block;
       const [name = '', outcome = ''] = takeaway.headline.split(/(?<=^[^:]*: )/);
-      return [el('h3', {}, name, step ? linkTo(step, outcome) : outcome), renderPoints(takeaway)];
+      const link = to && linkTo(to, outcome);
+      link?.classList.add('link');
+      return [el('h3', {}, name, link ?? outcome), renderPoints(takeaway)];
     }
     case 'choices': {
       const buttons = block.choices.map((text, index) =>
@@ -80,15 +80,9 @@ export function renderPoints({ points }: Takeaway): HTMLElement {
 
 function renderAction({ label, isPrimary, run }: Action): HTMLElement[] {
   if (typeof run === 'function') return [button(label, run, isPrimary === true ? 'primary' : '')];
-  if (run === 'incidents') return articles.slice(0, 1).map(({ id }) => el('a', { href: `#${id}` }, label));
-  return [el('a', { href: `#${run.number}`, class: isPrimary === true ? 'button primary' : '' }, label)];
-}
-
-function linkTo({ number }: Step, label: string): HTMLElement {
-  const link = el('a', { href: `#${number}` }, label);
-  // The link may lead to the step that is already open.
-  link.onclick = (): void => moveOn({ flow: withPage(currentVisit().flow, 'takeaway') });
-  return link;
+  const link = linkTo(run, label);
+  link.className = isPrimary === true ? 'button primary' : 'link';
+  return [link];
 }
 
 /** A screen reader announces only changes to an element that stays. */

@@ -31,6 +31,11 @@ export function noteIncident(activity: Activity, id: string, progress: IncidentP
   };
 }
 
+/** Whether the learner has reached the remedies, in any variant. */
+export function isDiagnosed(activity: Activity, id: string): boolean {
+  return entriesBelow(activity, 'incidents', groupOf(id)).some(([, { stage }]) => stage === 'remedies');
+}
+
 function loadIncident(activity: Activity, id: string, wanted?: number): IncidentProgress | undefined {
   const variant = wanted ?? Number(activity.choices[groupOf(id)]?.value);
   const key = `${groupOf(id)}/${variant}`;

@@ -92,7 +92,7 @@ test("the learner's strings cannot control the terminal", () => {
 });
 
 test('the learner chooses which belief to trace', () => {
-  const driver = open('5 --kill 17@2 --kill 9@3 --rounds 20', 4, 20).press('w');
+  const driver = open('5 --kill 17@2 --kill 9@3 --rounds 20', 4, 20).press('y');
   const title = () => textOf(drawWhy(driver.viewer().player.recording, 20, 4, PANEL, false, driver.viewer().why)[0]!);
   const first = title();
   driver.press('right');

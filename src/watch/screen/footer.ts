@@ -1,4 +1,4 @@
-import { join, line, plural, widthOf, type Line } from '../../platform/text/line.ts';
+import { join, line, plural, textOf, widthOf, type Line } from '../../platform/text/line.ts';
 import type { Layout } from './layout.ts';
 import type { Shortcut } from '../session/page.ts';
 import type { View } from '../session/session.ts';
@@ -7,29 +7,31 @@ import { bindingsOn } from '../actions/shortcuts.ts';
 import { isWatching } from '../session/state.ts';
 import { menuOf } from '../../terminal/bindings.ts';
 
-/** The help page lists the others. */
 const MAX_ENTRIES = 4;
 
 /** The few keys that matter now, as far as they fit in one row. Scrolling and the way out are always among them. */
-export function menuLine(view: View, layout: Layout, columns: number, unicode: boolean): Line {
+export function footerLine(view: View, layout: Layout, columns: number, unicode: boolean): Line {
   const page = view.page ?? view.home;
   const { isModal = false } = page;
   const isFocused = isModal || (view.page === undefined && isWatching(view.state));
-  const bindings = bindingsOn(page, view.state, layout);
-  // The result page's own keys only control its picture, so they follow those that lead on.
-  const ordered =
-    page === resultPage ? [...bindings.filter(leadsOn), ...bindings.filter((each) => !leadsOn(each))] : bindings;
+  const bindings = bindingsOn(view, layout);
+  const ordered = [...bindings.filter(isEnter), ...bindings.filter((each) => !isEnter(each))];
   const entries = ordered.flatMap((binding) => {
     const isOwn = page.bindings?.includes(binding) === true;
-    if (!isOwn && binding.isAlwaysListed !== true && (isFocused || binding.keys[0] === page.key)) return [];
+    if (!isOwn && !isEnter(binding) && binding.isAlwaysListed !== true && (isFocused || binding.keys[0] === page.key))
+      return [];
     const style = binding.isHighlighted === true ? 'good' : isOwn && page !== resultPage ? 'plain' : 'dim';
     return menuOf([binding], view.state).map((text) => line(text, style));
   });
-  const kept = scrollEntry(layout, unicode);
-  const last = [
-    ...(isModal ? [] : [line('? help', 'dim')]),
-    line(view.page === undefined ? 'q quit' : 'q back', 'dim'),
+  const isEnterBack = entries.some((entry) => textOf(entry) === 'enter back');
+  // The next thing and scrolling stay, however narrow the window is.
+  const kept = [
+    ...(menuOf(ordered.filter(isEnter), view.state).length > 0 ? entries.splice(0, 1) : []),
+    ...scrollEntry(layout, unicode),
   ];
+  const hasMenu = page.isExclusive !== true || (page.entries ?? []).length > 0;
+  const names = [hasMenu && '? menu', !isEnterBack && (view.page === undefined ? 'q quit' : 'q back')];
+  const last = names.filter((name) => name !== false).map((name) => line(name, 'dim'));
   for (const entry of isModal ? entries : entries.slice(0, MAX_ENTRIES)) {
     if (widthOf(inRow([...kept, entry, ...last])) > columns) break;
     kept.push(entry);
@@ -37,8 +39,8 @@ export function menuLine(view: View, layout: Layout, columns: number, unicode: b
   return inRow([...kept, ...last]);
 }
 
-function leadsOn({ keys, isHighlighted }: Shortcut): boolean {
-  return isHighlighted === true || keys[0] === 'n';
+function isEnter({ keys }: Shortcut): boolean {
+  return keys[0] === 'return';
 }
 
 function scrollEntry({ linesBelow, isPictureBelow, position }: Layout, unicode: boolean): Line[] {

@@ -1,0 +1,33 @@
+/** The header's map of the course, and the pages that open from it. */
+import { lessons } from 'generated:page';
+import { el } from '../../src/browser-viewer/controls.ts';
+import { labelOf } from '../../src/course/content/steps.ts';
+import { courseMap, type MapRow } from '../../src/learner/model/course-map.ts';
+import { pageAt } from '../../src/learner/pages/flow-pages.ts';
+import { byId, showDialog } from './dom.ts';
+import { currentRoute } from './route.ts';
+import { pageHost } from './shared/page-host.ts';
+import { renderPage } from './shared/shared-page.ts';
+import { shownStanding } from './testing.ts';
+import { on } from './events.ts';
+import { linkTo } from './destination-link.ts';
+
+const TITLES = { decision: 'Your decision', findings: 'Your findings', library: 'Your library' };
+
+on('pageChosen', (to) => {
+  const lesson = lessons[to.kind === 'decision' ? Number(to.decision.run[0]) - 1 : 0]!;
+  showDialog(TITLES[to.kind], renderPage(pageAt(to), lesson));
+});
+
+export function showCourseMap(): void {
+  byId('steps').replaceChildren(...courseMap(pageHost(lessons[0]!, () => undefined)).map(renderRow));
+}
+
+function renderRow({ title, note, isNested, to }: MapRow): HTMLElement {
+  const row = linkTo(to, to.kind === 'step' ? `${labelOf(to.step.number)} ${title}` : title);
+  row.append(' ', el('small', { class: 'dim' }, note));
+  if (isNested === true) row.className = 'nested';
+  else if (to.kind === 'step') row.className = `${shownStanding(lessons[to.step.number - 1]!).replace(' ', '-')} step`;
+  if (isNested !== true && row.getAttribute('href') === `#${currentRoute().page}`) row.ariaCurrent = 'step';
+  return row;
+}
