@@ -31,7 +31,7 @@ export class GossipDecision extends HTMLElement {
     if (decision === undefined) throw new Error(`Lesson ${step} has no decision.`);
     const createNode = await loadNode({ step, chooser: 'step', mistake: undefined }, 'solutions');
     const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
-    this.prepend(el('p', { class: 'source' }, ruleOf(decision)));
+    this.prepend(el('p', { class: 'source' }, `${decision.setup} ${ruleOf(decision)}`));
     this.#results.append(view.history);
     for (const { value } of decision.options) await view.run(value);
     this.#conclusion.append(decision.lesson);

@@ -1,5 +1,5 @@
 /** The runs of a decision as marks, which appear as the runs finish. The tour and the deck run them here. */
-import { SEEDS, Trials, type Decision, type GoalRow, type Option } from '../course/claims/decision.ts';
+import { SEEDS, Trials, unitOf, type Decision, type GoalRow, type Option } from '../course/claims/decision.ts';
 import type { Figure } from '../course/claims/measures.ts';
 import { el } from './controls.ts';
 
@@ -62,9 +62,9 @@ export function trialRows(trials: Trials, options: readonly Option[]): HTMLEleme
     ),
     el('td', { class: 'average' }, el('b', {}, row.marks.length === 0 ? '' : row.average)),
   ];
-  const headings = trials.decision.goals.flatMap(({ label }) => [
-    el('th', { scope: 'col' }, label),
-    el('th', { scope: 'col', class: 'average' }, 'average'),
+  const headings = trials.decision.goals.flatMap((goal) => [
+    el('th', { scope: 'col' }, goal.label),
+    el('th', { scope: 'col', class: 'average' }, `avg. ${unitOf(goal)}`),
   ]);
   const rows = options.map(({ value, label }) =>
     el(

@@ -33,6 +33,16 @@ const NOUNS: Partial<Record<Measure, string>> = {
   unjoined: 'newcomers left outside',
 };
 
+/** The same in a word or two, for a column's heading. */
+const UNITS: Partial<Record<Measure, string>> = {
+  falseDeaths: 'mistakes',
+  allAware: 'round',
+  allReached: 'round',
+  allKnown: 'round',
+  sentPerRound: 'sent',
+  unjoined: 'left out',
+};
+
 const UNKNOWN = 'n/a';
 
 export interface Decision {
@@ -40,6 +50,8 @@ export interface Decision {
   readonly id: string;
   readonly title: string;
   readonly prompt: string;
+  /** The settings and faults that every run shares. Empty if the lesson does not state them. */
+  readonly setup: string;
   /** The arguments of its `play` command, without `flag`. */
   readonly run: readonly string[];
   readonly flag: string;
@@ -87,6 +99,11 @@ export interface Verdict {
 
 export function nounOf(measure: Measure): string {
   return NOUNS[measure] ?? measure;
+}
+
+/** What the figure beside a goal's marks counts. */
+export function unitOf({ condition: { measure } }: Goal): string {
+  return UNITS[measure] ?? measure;
 }
 
 export function isDecision(experiment: Pick<Decision, 'title'>): experiment is Decision {
@@ -219,11 +236,11 @@ export class Trials {
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
   const needed = [...new Set(goals.map((goal) => goal.needed))].join(' and ');
-  return `Each mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+  return `Each mark is one run, and each figure an average. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
 }
 
 export function describeRow({ goal, tally, average }: GoalRow): string {
-  return `${goal.label}: ${tally}. Average: ${average}.`;
+  return `${goal.label}: ${tally}. Average, ${nounOf(goal.condition.measure)}: ${average}.`;
 }
 
 function limitOf({ expected }: Condition): number {

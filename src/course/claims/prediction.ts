@@ -9,6 +9,8 @@ export interface Prediction {
   /** What it does, such as `drop packets`. */
   readonly title: string;
   readonly question: Question;
+  /** Its question is the lesson's "Guess first". */
+  readonly isGuess: boolean;
   /** The arguments of its `play` command. */
   readonly run: readonly string[];
   /** What happened, with a `{measure}` for each figure of the run. */

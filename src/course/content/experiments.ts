@@ -85,7 +85,8 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
     .filter(({ seeds }) => seeds === 'every');
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
   const measurements = [{ run, readings: [...conditions, ...figures] }, ...others];
-  return { id, title, question, run, caption, round: figures[0]!.round, conditions, measurements };
+  const isGuess = details.includes(PLACES.guess.summary);
+  return { id, title, question, isGuess, run, caption, round: figures[0]!.round, conditions, measurements };
 }
 
 function parseDecision(
@@ -120,6 +121,12 @@ function parseDecision(
   return {
     price,
     prompt: plain(prompt.split('\n')[0]!),
+    setup: plain(
+      prompt
+        .split(/^- .*$/m)
+        .at(-1)!
+        .trim(),
+    ),
     run: words.slice(0, -2),
     flag,
     options,

@@ -47,8 +47,13 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
     return { step, decision, setting, choice, outcome, isOutdated, points: [] };
   }
   const others = complete.filter((option) => option !== choice);
-  const bought = differences(trials, choice, others, 1);
-  const cost = differences(trials, choice, others, -1);
+  const comparisons = others.map((rival) => ({
+    bought: differences(trials, choice, rival, 1),
+    cost: differences(trials, choice, rival, -1),
+  }));
+  // Against one value, no figure can be both a gain and a cost.
+  const gains = comparisons.filter(({ bought }) => bought !== '');
+  const { bought, cost } = gains.find((each) => each.cost !== '') ?? gains[0] ?? { bought: '', cost: '' };
   const points = [
     ...(bought === '' ? [] : [{ label: 'Bought', text: bought }]),
     cost === '' ? { label: 'Why', text: decision.lesson } : { label: 'Cost', text: cost },
@@ -57,19 +62,14 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
   return { step, decision, setting, choice, outcome, isOutdated, points };
 }
 
-/**
- * Less is better for every goal. With `sign` 1, this lists the goals on which the choice beats another value, and with
- * −1 those on which it loses. Each is compared with the value that differs most.
- */
-function differences(trials: Trials, choice: Option, others: readonly Option[], sign: 1 | -1): string {
+/** Less is better for every goal. With `sign` 1, this lists the goals on which the choice wins, and with −1 loses. */
+function differences(trials: Trials, choice: Option, rival: Option, sign: 1 | -1): string {
   const phrases = trials.decision.goals.flatMap(({ condition: { measure } }, goal) => {
-    const lead = ({ value }: Option): number => sign * (trials.mean(value, goal) - trials.mean(choice.value, goal));
-    const average = ({ value }: Option): string => trials.rows(value)[goal]!.average;
-    const rivals = others.filter((other) => lead(other) > 0 && average(other) !== average(choice));
-    const [rival] = rivals.sort((a, b) => lead(b) - lead(a));
-    if (rival === undefined) return [];
-    const theirs = trials.mean(rival.value, goal) === Infinity ? 'never' : average(rival);
-    return [`${nounOf(measure)} ${average(choice)}, against ${theirs} (${rival.label})`];
+    const mean = ({ value }: Option): number => trials.mean(value, goal);
+    const average = (option: Option): string =>
+      mean(option) === Infinity ? 'never' : trials.rows(option.value)[goal]!.average;
+    const differs = sign * (mean(rival) - mean(choice)) > 0 && average(rival) !== average(choice);
+    return differs ? [`${nounOf(measure)} ${average(choice)}, against ${average(rival)} (${rival.label})`] : [];
   });
   return phrases.length === 0 ? '' : `${capitalized(phrases.join('; '))}.`;
 }

@@ -2,12 +2,12 @@
 import type { Figure } from '../../course/claims/measures.ts';
 import { conclude, type Prediction } from '../../course/claims/prediction.ts';
 import { COUNTER, runOf } from '../../course/content/applications.ts';
-import { judgeGuess, labeledAnswer, type Question } from '../../course/content/questions.ts';
-import { noteAnswer } from '../model/record/step-activity.ts';
+import { judgeGuess, labeledAnswer, LETTERS, type Question } from '../../course/content/questions.ts';
+import { answerTo, noteAnswer } from '../model/record/step-activity.ts';
 import type { Block, OpenPage, Page, PageHost, RunBlock } from './page.ts';
 
 export function predictionPage(experiment: Prediction): OpenPage {
-  const { title, question, run: args, round, measurements } = experiment;
+  const { title, question, isGuess, run: args, round, measurements } = experiment;
   return (host) => {
     const runFor = (letter: string): RunBlock => ({
       kind: 'run',
@@ -22,7 +22,13 @@ export function predictionPage(experiment: Prediction): OpenPage {
       },
       onConcluded: () => host.finish(experiment),
     });
-    return askThenRun(host, `Experiment: ${title}`, question, runFor, [{ ...runFor(''), isHeld: true }]);
+    function onAnswer(letter: string): RunBlock {
+      if (isGuess && guess !== letter) host.addActivity(noteAnswer(host.activity(), host.step, 'guess', letter));
+      return runFor(letter);
+    }
+    const guess = isGuess ? answerTo(host.activity(), host.step, 'guess') : undefined;
+    const preview = [{ ...runFor(''), isHeld: true }];
+    return askThenRun(host, `Experiment: ${title}`, question, onAnswer, { preview, guess });
   };
 }
 
@@ -42,18 +48,28 @@ export function counterGuessPage(question: Question): OpenPage {
     });
 }
 
-/** `preview` is shown with the choices. */
+interface Extras {
+  /** It is shown with the choices. */
+  readonly preview?: readonly Block[];
+  /** An earlier answer. The question is then not asked again. */
+  readonly guess?: string | undefined;
+}
+
 function askThenRun(
   host: PageHost,
   title: string,
   question: Question,
   onAnswer: (letter: string) => RunBlock,
-  preview: readonly Block[] = [],
+  { preview = [], guess }: Extras = {},
 ): Page {
   const { text, answers } = question;
-  let rest: Block[] = [{ kind: 'choices', label: text, choices: answers, choose }, ...preview];
+  const runAfter = (letter: string): Block[] => [
+    { ...onAnswer(letter), caption: `You predicted ${labeledAnswer(question, letter)}.` },
+  ];
+  const choices: Block = { kind: 'choices', label: text, choices: answers, choose };
+  let rest = guess !== undefined && LETTERS.includes(guess) ? runAfter(guess) : [choices, ...preview];
   function choose(letter: string): void {
-    rest = [{ ...onAnswer(letter), caption: `You predicted ${labeledAnswer(question, letter)}.` }];
+    rest = runAfter(letter);
     host.restart();
   }
   return { name: 'experiment', blocks: () => [{ kind: 'question', title, text }, ...rest] };

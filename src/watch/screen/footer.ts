@@ -4,7 +4,7 @@ import type { Shortcut } from '../session/page.ts';
 import type { View } from '../session/session.ts';
 import { resultPage } from '../pages/result.ts';
 import { bindingsOn } from '../actions/shortcuts.ts';
-import { isWatching } from '../session/state.ts';
+import { actionsIn, isWatching } from '../session/state.ts';
 import { menuOf } from '../../terminal/bindings.ts';
 
 const MAX_ENTRIES = 4;
@@ -30,7 +30,10 @@ export function footerLine(view: View, layout: Layout, columns: number, unicode:
     ...scrollEntry(layout, unicode),
   ];
   const hasMenu = page.isExclusive !== true || (page.entries ?? []).length > 0;
-  const names = [hasMenu && '? menu', !isEnterBack && (view.page === undefined ? 'q quit' : 'q back')];
+  // A low window has no row to point out the experiments.
+  const detour = page === resultPage && !isFocused ? actionsIn(view.state)?.detour : undefined;
+  const menu = detour === undefined ? '? menu' : `? ${detour.name}, and more`;
+  const names = [hasMenu && menu, !isEnterBack && (view.page === undefined ? 'q quit' : 'q back')];
   const last = names.filter((name) => name !== false).map((name) => line(name, 'dim'));
   for (const entry of isModal ? entries : entries.slice(0, MAX_ENTRIES)) {
     if (widthOf(inRow([...kept, entry, ...last])) > columns) break;

@@ -58,7 +58,7 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
     case 'text':
       if (block.tone === 'warning') return [...gap, line(` ${block.text}`, 'suspect'), ...gap];
       if (block.isExtra !== true) return [line(` ${block.text}`, block.tone)];
-      return details.isRepeat || details.run?.stage === 'result' ? [] : [extra(line(` ${block.text}`))];
+      return details.isRepeat || details.run?.stage === 'result' ? [] : [extra(line(` ${block.text}`, block.tone))];
     case 'list':
       return [{ priority: 'high', lines: block.items.map(itemLine), minRows: MIN_ITEMS }];
     case 'points':

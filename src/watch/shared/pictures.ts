@@ -1,5 +1,5 @@
 /** The blocks of a page that the terminal draws in its own way: answers, replicas, and a decision's table. */
-import { describeRow, SEEDS, type GoalRow } from '../../course/claims/decision.ts';
+import { describeRow, SEEDS, unitOf, type Goal, type GoalRow } from '../../course/claims/decision.ts';
 import { LETTERS } from '../../course/content/questions.ts';
 import type { DecisionPage } from '../../learner/model/decision.ts';
 import { inline, join, line, type Line, type Style } from '../../platform/text/line.ts';
@@ -10,7 +10,7 @@ import { textBlock, type Block } from '../screen/layout.ts';
 import type { Viewport } from '../session/page.ts';
 
 const MARKS = { unicode: { met: '◉', failed: '✘' }, ascii: { met: 'o', failed: 'x' } };
-const AVERAGE_COLUMNS = 9;
+const AVERAGE_COLUMNS = 11;
 /** The marks of one goal, their average, and a gap. */
 const GOAL_COLUMNS = SEEDS.length + AVERAGE_COLUMNS + 2;
 
@@ -54,9 +54,12 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
       line(figure, 'bold'),
     );
   };
-  const headingOf = (label: string): string =>
-    label.length + 6 > cellWidth ? label.padEnd(cellWidth - 2) : `${label.padEnd(cellWidth - 5)}avg`;
-  const headings = goals.map(({ label }) => headingOf(label)).join('  ');
+  const headingOf = (goal: Goal): string => {
+    const space = cellWidth - 2 - goal.label.length;
+    const unit = [`avg ${unitOf(goal)}`, unitOf(goal)].find(({ length }) => length < space) ?? '';
+    return goal.label + unit.padStart(space);
+  };
+  const headings = goals.map(headingOf).join('  ');
   return [
     line(' '.repeat(width) + headings),
     ...options.map((each) =>

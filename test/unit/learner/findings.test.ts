@@ -47,15 +47,12 @@ test.each([
   expect(findingOf(reloaded(await afterTrying(2), { ...DECISION, ...change }, code)).outcome).toBe(outcome);
 });
 
-test('a finding compares the winner with the values on both sides, after a reload', async () => {
+test('a finding has a gain and a cost in different figures, after a reload', async () => {
   expect(findingOf(reloaded(await afterTrying(2, 3)))).toMatchObject({
     setting: '08 How long to remember the dead',
     outcome: '30 rounds',
     points: [
-      {
-        label: 'Bought',
-        text: 'Bytes per node and round 350, against 480 (forever); healed by round 68, against never (10 rounds).',
-      },
+      { label: 'Bought', text: 'Healed by round 68, against never (10 rounds).' },
       { label: 'Cost', text: 'Bytes per node and round 350, against 310 (10 rounds).' },
     ],
   });

@@ -77,6 +77,22 @@ test('a prediction holds its run until the answer, and is finished by its conclu
   expect(host.finish).toHaveBeenCalledWith(PREDICTION);
 });
 
+test("a prediction that is the lesson's guess is asked once", () => {
+  const page = predictionPage({ ...PREDICTION, isGuess: true });
+  const { host, block } = open(page);
+  block('choices').choose('b');
+  expect(
+    page(host)
+      .blocks()
+      .map(({ kind }) => kind),
+  ).toEqual(['question', 'run']);
+  expect(
+    predictionPage(PREDICTION)(host)
+      .blocks()
+      .map(({ kind }) => kind),
+  ).toContain('choices');
+});
+
 test("the guess about the counter is stored as its step's guess", () => {
   const { host, block } = open(counterGuessPage(GUESS), { step: 10 });
   block('choices').choose('a');

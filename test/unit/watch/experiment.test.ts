@@ -68,7 +68,7 @@ function passingStep(number: number, setup: Setup = {}) {
 test.each([2, 3, 4, 5, 6, 7])('step %i points to its experiments, and every page fits 81x10', async (number) => {
   const watch = passingStep(number);
   expect(watch.experiments).toHaveLength({ 4: 2, 7: 4 }[number] ?? 1);
-  expect(watch.screen()).toContain(`"Break it: ${watch.experiments[0]!.title}"`);
+  expect(watch.screen()).toContain('? break it');
   for (const { title, question } of watch.experiments) {
     watch.after(entry(`Break it: ${title}`));
     for (const text of [question.text, ...question.answers]) expect(watch.words()).toContain(text);
