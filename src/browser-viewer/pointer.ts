@@ -20,8 +20,8 @@ export interface Pointed {
   cuts: boolean;
   /** In a page that scrolls, a moving finger neither draws a line nor clicks. */
   readonly scrollsOnTouch?: boolean;
-  /** A finger that sets off sideways is turning the page, and draws no line. */
-  readonly yieldsToSwipes?: boolean;
+  /** A finger may slide a little in a tap. One that goes further is scrolling or turning the page. */
+  readonly cutsWithMouseOnly?: boolean;
   /** A tap that hits nothing picks the nearest node, however far that is. */
   readonly picksNearest?: boolean;
   node(node: NodeId): void;
@@ -54,10 +54,7 @@ export function listenToPointer(canvas: HTMLCanvasElement, pointed: Pointed): vo
       return pointed.drag(undefined);
     }
     if (!pointed.cuts || (length < MIN_LINE && gesture.line === undefined)) return;
-    const isSideways = Math.abs(now.x - gesture.start.x) > Math.abs(now.y - gesture.start.y);
-    if (pointed.yieldsToSwipes === true && event.pointerType === 'touch' && gesture.line === undefined && isSideways) {
-      return gestures.clear();
-    }
+    if (pointed.cutsWithMouseOnly === true && event.pointerType === 'touch') return gestures.clear();
     gesture.line = [fromScreen(view(), gesture.start), fromScreen(view(), now)];
     pointed.drag(gesture.line);
   });

@@ -32,8 +32,8 @@ const AFTER_CONFLICT: readonly Topic[] = ['tool', 'spread', 'heal', 'repair'];
 export function sentenceOf(state: PlaygroundState): string {
   if (state.failure !== undefined) return state.failure;
   const { viewer, topic, tool, hasNewTool, verdict = '' } = state;
-  const isLooking = viewer !== undefined && topic !== 'heal' && topic !== 'repair';
-  const news = (isLooking ? aboutViewer(state, viewer) : TOPICS[topic](state)) ?? '';
+  const belief = viewer === undefined ? undefined : aboutViewer(state, viewer);
+  const news = [belief, TOPICS[topic](state)].filter(Boolean).join(' ');
   const result = AFTER_CONFLICT.includes(topic) && !news.includes(verdict) ? verdict : '';
   const invitation = hasNewTool || news === '' ? INVITATIONS[tool] : '';
   return [news, result, invitation].filter(Boolean).join(' ');
@@ -170,8 +170,10 @@ function aboutLoss(state: PlaygroundState): string {
 }
 
 function aboutRepair(state: PlaygroundState): string {
-  if (!state.hasRepair) return 'Repair is off: only rumors carry the news.';
   const { spread, cut } = state;
+  // The switch is there to change this outcome, so it stays in view.
+  const afterOutcome = (text: string): string => [spread?.isOver && aboutSpread(state), text].filter(Boolean).join(' ');
+  if (!state.hasRepair) return afterOutcome('Repair is off: only rumors carry the news.');
   if (spread?.writes === 0 && spread.repaired > 0 && !isEstranged(state, 0.5)) {
     const news = aboutSpread(state);
     if (news !== undefined) return news;
@@ -180,7 +182,7 @@ function aboutRepair(state: PlaygroundState): string {
     if (mistakenNodes(state).length === 0) return 'The sides are reunited: no working node is thought to be down.';
     return 'Repair also contacts nodes that are thought to be down, and they answer that they are alive.';
   }
-  return 'Repair is on: every other round, each node compares notes with a random one.';
+  return afterOutcome('Repair is on: every other round, each node compares notes with a random one.');
 }
 
 function aboutUnfinishedSpread(state: PlaygroundState): string | undefined {

@@ -149,7 +149,7 @@ export function changesFor(state: PlaygroundState, action: Action): Partial<Play
     case 'revive':
       return { down: state.down.filter((node) => node !== action.node), topic: 'revive' };
     case 'look':
-      return { viewer: action.node === state.viewer ? undefined : action.node, topic: 'tool' };
+      return { viewer: action.node === state.viewer ? undefined : action.node };
     case 'tool':
       return { tool: action.tool, viewer: undefined };
     case 'cut':

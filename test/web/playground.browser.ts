@@ -115,7 +115,28 @@ test("the editor's playground runs the open step's code, whether it fails its te
   await expectText(page, '#playground .narration', 'ignored');
 });
 
-test('on a phone, a sideways swipe turns the page without a cut, and the controls fit a finger', async () => {
+test('a slow drag of the fanout gives one row, which is compared with where it began', async () => {
+  const page = await open('#3', { viewport: { width: 1366, height: 650 } }, answers);
+  await page.clock.install();
+  await page.click('[data-panel=playground]');
+  await page.click('#playground .cluster canvas');
+  const rows = page.locator('#playground tbody tr:not(.running)');
+  await rows.waitFor();
+  const slider = page.getByRole('slider', { name: 'Fanout' }).last();
+  const { x, y, width, height } = (await slider.boundingBox())!;
+  const moveTo = (fanout: number) => page.mouse.move(x + 8 + ((width - 16) * (fanout - 1)) / 7, y + height / 2);
+  await moveTo(2);
+  await page.mouse.down();
+  for (const fanout of [3, 4, 5, 6]) {
+    await moveTo(fanout);
+    await page.clock.runFor(2000);
+  }
+  await page.mouse.up();
+  await expectText(page, '#playground .spreads', 'The bold rows differ only in the fanout');
+  await expect.poll(() => rows.locator(':first-child').allInnerTexts()).toEqual(['6', '2']);
+});
+
+test('on a phone, scrolling and a sideways swipe make no cut, and the controls fit a finger', async () => {
   const page = await open('#7?watch=takeaways-3', {
     viewport: { width: 390, height: 664 },
     hasTouch: true,
@@ -129,14 +150,17 @@ test('on a phone, a sideways swipe turns the page without a cut, and the control
   await page.locator('#tour .cluster canvas').scrollIntoViewIfNeeded();
   const box = (await page.locator('#tour .cluster canvas').boundingBox())!;
   const input = await page.context().newCDPSession(page);
-  for (const [type, x] of [
-    ['touchStart', 80],
-    ['touchMove', 160],
-    ['touchMove', 300],
-  ] as const) {
-    await input.send('Input.dispatchTouchEvent', { type, touchPoints: [{ x, y: box.y + box.height / 2 }] });
+  async function swipe(...touches: { x: number; y: number }[]): Promise<void> {
+    for (const [index, touch] of touches.entries()) {
+      const type = index === 0 ? 'touchStart' : 'touchMove';
+      await input.send('Input.dispatchTouchEvent', { type, touchPoints: [touch] });
+    }
+    await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   }
-  await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await swipe(...[0.1, 0.4, 0.9].map((share) => ({ x: 195, y: box.y + share * box.height })));
+  expect(await page.textContent('#tour .cut')).toBe('Cut');
+  const { y, height } = (await page.locator('#tour .cluster canvas').boundingBox())!;
+  await swipe(...[80, 160, 300].map((x) => ({ x, y: y + height / 2 })));
   await expect.poll(() => page.url()).not.toContain('takeaways-3');
   await page.goBack();
   expect(await page.textContent('#tour .cut')).toBe('Cut');

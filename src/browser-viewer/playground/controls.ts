@@ -26,6 +26,7 @@ export class Controls {
   readonly #fanout = el('input', { type: 'range', min: '1', max: String(MAX_FANOUT) });
   readonly #loss = el('input', { type: 'range', min: '0', max: String(100 * MAX_LOSS), step: '10' });
   #state = INITIAL_STATE;
+  #draggedFanout: number | undefined;
 
   /** Without `offered`, each dare brings its controls. */
   constructor(act: (action: Action) => void, offered: readonly Control[] | undefined) {
@@ -59,7 +60,19 @@ export class Controls {
     this.pause = button('Pause', () => act({ type: 'pause', isOn: !this.#state.isPaused }), 'pause quiet');
     this.reset = button('Reset', () => act({ type: 'reset' }), 'reset quiet');
     this.#repair.onchange = () => act({ type: 'repair', isOn: this.#repair.checked });
-    this.#fanout.oninput = () => act({ type: 'fanout', value: this.#fanout.valueAsNumber });
+    // Each fanout restarts the nodes and earns a row, so the values that a drag passes must not count.
+    this.#fanout.oninput = () => {
+      this.#draggedFanout = this.#fanout.valueAsNumber;
+      this.show(this.#state);
+    };
+    this.#fanout.onchange = () => {
+      this.#draggedFanout = undefined;
+      act({ type: 'fanout', value: this.#fanout.valueAsNumber });
+    };
+    // A drag that returns to its start ends without a change.
+    this.#fanout.onblur = this.#fanout.onpointerup = () => {
+      if (this.#draggedFanout === this.#state.fanout) this.#draggedFanout = undefined;
+    };
     this.#loss.oninput = () => act({ type: 'loss', value: this.#loss.valueAsNumber / 100 });
   }
 
@@ -79,7 +92,8 @@ export class Controls {
     setText(this.#parts.cut, state.cut === undefined ? 'Cut' : 'Heal');
     setText(this.pause, state.isPaused ? 'Resume' : 'Pause');
     this.#repair.checked = state.hasRepair;
-    showSlider(this.#fanout, state.fanout, String(state.fanout));
+    const fanout = this.#draggedFanout ?? state.fanout;
+    showSlider(this.#fanout, fanout, String(fanout));
     showSlider(this.#loss, Math.round(100 * state.loss), percent(state.loss));
   }
 }

@@ -101,7 +101,7 @@ export class PlaygroundView {
       places: () => PLACES,
       flights: () => [],
       cuts: true,
-      yieldsToSwipes: true,
+      cutsWithMouseOnly: true,
       picksNearest: true,
       node: (node) => this.#act({ type: 'tap', node }),
       message: () => {},

@@ -201,6 +201,16 @@ test('after the first two dares, the opening rumor is the row to compare with, a
   ]);
 });
 
+test('looking at a node, and turning on repair, leave the outcome in view', async () => {
+  const { playground, play } = open();
+  await play([tap(5)], 25);
+  const outcome = sentenceOf(playground.state);
+  await play([{ type: 'tool', tool: 'look' }, tap(3)], 0);
+  expect(sentenceOf(playground.state)).toBe(`Node 3 thinks that no node is down, which is right. ${outcome}`);
+  await play([tap(3), { type: 'repair', isOn: true }], 0);
+  expect(sentenceOf(playground.state)).toContain(`${outcome} Repair is on`);
+});
+
 test('the winner of a conflict across a cut is named under Look, and stays until the next write', async () => {
   const { playground, play } = open(reference, { settings: { hasRepair: true } });
   const [left, right] = sides(PLACES, ...DOWN_THE_MIDDLE)!;
