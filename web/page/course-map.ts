@@ -12,11 +12,16 @@ import { shownStanding } from './testing.ts';
 import { on } from './events.ts';
 import { linkTo } from './destination-link.ts';
 
-const TITLES = { decision: 'Your decision', findings: 'Your findings', library: 'Your library' };
-
 on('pageChosen', (to) => {
   const lesson = lessons[to.kind === 'decision' ? Number(to.decision.run[0]) - 1 : 0]!;
-  showDialog(TITLES[to.kind], renderPage(pageAt(to), lesson));
+  // The dialog has a heading of its own.
+  let heading = '';
+  const page = renderPage((host) => {
+    const { title = '', ...rest } = pageAt(to)(host);
+    heading = title;
+    return rest;
+  }, lesson);
+  showDialog(heading, page);
 });
 
 export function showCourseMap(): void {
@@ -24,7 +29,7 @@ export function showCourseMap(): void {
 }
 
 function renderRow({ title, note, isNested, to }: MapRow): HTMLElement {
-  const row = linkTo(to, to.kind === 'step' ? `${labelOf(to.step.number)} ${title}` : title);
+  const row = linkTo(to, to.kind === 'step' && isNested !== true ? `${labelOf(to.step.number)} ${title}` : title);
   row.append(' ', el('small', { class: 'dim' }, note));
   if (isNested === true) row.className = 'nested';
   else if (to.kind === 'step') row.className = `${shownStanding(lessons[to.step.number - 1]!).replace(' ', '-')} step`;

@@ -7,6 +7,7 @@ import type { OpenPage } from './page.ts';
 import { predictionPage } from './prediction.ts';
 import { DecisionPage } from '../model/decision.ts';
 import type { PageDestination } from '../model/course-map.ts';
+import { labelOf } from '../../course/content/steps.ts';
 
 /** The run and its takeaway are part of the test result, and not pages of their own. */
 const FLOW_PAGES: Readonly<Record<FlowPage, ((flow: Flow) => OpenPage) | undefined>> = {
@@ -24,6 +25,7 @@ export function pageOf(flow: Flow): OpenPage | undefined {
 }
 
 export function pageAt(to: PageDestination): OpenPage {
-  if (to.kind === 'decision') return decisionPage(new DecisionPage(to.decision));
-  return to.kind === 'findings' ? findingsPage : libraryPage;
+  if (to.kind !== 'decision') return to.kind === 'findings' ? findingsPage : libraryPage;
+  const title = `Your decision in step ${labelOf(Number(to.decision.run[0]))}`;
+  return (host) => ({ ...decisionPage(new DecisionPage(to.decision))(host), title });
 }

@@ -14,6 +14,9 @@ import { backTo, onEnter, showIncidentPage, simulate, type Extras } from './inci
 import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
 import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 import type { ListedIncident } from '../../learner/model/course-map.ts';
+import { isFinished } from '../../learner/model/standing.ts';
+import { standingsIn } from '../session/state.ts';
+import { STORE_STEP } from '../../course/content/steps.ts';
 
 const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIES.startOver)}.`;
 
@@ -21,7 +24,17 @@ const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIE
 export function openIncident(session: Session, { id }: ListedIncident, toLibrary: () => void): void {
   const all = readIncidents(ROOT);
   const onward = { label: 'go on to your library', run: toLibrary };
-  new IncidentList(session, all, () => session.show(undefined), onward).open(all.find((each) => each.id === id)!);
+  const isWritten = isFinished(standingsIn(session.state)[STORE_STEP.number - 1]!);
+  new IncidentList(session, all, () => session.show(undefined), { onward, isWritten }).open(
+    all.find((each) => each.id === id)!,
+  );
+}
+
+interface Course {
+  /** Without it, each incident leads to the next one, and back to the list. */
+  readonly onward?: Onward;
+  /** The step that the incidents run passes. Until then, they run the reference solution. */
+  readonly isWritten: boolean;
 }
 
 type OpenVariant = (variant: number, startsOver?: boolean) => void;
@@ -30,11 +43,10 @@ export class IncidentList {
   readonly #session: Session;
   readonly #all: readonly Incident[];
   readonly #close: () => void;
-  readonly #onward: Onward | undefined;
+  readonly #course: Course;
 
-  /** Without `onward`, each incident leads to the next one, and back to this list. */
-  constructor(session: Session, all: readonly Incident[], close: () => void, onward?: Onward) {
-    this.#onward = onward;
+  constructor(session: Session, all: readonly Incident[], close: () => void, course: Course = { isWritten: true }) {
+    this.#course = course;
     this.#session = session;
     this.#all = all;
     this.#close = close;
@@ -60,7 +72,7 @@ export class IncidentList {
     const wanted = variant ?? host.incidents.load(incident.id)?.variant ?? 1;
     simulate(
       this.#session,
-      () => investigate(incident, wanted, state.code !== 'solutions', host.observe),
+      () => investigate(incident, wanted, state.code !== 'solutions' && this.#course.isWritten, host.observe),
       (investigation) => this.resume(investigation, startsOver),
     );
   }
@@ -78,8 +90,8 @@ export class IncidentList {
       );
     const next = this.#all.find((each) => each.number === number + 1);
     const openNext = next && { label: 'next incident', run: () => this.open(next) };
-    const close = this.#onward === undefined ? () => this.show() : this.#close;
-    const ways = [this.#onward, openNext].filter((way) => way !== undefined);
+    const close = this.#course.onward === undefined ? () => this.show() : this.#close;
+    const ways = [this.#course.onward, openNext].filter((way) => way !== undefined);
     new Desk(this.#session, investigation, close, again, ways).showBriefing();
     const isResumed = incident.diagnosis !== undefined && investigation.stage !== 'diagnosis';
     this.#session.notify([...notes, ...(isResumed ? [RESUMED] : [])].join(' ') || undefined);
@@ -110,8 +122,9 @@ class Desk {
   }
 
   showBriefing(): void {
-    const keys = [onEnter('dashboard', () => this.#showEvidence('dashboard')), backTo(this.#close)];
-    this.#show(this.#investigation.briefing, keys);
+    const toDashboard = onEnter('dashboard', () => this.#showEvidence('dashboard'));
+    const unlisted = { ...this.#viewKey('dashboard'), label: undefined };
+    this.#show(this.#investigation.briefing, [toDashboard, unlisted, backTo(this.#close)]);
   }
 
   #entries(): Entry[] {
@@ -123,7 +136,10 @@ class Desk {
     const question = { name: undefined, text: `${HEADINGS.startOver} (y/n)`, onKey };
     const hasVariants = attempt.incident.diagnosis?.culprit !== undefined;
     return [
-      ...VIEWS.map((view) => ({ name: `Show the ${view}`, run: () => this.#showEvidence(view) })),
+      ...VIEWS.map((view) => ({
+        name: `Show the ${view === 'keys' ? 'stored keys' : view}`,
+        run: () => this.#showEvidence(view),
+      })),
       ...(hasVariants ? [{ name: ENTRIES.variant, run: () => this.#askVariant() }] : []),
       ...wayEntries(this.#ways),
       { name: ENTRIES.startOver, run: (session) => session.ask(question) },

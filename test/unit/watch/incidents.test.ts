@@ -68,3 +68,20 @@ test('the list of incidents fits 81x10', () => {
   new IncidentList(watch.session, INCIDENTS, () => {}).show();
   expect(watch.screen()).toMatch(/1 {2}Bad routes[^]*6 {2}After the deploy[^]*enter incident 1/);
 });
+
+test.each([
+  [false, true],
+  [true, false],
+])(
+  'with step 07 passing (%s), the map opens an incident on the reference solution (%s)',
+  async (passed, isReference) => {
+    const watch = openSession({
+      files: Array<'own'>(7).fill('own'),
+      progress: { tested: { 7: { of: 'step 7', passed } } },
+    });
+    watch.host.observe.mockImplementation(observe);
+    watch.after('l', 'i', '1', 'return');
+    await vi.waitFor(() => expect(watch.words()).toContain('Incident 1'));
+    expect(watch.host.observe.mock.calls[0]![1]).toBe(isReference);
+  },
+);
