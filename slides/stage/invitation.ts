@@ -3,6 +3,7 @@ import type { RevealApi } from 'reveal.js';
 import { button, el, setText } from '../../src/browser-viewer/controls.ts';
 import type { View } from '../../src/room/projector-view.ts';
 import { ANONYMOUS } from '../../src/room/view-types.ts';
+import { ENTRIES, inMenu } from '../../src/course/content/menu-entries.ts';
 
 /** A phone that scans the code at once has connected by then. */
 const ISOLATED_AFTER_MS = 45_000;
@@ -46,8 +47,9 @@ export class Invitation {
     if (this.#hasChanged(place, [view.code, qr, view.hasEdition]) || !place.hasChildNodes()) {
       const image = el('img', { src: `data:image/svg+xml,${encodeURIComponent(qr)}`, alt: 'QR code for phones' });
       const offer = view.hasEdition === true ? 'No Node.js? Open' : 'To vote in a browser, open';
+      const inWatchMode = ['Then press ', el('code', {}, '?'), ` and choose “${ENTRIES.join}”.`];
       place.replaceChildren(
-        el('p', {}, 'Then press ', el('code', {}, 'j'), `. ${offer} `, el('code', {}, view.browser ?? '')),
+        el('p', {}, ...inWatchMode, el('br'), `${offer} `, el('code', {}, view.browser ?? '')),
         el('p', {}, 'Either way, type this code:'),
         el('code', { class: 'code' }, view.code),
         this.#names,
@@ -92,7 +94,7 @@ export class Invitation {
     const ways =
       view?.code === undefined
         ? ''
-        : `To join, press ? and choose "Join a class", or open ${view.browser}. The code is ${view.code}`;
+        : `To join, ${inMenu(ENTRIES.join)}, or open ${view.browser}. The code is ${view.code}`;
     if (!this.#hasChanged(slide, [count, ways])) return;
     for (const old of slide.querySelectorAll('.finished, .latecomers')) old.remove();
     if (count !== '') slide.querySelector('.eyebrow')!.append(el('span', { class: 'finished' }, ` · ${count}`));

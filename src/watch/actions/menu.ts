@@ -12,7 +12,7 @@ import { walkthroughEntry } from '../pages/walkthrough.ts';
 import { classEntries } from '../room/join-class.ts';
 import { pictureEntries } from '../screen/picture.ts';
 import type { Entry, Page, Session } from '../session/page.ts';
-import { actionsIn, isPassing, type WatchState } from '../session/state.ts';
+import { actionsIn, isPassing, isUntouched, stepOf, type WatchState } from '../session/state.ts';
 import { choose } from './choose.ts';
 import { follow } from './next.ts';
 import { catchUp, cluster, rerun, reset } from './step-actions.ts';
@@ -34,7 +34,11 @@ export function showMenu(session: Session, page: Page, last: Entry): void {
 
 /** Those that replace code come late, far from the first selection. */
 function usualEntries(session: Session): Entry[] {
+  // A class joins at the very start, and a low window shows only the first few entries.
+  const isJoining =
+    stepOf(session.state).number === 1 && isUntouched(session.state) && session.state.room === undefined;
   return [
+    ...(isJoining ? classEntries(session) : []),
     cluster,
     ...flowEntries(session.state),
     takeawayEntry,
@@ -51,7 +55,7 @@ function usualEntries(session: Session): Entry[] {
     rerun,
     catchUp,
     reset,
-    ...classEntries(session),
+    ...(isJoining ? [] : classEntries(session)),
   ];
 }
 

@@ -34,7 +34,7 @@ test.each(['k7f3-9qmx-2wtb', 'blue horse', "Pa$$'word", 'MyClass-2'])(
       `http://${code}`,
       `http://${pages}/${secret}`,
       `Join with: ${joinCommand(address, secret)} `,
-      `To join, press j, or open ${pages}. The code is ${code}.`,
+      `To join, press ? and choose "Join a class", or open ${pages}. The code is ${code}.`,
       `${secret} ${address}`,
     ]) {
       expect(await check(text), text).toEqual({ result: 'accepted', address, secret });

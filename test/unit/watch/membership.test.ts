@@ -66,3 +66,7 @@ test('the menu asks for a code, and once joined, leaves only after y', () => {
   watch.after(entry(ENTRIES.leave), 'y');
   expect(watch.host.leaveClass).toHaveBeenCalledOnce();
 });
+
+test("a newcomer's menu starts with joining a class", () => {
+  expect(openSession({ files: ['starter'] }).entries()[0]).toBe(ENTRIES.join);
+});
