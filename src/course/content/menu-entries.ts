@@ -1,4 +1,4 @@
-/** The fixed entries of watch mode's menu. Messages name them from here, and `verify` checks the course against them. */
+/** The fixed entries of watch mode's menu. Messages and `verify` take their names from here. */
 export const ENTRIES = {
   bypass: 'Skip this decision',
   takeaway: 'Show the takeaway',

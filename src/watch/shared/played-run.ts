@@ -11,6 +11,7 @@ import { pictureBlock } from '../screen/picture.ts';
 import { pageKey, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import type { WatchState } from '../session/state.ts';
 import { requestOf } from './page-host.ts';
+import { isApplication } from '../../sim/clients/workloads.ts';
 
 type Outcome = Conclusion | { readonly sentence: string; readonly place?: string | undefined };
 
@@ -77,8 +78,8 @@ export class PlayedRun {
   keys(): Shortcut[] {
     const outcome = this.#outcome;
     if (this.stage === 'playing' || outcome === undefined) {
-      const skip = pageKey(['return'], 'skip to the result', () => this.#skip());
-      return this.#session.host.plain ? [] : [skip];
+      // Plain mode has nothing to skip, but an Enter after the answer must not leave before the result.
+      return [pageKey(['return'], this.#session.host.plain ? undefined : 'skip to the result', () => this.#skip())];
     }
     const hasMore = this.stage === 'result' && 'verdict' in outcome;
     return hasMore ? [pageKey(['return'], 'why?', () => this.#conclude('explanation'))] : [];
@@ -107,7 +108,9 @@ export class PlayedRun {
     const headline = textBlock([line(`  ${result}`, 'bold')]);
     if (this.stage === 'result') return [headline, ...picture('essential')];
     const recording = state.findings.players?.experiment?.recording;
-    const story = viewport.plain && recording !== undefined ? plainStory(recording) : [];
+    // An application's run is long, and its rounds say nothing about the answer.
+    const isTold = viewport.plain && recording !== undefined && !isApplication(recording.view);
+    const story = isTold ? plainStory(recording) : [];
     return [
       textBlock(story.map((text) => line(text))),
       headline,

@@ -180,7 +180,7 @@ export class SharedPage {
     if (field === undefined) {
       return session.request({
         wait: { name: 'The estimate', text: 'Measuring your code …' },
-        run: (signal) => form.submit(values, signal),
+        run: (signal) => form.submit(values, signal).catch(({ message }: Error) => [message]),
         onDone: (answer) => this.#showAnswer(form, answer),
       });
     }

@@ -138,7 +138,7 @@ test('the findings lead to an incident until one is diagnosed, and then to the l
   expect(next()).toEqual({ kind: 'library' });
 });
 
-test("the map has the course in order, with the learner's choice, and a decision opens once its step passes", async () => {
+test("the map has the course in order, with the learner's choices, and opens a passing step's decision", async () => {
   const { host, block, settled } = open(decisionPage(new DecisionPage(DECISION)));
   const row = () => courseMap(host).find(({ code }) => code === 'd1')!;
   expect(

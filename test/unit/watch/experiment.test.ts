@@ -161,8 +161,9 @@ describe('an experiment', () => {
     const watch = passingStep(2, { plain: true });
     const printed = () => describeChanges(undefined, watch.session.view).map(textOf).join('\n');
     expect(printed()).toMatch(/Press enter to continue to step 3[^]*Break it/);
-    watch.after(BREAK_IT, 'b');
+    watch.after(BREAK_IT, 'b', 'return');
     await watch.finish();
+    expect(watch.host.goTo).not.toHaveBeenCalled();
     expect(printed()).toMatch(/round 3[^]*round 3[^]*reached 40 of 40[^]*The answer is a\) none[^]*A later push/);
   });
 });

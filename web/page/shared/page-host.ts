@@ -14,6 +14,8 @@ import { shownStanding, writtenSteps } from '../testing.ts';
 
 /** Unlike that of the figures, it goes on working after an edit. */
 const recorder = createRecorder();
+/** Each move cancels the one before it, which must not end a lesson's measurement. */
+const byHandRecorder = createRecorder();
 
 /** `filesOfRun` has the code of the run on the page, which the learner may have edited since. */
 export function pageHost(
@@ -50,9 +52,9 @@ export function pageHost(
       return { recording, fault: recording.fault };
     },
     async tryApplication({ gap }, moves) {
-      recorder.cancel();
+      byHandRecorder.cancel();
       try {
-        return await recorder.call('tryApplication', files(), { code: '/steps', gap, moves });
+        return await byHandRecorder.call('tryApplication', files(), { code: '/steps', gap, moves });
       } catch (error) {
         return { frame: faultFrame(await describeError(error)), isObvious: false };
       }
