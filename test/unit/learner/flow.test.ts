@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Decision } from '../../../src/course/claims/decision.ts';
+import { ruleOf, type Decision } from '../../../src/course/claims/decision.ts';
 import { APPLICATIONS } from '../../../src/course/content/applications.ts';
 import { parseExperiments } from '../../../src/course/content/experiments.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
@@ -182,7 +182,7 @@ describe('a decision', () => {
 
   test('judges no value until the learner has chosen one', async () => {
     const page = await tryValues([]);
-    expect(page.message).toEqual({ text: 'Each mark is one run. The goals must hold in 17 of 20 runs.', tone: 'dim' });
+    expect(page.message).toEqual({ text: ruleOf(DECISION), tone: 'dim' });
     expect(priceAfter(page)).toBe('Residue.');
     expect([page.select(-1), page.select(3), page.isTouched]).toEqual([false, false, false]);
   });

@@ -103,7 +103,9 @@ test('a decision pictures the median run that lost, or else one that won', () =>
     'This run missed 0 nodes and took 2,200 messages.',
     'This run took 2,600 messages, 100 over the limit.',
   ]);
-  expect(describeRow(trials.rows('4')[0]!)).toBe('At most 2 nodes missed: 19 runs met it; 17 must. Average: 0.25.');
+  expect(describeRow(trials.rows('4')[0]!)).toBe(
+    'At most 2 nodes missed: 19 runs met it; 17 must. Average, missed nodes: 0.25.',
+  );
 });
 
 test('a guess is judged, unless it was skipped', () => {
