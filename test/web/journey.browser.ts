@@ -257,3 +257,12 @@ test("the cluster lesson's links keep the faults that the learner has added", as
   await page.click('#lesson .link:text-is("Restart")');
   expect(await page.inputValue('#flags')).toContain('--kill 0@');
 });
+
+test("a lesson has a link wherever it names a terminal's key", async () => {
+  for (const { number, title } of ALL_STEPS) {
+    await choose(page, `nav [href="#${number}"]`);
+    await page.click('[data-panel=lesson]');
+    await expectText(page, '#lesson', title);
+    expect(await page.innerHTML('#lesson'), title).not.toMatch(/(press|it with) <code>.<\/code>/i);
+  }
+});

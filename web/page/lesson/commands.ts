@@ -9,6 +9,7 @@ import {
 } from '../../../src/playback/play-command.ts';
 import { simulatedScript } from '../../../src/cluster/simulated-script.ts';
 import { CLUSTER_STEP, standardScenario } from '../../../src/course/content/steps.ts';
+import { SHARED_KEYS } from '../../../src/terminal/shared-keys.ts';
 import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { explore } from '../lab/lab.ts';
@@ -24,12 +25,11 @@ const DEFAULT_CAPTION = 'Watch the run round by round, or select a node to see i
 /** The page's controls for the keys of watch mode and `cluster`. */
 const KEYS: Readonly<Record<string, readonly [label: string, action: (lesson: Lesson) => void]>> = {
   h: ['Hints', () => revealPanel('hints')],
-  g: ['Lab', () => revealPanel('lab')],
   v: ['▶ play', replayFailure],
-  w: ['Why?', () => revealPanel('simulation')],
-  e: ['Show events', showEvents],
-  k: ['Crash', openCluster],
-  b: ['Restart', openCluster],
+  y: ['Why?', () => revealPanel('simulation')],
+  [SHARED_KEYS.events.keys[0]]: ['Show events', showEvents],
+  [SHARED_KEYS.crash.keys[0]]: ['Crash', openCluster],
+  [SHARED_KEYS.restart.keys[0]]: ['Restart', openCluster],
 };
 
 /** A button for the command in `text`, if the page can run it. `replays` holds scenario files that it may name. */
