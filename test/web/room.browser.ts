@@ -342,6 +342,8 @@ test('a phone has one vote in any number of tabs, which outlasts a crash but not
   await goTo('.guess');
   await tabs[0].locator('.poll', { hasText: (await deck.textContent('section.present h2'))! }).waitFor();
   await tabs[0].locator('.poll button').nth(0).click();
+  // Each tab polls the room by itself, so the second may still show the previous question.
+  await tabs[1].locator('.poll button:nth-of-type(1)[aria-pressed=true]').waitFor();
   await tabs[1].locator('.poll button').nth(1).click();
   await tabs[0].locator('.poll button:nth-of-type(2)[aria-pressed=true]').waitFor();
   await deck.keyboard.press('c');
