@@ -29,6 +29,7 @@ import { linkedRunSlide } from './stage/linked-run-slide.ts';
 import { RoomSlides } from './stage/room.ts';
 import { escapeRoomKey, RoomLink } from './stage/room-link.ts';
 import { RoomDisplay } from './stage/room-display.ts';
+import { reportPlan } from './stage/speaker-pace.ts';
 import { SpeakerRemote } from './stage/speaker-remote.ts';
 import { showBoardInSpeakerView } from './stage/speaker-board.ts';
 import { Tally } from './stage/vote-tally.ts';
@@ -85,8 +86,6 @@ const deck = new Reveal({
   controls: false,
   slideNumber: 'c/t',
   pdfSeparateFragments: false,
-  // Reveal shows the pace only if this is set; every slide has a time of its own. Its types say null.
-  defaultTiming: 120 as unknown as null,
   keyboardCondition: (event: KeyboardEvent | Pick<KeyboardEvent, 'keyCode'>) => {
     if (event.keyCode === KEYS.space && 'composedPath' in event && isPressable(event.composedPath()[0])) return false;
     // Reveal removes its field on Enter, and would then take the key for one of the slide's.
@@ -221,6 +220,7 @@ function connectToRoom(): RoomDisplay {
     };
     showNextPress(deck, display);
     showBoardInSpeakerView();
+    reportPlan(deck);
   } else if (!isCopy && !onPaper) {
     const slides = new RoomSlides(deck, link, display, { tallies, demonstrations }, timetable);
     slides.onNewClass = startOver;

@@ -1,4 +1,5 @@
 import { KEY_FIELDS } from './keys.ts';
+import { showPace } from './speaker-pace.ts';
 
 const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<string, string>>])[] = [
   ['#current-slide iframe', { title: 'Current slide' }],
@@ -16,12 +17,13 @@ const WORDS: readonly (readonly [selector: string, attributes: Readonly<Record<s
 const STYLE = 'span.mute { opacity: 1 !important; color: #707070; } #upcoming-slide iframe { pointer-events: none; }';
 /**
  * Reveal passes only a key's code to the preview, without its character or modifiers. This replaces that, except for the
- * reload keys, which Reveal blocks. It is a script of that page, so that it outlives a reload of the projector's window.
+ * reload keys, which Reveal blocks. The list of layouts keeps its keys, but not a clicker's.
  */
 const FORWARD_KEYS = `
   addEventListener('keydown', (event) => {
     if (event.key === 'F5' || (event.metaKey && event.keyCode === 82)) return;
     event.stopImmediatePropagation();
+    if (event.target.matches('select') && !event.key.startsWith('Page')) return;
     const speakerKey = Object.fromEntries(${JSON.stringify(KEY_FIELDS)}.map((name) => [name, event[name]]));
     document.querySelector('#current-slide iframe').contentWindow.postMessage({ speakerKey }, '*');
   }, { capture: true });
@@ -37,16 +39,18 @@ export function mendSpeakersPage(): void {
     if (typeof data !== 'string' || !data.includes('"reveal-notes"') || !data.includes('"connected"')) return;
     try {
       nameParts((source as Window).document);
-      forwardKeys((source as Window).document);
+      addScript((source as Window).document);
     } catch {
       // It belongs to the page that stood here before the reload.
     }
   });
 }
 
-function forwardKeys(page: Document): void {
-  if (page.getElementById('forward-keys') !== null) return;
-  page.head.append(Object.assign(page.createElement('script'), { id: 'forward-keys', textContent: FORWARD_KEYS }));
+/** A script of that page outlives a reload of the projector's window. */
+function addScript(page: Document): void {
+  if (page.getElementById('deck-script') !== null) return;
+  const textContent = `${FORWARD_KEYS}(${showPace.toString()})();`;
+  page.head.append(Object.assign(page.createElement('script'), { id: 'deck-script', textContent }));
 }
 
 function nameParts(page: Document): void {

@@ -15,6 +15,8 @@ const PRIVATE_KEYS = [79, KEYS.escape, 71, 77, 112];
 /** With Shift it opens the help, and without, it blacks out the screen. */
 const SLASH = 191;
 const TAB = 9;
+/** Reveal's field for a slide's number. It is in the page only while it is open. */
+const JUMP_FIELD = '.jump-to-slide-input';
 
 export class SpeakerRemote {
   readonly id = 'speaker-remote';
@@ -41,7 +43,8 @@ export class SpeakerRemote {
       parent.postMessage(JSON.stringify({ namespace: 'reveal', eventName: 'ready' }), '*');
       this.#isReady = true;
       for (const event of ['slidechanged', 'fragmentshown', 'fragmenthidden']) deck.on(event, () => this.#reportMove());
-      deck.on('overviewhidden', () => this.#leaveOverview());
+      deck.on('overviewhidden', () => this.#showChosenSlide());
+      this.#watchJumpField();
     });
   }
 
@@ -57,6 +60,26 @@ export class SpeakerRemote {
     return true;
   }
 
+  /** The preview shows each slide that the speaker considers, and the projector only the one that they choose. */
+  get #isChoosing(): boolean {
+    return this.#deck.isOverview() || document.querySelector(JUMP_FIELD) !== null;
+  }
+
+  /** Enter chooses the slide. Escape, or a click elsewhere, returns to the projector's. */
+  #watchJumpField(): void {
+    let isConfirmed = false;
+    const onKey = ({ key, target }: KeyboardEvent): void => {
+      isConfirmed = key === 'Enter' && target instanceof Element && target.matches(JUMP_FIELD);
+    };
+    addEventListener('keydown', onKey, { capture: true });
+    new MutationObserver((changes) => {
+      const removed = changes.flatMap(({ removedNodes }) => [...removedNodes]);
+      if (!removed.some((node) => node instanceof Element && node.querySelector(JUMP_FIELD) !== null)) return;
+      if (isConfirmed) this.#showChosenSlide();
+      else this.#follow();
+    }).observe(this.#deck.getRevealElement()!, { childList: true });
+  }
+
   #intercept(event: MessageEvent<unknown>): void {
     if (!this.#isReady || typeof event.data !== 'string' || !event.data.startsWith('{"method":"setState"')) return;
     event.stopImmediatePropagation();
@@ -65,7 +88,7 @@ export class SpeakerRemote {
   }
 
   #follow(): void {
-    if (this.#projected === undefined || this.#deck.isOverview()) return;
+    if (this.#projected === undefined || this.#isChoosing) return;
     this.#isFollowing = true;
     try {
       this.#deck.setState(this.#projected);
@@ -75,12 +98,12 @@ export class SpeakerRemote {
   }
 
   #reportMove(): void {
-    if (this.#isFollowing || this.#deck.isOverview()) return;
+    if (this.#isFollowing || this.#isChoosing) return;
     const { h, f } = this.#deck.getIndices();
     this.#send(h === this.#projected?.indexh ? { slide: h, fragment: f } : { slide: h });
   }
 
-  #leaveOverview(): void {
+  #showChosenSlide(): void {
     const { h } = this.#deck.getIndices();
     if (h === this.#projected?.indexh) this.#follow();
     else this.#send({ slide: h });

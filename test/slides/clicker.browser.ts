@@ -148,7 +148,59 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await page.waitForSelector('.reveal.ready');
     await goTo(page, 5);
     await expect.poll(() => title(preview as unknown as Page)).toBe(await title(page));
+    const minutes = await page.evaluate(
+      () => Number(document.querySelector<HTMLElement>('section.present')!.dataset['timing']) / 60,
+    );
+    const pace = preview.page().locator('.pacing');
+    // The talk reaches the end of its sixth slide after 6 minutes, and the half day after 15.
+    await expect.poll(() => pace.textContent()).toMatch(/^00:1[0-5]:/);
+    await preview.page().clock.setFixedTime(Date.now());
+    await pace.click();
+    expect(await pace.textContent()).toBe(`00:0${minutes}:00`);
   });
+
+  test.each([FANOUT, 'What happens if …?'])(
+    'on "%s", keys in a field of the speaker view stay there',
+    async (heading) => {
+      const page = await open(undefined, { reducedMotion: 'reduce' });
+      if (heading !== FANOUT) await openDeck(page, `${inject('deck')}?path=90`);
+      await goTo(page, await slideCalled(page, heading));
+      const preview = await openSpeakerView(page);
+      const speaker = preview.page();
+      const outside = speaker.locator('#speaker-controls');
+      await expect.poll(() => title(preview as unknown as Page)).toBe(heading);
+      const place = page.url();
+      /** The projector takes keys in order, so it has had the others once it is black. */
+      async function expectUnmoved(field: string): Promise<void> {
+        await outside.press('.');
+        await preview.locator('.reveal.paused').waitFor();
+        await outside.press('.');
+        await preview.locator('.reveal:not(.paused)').waitFor();
+        expect([await title(page), page.url()], field).toEqual([heading, place]);
+      }
+      await speaker.locator('.speaker-layout-dropdown').press('ArrowDown');
+      await speaker.locator('body[data-speaker-layout=wide]').waitFor();
+      await expectUnmoved('layout');
+      await outside.press('m');
+      const fields = preview.locator('section.present').locator('input:visible, select:visible');
+      await expect.poll(() => fields.count()).toBeGreaterThan(1);
+      for (const field of await fields.all()) {
+        await field.pressSequentially('pp');
+        await expectUnmoved(await field.evaluate(({ outerHTML }) => outerHTML));
+      }
+      await outside.press('g');
+      await preview.locator('.jump-to-slide-input:focus').waitFor();
+      await speaker.keyboard.type('1');
+      // Reveal previews the slide a moment after each key.
+      await expect.poll(() => title(preview as unknown as Page)).not.toBe(heading);
+      await expectUnmoved('jump');
+      await expect.poll(() => title(preview as unknown as Page)).toBe(heading);
+      await outside.press('g');
+      await preview.locator('.jump-to-slide-input:focus').fill('1');
+      await speaker.keyboard.press('Enter');
+      await expect.poll(() => title(page)).toBe('Rumor Has It');
+    },
+  );
 
   test('the clicker goes on where Enter stopped, and a reload keeps the change', async () => {
     const page = await open(FANOUT);
