@@ -400,15 +400,14 @@ test('lesson 07 leads to an incident, whose remedies follow the diagnosis', asyn
   await expectText(page, '#evidence .second', 'At 1 s');
   await page.click('text=Watch this run');
   await expect.poll(() => page.textContent('#simulation .legend')).toMatch(/fixed"\s*12/);
+  expect(new URL(page.url()).hash).toBe('#incidents/1-bad-routes?variant=1');
   await page.reload();
   await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');
   await expectText(page, '#lesson a[href^="#incidents/2"]', 'Next incident');
 
-  expect(page.url()).toContain('play=');
   await page.click('#lesson >> text=Start over');
   await page.click('dialog >> text=Erase and start over');
   await page.waitForSelector('text=Commit to this diagnosis');
-  expect(page.url()).not.toContain('play=');
   await page.click('#evidence button:text("Logs")');
   await page.fill('#evidence [type=search]', 'JUNK');
   await expectText(page, '#evidence', 'node 7: writes routes = "junk"');
@@ -542,4 +541,15 @@ test('on a phone, a swipe scrolls and a tapped node opens on screen', async () =
   await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect.poll(() => page.locator('#simulation').evaluate((panel) => panel.scrollTop)).toBeGreaterThan(0);
   expect(await page.inputValue('#flags')).toBe('2');
+});
+
+test("an incident's address opens its variant for another learner", async () => {
+  const [page, other] = [await open(), await open()];
+  await page.evaluate(() => (location.hash = '#incidents/1-bad-routes?variant=nonsense'));
+  expect(await page.getByLabel('Variant').inputValue()).toBe('1');
+  await page.getByLabel('Variant').fill('3');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/variant=3$/);
+  await other.goto(page.url());
+  expect(await other.getByLabel('Variant').inputValue()).toBe('3');
 });

@@ -21,6 +21,8 @@ export interface Route {
   /** The name of a screen of the tour, and the reader's guess or setting for it. */
   readonly screen?: string | undefined;
   readonly choice?: string | undefined;
+  /** An incident's variant, as it was typed. */
+  readonly variant?: string | undefined;
   readonly showsWalkthrough?: boolean;
   readonly skipsOpening?: boolean;
 }
@@ -28,13 +30,14 @@ export interface Route {
 export function currentRoute(): Route {
   const [page = '', ...query] = location.hash.slice(1).split('?');
   const parameters = new URLSearchParams(query.join('?'));
-  const { play: args, file, view, section, watch: screen, choice } = Object.fromEntries(parameters);
+  const { play: args, file, view, section, watch: screen, choice, variant } = Object.fromEntries(parameters);
   if (args !== undefined) return { page, run: { args, file, view } };
   return {
     page,
     section,
     screen,
     choice,
+    variant,
     showsWalkthrough: parameters.has('walkthrough'),
     skipsOpening: parameters.has('task'),
   };

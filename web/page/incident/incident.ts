@@ -35,6 +35,8 @@ export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement 
   /** Without a variant, it continues the one that was open last. */
   function open(variant = storage.load(incident.id)?.variant ?? 1, startsOver = false): void {
     recorder.cancel();
+    const query = incident.diagnosis!.culprit === undefined ? '' : `?variant=${variant}`;
+    updateHistory({}, new URL(`#${currentRoute().page}${query}`, location.href).href);
     showEvidence(true);
     byId('evidence').replaceChildren(el('p', { class: 'dim simulating' }, 'Simulating…'));
     const hasOwnCode = [lesson, ...dependenciesOf(lesson)].every(hasPassed);
@@ -45,7 +47,8 @@ export function renderIncident(incident: Incident, lesson: Lesson): HTMLElement 
       return renderCase(investigation, lesson, open);
     });
   }
-  open();
+  const linked = Number(currentRoute().variant);
+  open(Number.isInteger(linked) && linked >= 1 && linked <= MAX_VARIANT ? linked : undefined);
   return root;
 }
 
@@ -67,11 +70,9 @@ function renderCase(
     const chosen = readField(number);
     if (number.reportValidity()) reopen(chosen);
   };
-  // The address may name a run, which belongs to the previous attempt and gives its answer away.
   const reopen = (wanted: number, startsOver = false): void => {
     closeDialog();
     discardRun();
-    updateHistory({}, new URL(`#${currentRoute().page}`, location.href).href);
     open(wanted, startsOver);
   };
   const askToStartOver = (): void =>

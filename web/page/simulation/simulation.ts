@@ -276,8 +276,9 @@ function showCodeChoice(author?: Author): void {
   press('code', author === 'obvious' ? '' : code);
 }
 
+/** The run of an incident with a diagnosis names the culprit, and groups pass their address around. */
 function updateAddress(): void {
-  updateHistory({}, linkTo({ ...command, view }));
+  if (incident === undefined || incident.hidesCauses) updateHistory({}, linkTo({ ...command, view }));
 }
 
 function changeScenario(change: ScenarioChange | undefined): void {
