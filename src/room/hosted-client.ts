@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { StepStatus } from '../course/content/step-status.ts';
 import { Badge } from './badge.ts';
+import { Decided } from './board/decided.ts';
 import { Caller, poll } from './channel/caller.ts';
 import type { News } from './notice.ts';
 import type { PeerCounts } from './member-messages.ts';
@@ -19,7 +20,7 @@ export const SeatRequest = v.object({
   badge: ifValid(Badge),
   isPhone: ifValid(v.boolean()),
   /** Puts the learner on the progress board. */
-  progress: ifValid(v.object({ status: ifValid(StepStatus) })),
+  progress: ifValid(v.object({ status: ifValid(StepStatus), decided: Decided })),
 });
 export type SeatRequest = Shape<typeof SeatRequest>;
 

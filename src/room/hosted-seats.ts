@@ -102,7 +102,7 @@ export function openSeats(options: SeatsOptions): { handle: Handler<SeatRequest>
     if (seat === '') return { ...NOT_JOINED, hasEdition: hasEdition?.() };
     if (badge === undefined || !allows(seat)) return undefined;
     const report = { learner: seat, name: badge.name, help: badge.help === true };
-    if (progress) board.receive({ ...report, status: progress.status });
+    if (progress) board.receive({ ...report, ...progress });
     else if (isPhone) board.receiveFromPhone(report);
     return { ...visit(seat, badge, isPhone), isHelpCleared: board.isHelpCleared(seat) };
   };

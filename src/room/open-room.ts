@@ -14,6 +14,8 @@ import { editionRoute } from './edition-route.ts';
 import { EDITION_PATH, PROJECTOR_PATH, ticketFor } from './join-client.ts';
 import { SavedPolls } from './saved-polls.ts';
 import type { SlideState } from './slide-state.ts';
+import { allDecisions } from '../course/content/experiments.ts';
+import { settingOf } from '../learner/model/findings.ts';
 import type { Summary } from './summary.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
 import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';
@@ -113,7 +115,8 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
       };
     };
     const simulated: SimulatedMember[] = [];
-    const board = new ProgressBoard(() => performance.now());
+    const decisions = allDecisions(ROOT).map((decision) => ({ id: decision.id, title: settingOf(decision) }));
+    const board = new ProgressBoard(() => performance.now(), decisions);
     let saved = session;
     const projector = openProjector({
       id: projectorId,
@@ -150,6 +153,7 @@ export async function openRoom({ host, session, summary, alone, open }: RoomOpti
         polls.map(({ view }) => view),
         members,
       );
+      summary.recordDecisions(board.decisions());
       savedPolls.save(
         classId,
         polls.map((poll) => poll.saved),

@@ -29,6 +29,8 @@ const SummaryData = v.object({
   tallies: v.array(Tally),
   /** Each step, with the number of learners who solved it. */
   solved: listOf(v.tuple([v.number(), v.number()])),
+  /** Each decision's title, with the number of learners who made it. */
+  decided: v.optional(listOf(v.tuple([v.string(), v.number()]))),
   timetable: listOf(Part),
   /** Each part, with the time that it took. */
   taken: listOf(v.tuple([v.string(), v.number()])),

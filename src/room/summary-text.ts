@@ -2,7 +2,7 @@ import type { SummaryData, Tally } from './summary-format.ts';
 
 /** Returns an empty string if there is nothing to report. */
 export function summaryText(data: SummaryData, kind: string): string {
-  const sections = [data.tallies.flatMap(tallyLines), stepLines(data), partLines(data)].filter(
+  const sections = [data.tallies.flatMap(tallyLines), stepLines(data), decisionLines(data), partLines(data)].filter(
     (lines) => lines.length > 0,
   );
   if (sections.length === 0) return '';
@@ -25,6 +25,11 @@ function stepLines({ solved }: SummaryData): string[] {
   const steps = solved.map(([step]) => String(step).padStart(2, '0'));
   const counts = solved.map(([, count]) => String(count));
   return [row('Step', steps), row('Finished without catching up', counts)];
+}
+
+function decisionLines({ decided = [] }: SummaryData): string[] {
+  if (decided.length === 0) return [];
+  return ['Decisions made', ...decided.map(([title, count]) => `${String(count).padStart(5)}  ${title}`)];
 }
 
 function partLines({ timetable, taken }: SummaryData): string[] {

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 import { readIfThere } from '../platform/fs/files.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
+import type { DecisionGroup } from './board/board.ts';
 import type { PollView } from './projector-view.ts';
 import type { SlideState } from './slide-state.ts';
 import { summaryText } from './summary-text.ts';
@@ -100,6 +101,15 @@ export class Summary {
       else solved.set(step, Math.max(solved.get(step) ?? 0, count));
     }
     data.solved = [...solved].sort(([a], [b]) => a - b);
+  }
+
+  /** A count never falls, although the board forgets learners who have left. */
+  recordDecisions(groups: readonly DecisionGroup[]): void {
+    const data = this.#current();
+    const counts = new Map(data.decided);
+    for (const { title, decided } of groups) counts.set(title, Math.max(counts.get(title) ?? 0, decided.length));
+    // A title starts with its step's number.
+    data.decided = [...counts].toSorted(([a], [b]) => a.localeCompare(b));
   }
 
   /** Writes the data for a restart, and the text for the instructor, who may never restart a crashed room. */

@@ -1,6 +1,8 @@
 /** When a classroom serves this page, the learner can join it and appear on the instructor's progress board. */
 import { lessons } from 'generated:page';
 import { button, el } from '../../src/browser-viewer/controls.ts';
+import { isDecision } from '../../src/course/claims/decision.ts';
+import { madeDecisions } from '../../src/learner/model/findings.ts';
 import { validateName } from '../../src/room/badge.ts';
 import { SHARING_NOTICE } from '../../src/room/board/sharing-notice.ts';
 import { NO_SEAT, pollSeat } from '../../src/room/hosted-client.ts';
@@ -11,6 +13,7 @@ import { currentTicket, followTicketLinks } from '../../src/room/page/ticket.ts'
 import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../src/runner/tests/status-tracker.ts';
 import type { Lesson } from '../protocol.ts';
+import { activityStore } from '../record-storage.ts';
 import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { isServedByRoom } from './route.ts';
@@ -21,6 +24,7 @@ import { download } from './download.ts';
 import { load, save } from './storage.ts';
 
 const FAILURES_UNTIL_LOST = 3;
+const DECISIONS = lessons.flatMap(({ experiments }) => experiments.filter(isDecision));
 
 let device: Device;
 const tracker = new StatusTracker();
@@ -48,7 +52,10 @@ function request(): SeatRequest {
   return {
     seat,
     badge: { ...badge, solved },
-    progress: { status: status && statusAt(status, Date.now()) },
+    progress: {
+      status: status && statusAt(status, Date.now()),
+      decided: madeDecisions(DECISIONS, activityStore.read()),
+    },
   };
 }
 

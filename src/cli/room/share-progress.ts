@@ -4,6 +4,9 @@ import type { RoomConnection, JoinOptions } from '../../room/join-room.ts';
 import { REPORT_INTERVAL, type ReportReceipt } from '../../room/board/reporting.ts';
 import { Caller } from '../../room/channel/caller.ts';
 import { originOf } from '../../room/invitation.ts';
+import { allDecisions } from '../../course/content/experiments.ts';
+import { madeDecisions } from '../../learner/model/findings.ts';
+import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { solvedSteps } from '../../learner/progress/catch-up-history.ts';
 import { readRoomLink, writeRoomLink } from '../../watch/room/help-request.ts';
 import { writeRoomFile } from '../../watch/room/news-file.ts';
@@ -37,6 +40,8 @@ function learnerId(code: string, name: string): string {
 export function shareProgress({ name, code, secret, projector, attending, say }: Sharing): SharedProgress {
   const learner = learnerId(code, name);
   const room = new Caller(originOf(projector), 'progress', secret);
+  const decisions = allDecisions(ROOT);
+  const activity = activityIn(ROOT);
   let announced = '';
   let instance: string | undefined;
   let wantsHelp = false;
@@ -66,7 +71,8 @@ export function shareProgress({ name, code, secret, projector, attending, say }:
   }
 
   function report(): void {
-    const progress = { learner, name, help: wantsHelp, status: readStatus(ROOT, code) };
+    const decided = madeDecisions(decisions, activity.read());
+    const progress = { learner, name, help: wantsHelp, status: readStatus(ROOT, code), decided };
     // The next report replaces a lost one.
     void room.call<ReportReceipt>(progress).then((answer) => {
       if (typeof answer === 'string') return noteResult(answer === 'refused' ? answer : 'unreachable');

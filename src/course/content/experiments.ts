@@ -35,6 +35,11 @@ export function decisionsOf(root: string): Record<number, Decision> {
   return Object.fromEntries(found.filter(([, decision]) => decision !== undefined));
 }
 
+/** Every decision of the course, in its order. */
+export function allDecisions(root: string): Decision[] {
+  return ALL_STEPS.flatMap((step) => experimentsOf(root, step).filter(isDecision));
+}
+
 /** A lesson that the learner has deleted or damaged has no experiments. */
 export function experimentsOf(root: string, { folder }: Pick<Step, 'folder'>): Experiment[] {
   const page = `steps/${folder}/README.md`;

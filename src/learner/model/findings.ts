@@ -36,14 +36,25 @@ export function findingsOf(
   });
 }
 
+/** The IDs of the decisions for which the learner has found a value that meets the goals. */
+export function madeDecisions(decisions: readonly Decision[], activity: Activity): string[] {
+  return findingsOf(decisions, activity, []).flatMap(({ decision, choice }) =>
+    choice === undefined ? [] : decision.id,
+  );
+}
+
+/** A decision's name in a list, such as `02 The fanout`. */
+export function settingOf({ run, title }: Decision): string {
+  return `${labelOf(Number(run[0]))} ${capitalized(title.replace(/^decide /, ''))}`;
+}
+
 export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutdated }: DecisionPage): Finding {
   const step = Number(decision.run[0]);
-  const setting = `${labelOf(step)} ${capitalized(decision.title.replace(/^decide /, ''))}`;
+  const setting = settingOf(decision);
   const complete = trials.tried.filter(({ value }) => trials.verdict(value) !== undefined);
   const choice = isTouched ? complete.find(({ value }) => trials.verdict(value)!.isRight) : undefined;
   if (choice === undefined) {
-    const state = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
-    const outcome = state;
+    const outcome = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
     return { step, decision, setting, choice, outcome, isOutdated, points: [] };
   }
   const others = complete.filter((option) => option !== choice);

@@ -29,6 +29,20 @@ export interface ProgressReport {
   readonly help: boolean;
   /** Absent while watch mode is not running. */
   readonly status?: StepStatus;
+  /** The IDs of the decisions that the learner has made. Phones and earlier releases do not send them. */
+  readonly decided?: readonly string[];
+}
+
+export interface ListedDecision {
+  readonly id: string;
+  readonly title: string;
+}
+
+/** Who has made a decision, by name. */
+export interface DecisionGroup {
+  readonly title: string;
+  readonly decided: readonly string[];
+  readonly undecided: readonly string[];
 }
 
 export interface BoardRow extends Pick<ProgressReport, 'name' | 'status'> {
@@ -52,6 +66,8 @@ export interface BoardView {
   readonly rows: readonly BoardRow[];
   /** Largest first. */
   readonly groups: readonly FailureGroup[];
+  /** The latest in the course comes first. */
+  readonly decisions: readonly DecisionGroup[];
   readonly requests: readonly Pick<ProgressReport, 'learner' | 'name'>[];
 }
 
@@ -67,9 +83,11 @@ export class ProgressBoard {
   readonly #reports = new Map<string, Entry>();
   readonly #codingTime = new CodingTime();
   readonly #now: () => number;
+  readonly #decisions: readonly ListedDecision[];
 
-  constructor(now: () => number) {
+  constructor(now: () => number, decisions: readonly ListedDecision[] = []) {
     this.#now = now;
+    this.#decisions = decisions;
   }
 
   receive(report: ProgressReport): void {
@@ -109,7 +127,21 @@ export class ProgressBoard {
     const requests = [...this.#reports.values()]
       .filter((entry) => this.#needOf(entry) === 'asked for help')
       .map(({ report: { learner, name } }) => ({ learner, name }));
-    return { rows, groups: groupByFailure(rows), requests };
+    return { rows, groups: groupByFailure(rows), decisions: this.decisions().toReversed(), requests };
+  }
+
+  /** The decisions that at least one learner has made, in the order of the course. */
+  decisions(): DecisionGroup[] {
+    const reports = [...this.#reports.values()]
+      .filter(({ report, at }) => report.decided !== undefined && this.#now() - at <= FORGET_AFTER_MS)
+      .map(({ report }) => report)
+      .toSorted((a, b) => a.name.localeCompare(b.name));
+    return this.#decisions.flatMap(({ id, title }) => {
+      const namesOf = (hasDecided: boolean): string[] =>
+        reports.filter(({ decided }) => decided!.includes(id) === hasDecided).map(({ name }) => name);
+      const decided = namesOf(true);
+      return decided.length === 0 ? [] : { title, decided, undecided: namesOf(false) };
+    });
   }
 
   /** The projector sees only these totals, and the positions. */

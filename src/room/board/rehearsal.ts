@@ -1,5 +1,7 @@
 /** Invented progress for `room --alone`: a class working through step 04, with the workshop's real test titles. */
 import { declaredTests } from '../../course/content/declared-tests.ts';
+import { isDecision } from '../../course/claims/decision.ts';
+import { experimentsOf } from '../../course/content/experiments.ts';
 import { readText } from '../../course/content/material.ts';
 import type { StepStatus } from '../../course/content/step-status.ts';
 import { STEPS, testFileOf } from '../../course/content/steps.ts';
@@ -16,11 +18,15 @@ const GAPS = ['spread', 'hear', 'judge', 'losesInterest'];
 /** The rehearsal opens this far into the exercise, so that some learners are already stuck. */
 const HEAD_START_SECONDS = 480;
 const ASK_FOR_HELP_SECONDS = 400;
+const DECIDE_SECONDS = 60;
 
 /** Reports each simulated learner's progress until the returned function is called. */
 export function rehearseProgress(board: ProgressBoard, learners: readonly SimulatedMember[]): () => void {
   const declared = declaredTests(readText(ROOT, testFileOf(STEP)));
   const titles = declared.map(({ title }) => title).filter((title) => !title.startsWith(FURTHER));
+  const decisions = experimentsOf(ROOT, STEP)
+    .filter(isDecision)
+    .map(({ id }) => id);
   const started = performance.now();
   const finished = new Set<SimulatedMember>();
 
@@ -29,7 +35,8 @@ export function rehearseProgress(board: ProgressBoard, learners: readonly Simula
     for (const [seed, learner] of learners.entries()) {
       const status = statusAfter(elapsed, seed, titles);
       const help = seed % 3 === 0 && status.state === 'failing' && status.idleSeconds > ASK_FOR_HELP_SECONDS;
-      board.receive({ learner: String(learner.id), name: learner.name, help, status });
+      const decided = status.state === 'done' && status.idleSeconds > DECIDE_SECONDS ? decisions : [];
+      board.receive({ learner: String(learner.id), name: learner.name, help, status, decided });
       if (status.state !== 'done' || finished.has(learner)) continue;
       finished.add(learner);
       const earlier = badgeOf(learner.id, (key) => learner.node.read(key))?.solved ?? [];

@@ -6,6 +6,7 @@ import { Name } from '../badge.ts';
 import { endpoint } from '../channel/endpoint.ts';
 import type { Route } from '../web-server.ts';
 import type { ProgressBoard } from './board.ts';
+import { Decided } from './decided.ts';
 import { ifValid } from '../../platform/schema.ts';
 
 export const REPORT_INTERVAL = 2_000;
@@ -19,6 +20,7 @@ const LaptopReport = v.object({
   name: Name,
   help: v.fallback(v.boolean(), false),
   status: ifValid(StepStatus),
+  decided: Decided,
 });
 
 export interface ReportReceipt {

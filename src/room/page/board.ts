@@ -1,7 +1,7 @@
 /** The instructor's progress board. Names and titles come from learners, so they are only ever added as text nodes. */
 import { button, el, setText } from '../../browser-viewer/controls.ts';
 import { detailsOf, needText, summaryOf } from '../board/board-text.ts';
-import type { BoardRow, BoardView, FailureGroup } from '../board/board.ts';
+import type { BoardRow, BoardView, DecisionGroup, FailureGroup } from '../board/board.ts';
 import { Caller, poll, type CallFailure } from '../channel/caller.ts';
 
 const ROW_CLASS: Partial<Record<BoardRow['need'], string>> = {
@@ -17,11 +17,12 @@ const room = new Caller('', 'board', location.hash.slice(1));
 const summary = document.getElementById('summary')!;
 let shownRequests = '';
 
-function render({ rows, groups, requests, release }: BoardView): void {
+function render({ rows, groups, decisions, requests, release }: BoardView): void {
   setText(document.getElementById('release')!, `Version ${release}`);
   setText(summary, summaryOf(rows));
   document.getElementById('rows')!.replaceChildren(...rows.map(renderRow));
   document.getElementById('groups')!.replaceChildren(...groups.map(renderGroup));
+  document.getElementById('decisions')!.replaceChildren(...decisions.map(renderDecision));
   renderRequests(requests);
 }
 
@@ -58,6 +59,12 @@ function renderRow(row: BoardRow): HTMLElement {
 function renderGroup({ step, title, names }: FailureGroup): HTMLElement {
   const heading = `${names.length} in step ${String(step).padStart(2, '0')}`;
   return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, names.join(', ')));
+}
+
+function renderDecision({ title, decided, undecided }: DecisionGroup): HTMLElement {
+  const heading = `${decided.length} of ${decided.length + undecided.length} decided`;
+  const rest = undecided.length === 0 ? [] : [el('small', {}, `Not yet: ${undecided.join(', ')}`)];
+  return el('li', {}, el('b', {}, heading), el('span', {}, title), el('small', {}, decided.join(', ')), ...rest);
 }
 
 // In the speaker view, a click must leave the clicker's keys with the deck.

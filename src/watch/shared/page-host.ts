@@ -1,8 +1,6 @@
 /** What watch mode provides to a page of `src/learner/pages`. */
 import { join, resolve } from 'node:path';
-import { isDecision } from '../../course/claims/decision.ts';
-import { experimentsOf } from '../../course/content/experiments.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { allDecisions } from '../../course/content/experiments.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { withFinished } from '../../learner/model/flow.ts';
@@ -31,7 +29,7 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
     standings: () => standingsIn(session.state),
     files: () => session.state.saved.files,
     takeaways: () => session.state.lesson.takeaways ?? [],
-    decisions: () => ALL_STEPS.flatMap((step) => experimentsOf(ROOT, step).filter(isDecision)),
+    decisions: () => allDecisions(ROOT),
     incidents: listIncidents,
     // Watch mode opens a decision only on code that passes.
     hasSolution: () => true,

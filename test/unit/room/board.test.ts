@@ -193,3 +193,15 @@ test('a caught-up, failing or since-edited step is not solved', () => {
   write(4, 'edited');
   expect(solvedSteps(root, 'steps')).toEqual([2]);
 });
+
+test('the board says who has made each decision, among those who report their decisions', () => {
+  const decisions = ['fanout', 'stop', 'proxies'].map((id) => ({ id, title: id.toUpperCase() }));
+  const board = new ProgressBoard(() => 0, decisions);
+  board.receive({ learner: 'b', name: 'Ben', help: false, decided: ['fanout', 'of another course'] });
+  board.receive({ learner: 'a', name: 'Ann', help: false, decided: ['fanout', 'stop'] });
+  board.receiveFromPhone({ learner: 'p', name: 'Phil', help: true });
+  expect(board.view().decisions).toEqual([
+    { title: 'STOP', decided: ['Ann'], undecided: ['Ben'] },
+    { title: 'FANOUT', decided: ['Ann', 'Ben'], undecided: [] },
+  ]);
+});

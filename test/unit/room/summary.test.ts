@@ -149,3 +149,14 @@ test('a rehearsal, another room, a damaged file and the next morning start afres
   writeFileSync(join(root, file), JSON.stringify({ ...JSON.parse(readText(root, file)), tallies: [null] }));
   expect(open().text).toBe('');
 });
+
+test('the summary counts who made each decision, also after they have left and the room has restarted', () => {
+  const { summary, open } = teach();
+  summary.recordDecisions([{ title: '04 When to stop', decided: ['Ann'], undecided: ['Ben'] }]);
+  summary.recordDecisions([{ title: '02 The fanout', decided: ['Ann', 'Ben'], undecided: [] }]);
+  summary.save();
+  const resumed = open();
+  resumed.recordDecisions([{ title: '02 The fanout', decided: ['Ben'], undecided: [] }]);
+  expect(resumed.text).toMatch(/ 2 {2}02 The fanout\n +1 {2}04 When to stop\n/);
+  expect(resumed.text).not.toMatch(/Ann|Ben/);
+});
