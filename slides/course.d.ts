@@ -6,7 +6,7 @@ declare module 'virtual:course' {
   export const solutions: Readonly<Record<number, () => Promise<unknown>>>;
   /** Each lesson's prediction question, by step number. */
   export const questions: import('./question.ts').Questions;
-  export const decisions: Readonly<Record<number, import('../src/course/claims/decision.ts').Decision>>;
+  export const decisions: Readonly<Record<number, readonly import('../src/course/claims/decision.ts').Decision[]>>;
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<
     Record<import('./slides.ts').Path, readonly import('../src/deck/timetable.ts').Row[]>

@@ -6,7 +6,10 @@ import { measureTrial } from '../../src/playback/trial.ts';
 import { ruleOf } from '../../src/course/claims/decision.ts';
 import { loadNode } from '../model/code.ts';
 
-/** The debrief of a lesson's decision: the runs of every value, on the reference solution. */
+/**
+ * The debrief of a lesson's decision: the runs of every value, on the reference solution. It shows the step's first
+ * decision, unless the attribute `decision` has another one's ID.
+ */
 export class GossipDecision extends HTMLElement {
   #finished: Promise<void> | undefined;
   readonly #results = el('div', { class: 'results fragment custom' });
@@ -27,8 +30,9 @@ export class GossipDecision extends HTMLElement {
 
   async #render(): Promise<void> {
     const step = Number(this.getAttribute('step'));
-    const decision = decisions[step];
-    if (decision === undefined) throw new Error(`Lesson ${step} has no decision.`);
+    const id = this.getAttribute('decision');
+    const decision = decisions[step]?.find((each) => id === null || each.id === id);
+    if (decision === undefined) throw new Error(`Lesson ${step} has no decision${id === null ? '' : ` "${id}"`}.`);
     const createNode = await loadNode({ step, chooser: 'step', mistake: undefined }, 'solutions');
     const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
     this.prepend(el('p', { class: 'source' }, `${decision.setup} ${ruleOf(decision)}`));

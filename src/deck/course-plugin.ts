@@ -5,7 +5,8 @@ import { decode, encodingOf } from '../platform/text/encoding.ts';
 import { isFile } from '../course/source/imported-files.ts';
 import { RELIABLE, STANDALONE, STANDALONE_FILES } from '../course/content/material.ts';
 import { styledSolution } from '../course/content/variants.ts';
-import { decisionsOf } from '../course/content/experiments.ts';
+import { isDecision } from '../course/claims/decision.ts';
+import { experimentsOf } from '../course/content/experiments.ts';
 import { questionsOf } from '../course/content/read-questions.ts';
 import { ALL_STEPS, fileOf, STEPS, type Step } from '../course/content/steps.ts';
 import { mistakesOf } from '../course/content/variants.ts';
@@ -85,6 +86,7 @@ function protocolLoader(content: DeckContent, file: string): string {
 
 function courseModule(content: DeckContent): string {
   const questions = ALL_STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
+  const decisions = ALL_STEPS.map((step) => [step.number, experimentsOf(ROOT, step).filter(isDecision)]);
   const sections = content.sections();
   const slides = sections.map((file) => content.text(file)).join('\n');
   const referenced = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
@@ -107,7 +109,7 @@ function courseModule(content: DeckContent): string {
     `export const reliable = ${protocolLoader(content, RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
     `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
-    `export const decisions = ${JSON.stringify(decisionsOf(ROOT))};`,
+    `export const decisions = ${JSON.stringify(Object.fromEntries(decisions))};`,
     `export const repository = ${JSON.stringify(cloneAddress(ROOT))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,
   ].join('\n');

@@ -64,15 +64,17 @@ test.each([['step 06', 'suspicion'], ['step 07', 'anti-entropy']])('the minutes 
   expect([sum(slides.slice(0, exercise), 'day'), sum(slides.slice(exercise, exercise + 1), 'day'), sum(slides.slice(exercise + 1), 'day')]).toEqual([show, write, after]);
 });
 
-test('all slides are those of the full day and the talk, the breaks, and the exercise for the evening', () => {
+test('all slides are those of the full day and the talk, the breaks, and the evening’s exercise with its decisions', () => {
   const day = [...deckOf('day', texts), ...deckOf('talk', texts)];
   const more = deckOf('all', texts).filter((slide) => !day.some(({ markdown }) => markdown === slide.markdown));
   expect(more.map(({ section, classes }) => [section, classes])).toEqual([
     ['push', 'break'],
     ['whole-protocol', 'break'],
     ['cluster', 'exercise'],
+    ['cluster', ''],
+    ['cluster', ''],
   ]);
-  const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more.at(-1)!, 'all')} min \\|`);
+  const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more[2]!, 'all')} min \\|`);
   expect(workshop).toMatch(box);
 });
 
