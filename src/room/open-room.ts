@@ -15,7 +15,7 @@ import { EDITION_PATH, PROJECTOR_PATH, ticketFor } from './join-client.ts';
 import { SavedPolls } from './saved-polls.ts';
 import type { SlideState } from './slide-state.ts';
 import { allDecisions } from '../course/content/experiments.ts';
-import { settingOf } from '../learner/model/findings.ts';
+import { settingOf } from '../course/claims/decision.ts';
 import type { Summary } from './summary.ts';
 import { simulateClass, type SimulatedMember } from './simulated-class.ts';
 import { connectionAdvice, joinCode, joinCommand, HTTP_PORT_OFFSET } from './invitation.ts';

@@ -1,5 +1,7 @@
 /** A decision is an experiment in which the learner picks a setting, and twenty runs judge it. */
+import { capitalized } from '../../platform/text/sentence.ts';
 import { counted } from '../../recording/story/moment.ts';
+import { labelOf } from '../content/steps.ts';
 import { isMet, type Condition } from './claims.ts';
 import type { Figure, Measure } from './measures.ts';
 
@@ -95,6 +97,11 @@ export interface GoalRow {
 export interface Verdict {
   readonly isRight: boolean;
   readonly text: string;
+}
+
+/** A decision's name in a list, such as `02 The fanout`. */
+export function settingOf({ run, title }: Decision): string {
+  return `${labelOf(Number(run[0]))} ${capitalized(title.replace(/^decide /, ''))}`;
 }
 
 export function nounOf(measure: Measure): string {

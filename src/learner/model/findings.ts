@@ -1,6 +1,5 @@
 /** The page that ends the course: each setting that the learner decided, with their own figures. */
-import { nounOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
-import { labelOf } from '../../course/content/steps.ts';
+import { nounOf, settingOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
 import { DecisionPage } from './decision.ts';
 import type { Activity } from './record/activity.ts';
 import type { Written } from './standing.ts';
@@ -41,11 +40,6 @@ export function madeDecisions(decisions: readonly Decision[], activity: Activity
   return findingsOf(decisions, activity, []).flatMap(({ decision, choice }) =>
     choice === undefined ? [] : decision.id,
   );
-}
-
-/** A decision's name in a list, such as `02 The fanout`. */
-export function settingOf({ run, title }: Decision): string {
-  return `${labelOf(Number(run[0]))} ${capitalized(title.replace(/^decide /, ''))}`;
 }
 
 export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutdated }: DecisionPage): Finding {

@@ -9,7 +9,6 @@ import {
 } from '../../../src/playback/play-command.ts';
 import { simulatedScript } from '../../../src/cluster/simulated-script.ts';
 import { CLUSTER_STEP, standardScenario } from '../../../src/course/content/steps.ts';
-import { SHARED_KEYS } from '../../../src/terminal/shared-keys.ts';
 import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { explore } from '../lab/lab.ts';
@@ -27,9 +26,9 @@ const KEYS: Readonly<Record<string, readonly [label: string, action: (lesson: Le
   h: ['Hints', () => revealPanel('hints')],
   v: ['▶ play', replayFailure],
   y: ['Why?', () => revealPanel('simulation')],
-  [SHARED_KEYS.events.keys[0]]: ['Show events', showEvents],
-  [SHARED_KEYS.crash.keys[0]]: ['Crash', openCluster],
-  [SHARED_KEYS.restart.keys[0]]: ['Restart', openCluster],
+  e: ['Show events', showEvents],
+  k: ['Crash', openCluster],
+  r: ['Restart', openCluster],
 };
 
 /** A button for the command in `text`, if the page can run it. `replays` holds scenario files that it may name. */
