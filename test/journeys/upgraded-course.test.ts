@@ -2,18 +2,14 @@
 import { cpSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { SEEDS } from '../../src/course/claims/decision.ts';
-import { decisionsOf } from '../../src/course/content/experiments.ts';
 import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
-import { DecisionPage } from '../../src/learner/model/decision.ts';
-import { activityIn } from '../../src/learner/progress/folder-activity.ts';
-import { lookAt } from '../../src/learner/progress/written-files.ts';
 import { unpackInto } from '../stored/archives.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
+import { decideFanout } from './decide-fanout.ts';
 import { Workshop } from './workshop.ts';
 
 const [PEERS, PUSH, MERGE] = [ALL_STEPS[0]!, ALL_STEPS[1]!, ALL_STEPS[2]!];
@@ -44,17 +40,6 @@ function courseOfRelease(students: string): Workshop {
   old.write('.git/info/exclude', '*.pdf\n');
   old.write('docs/answers.pdf', 'Answers');
   return old;
-}
-
-async function decideFanout({ root }: Workshop): Promise<void> {
-  const decision = decisionsOf(ROOT)[2]!;
-  const page = new DecisionPage(decision);
-  page.useCode(lookAt(root, 'steps')[1]!.codeId());
-  page.select(decision.options.findIndex(({ value }) => value === decision.answer));
-  const measure = async (_: string, __: unknown, onRun: (figures: number[]) => void) =>
-    SEEDS.forEach(() => onRun(decision.goals.map(() => 1)));
-  await page.run({ measure, explain: async () => '' }, new AbortController().signal, () => {});
-  activityIn(root).add(page.takeChange(activityIn(root).read()));
 }
 
 test("an instructor's files survive an upgrade, and each score depends only on the work", async () => {

@@ -12,6 +12,7 @@ import { ROOT } from '../../src/platform/fs/root.ts';
 import { readRoomLink, writeRoomLink } from '../../src/watch/room/help-request.ts';
 import { readRoomFile, writeRoomFile } from '../../src/watch/room/news-file.ts';
 import { buildHtml } from '../../web/build/build.ts';
+import { decideFanout } from '../journeys/decide-fanout.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import type { Page } from '../slides/driver.ts';
 import { launch, releasedThrough, replaceCode } from './support.ts';
@@ -432,4 +433,39 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
   await speaker.frameLocator('#current-slide iframe').locator('section.present h2', { hasText: 'Break' }).waitFor();
   await deck.keyboard.press('PageUp');
   await room.locator('.caption', { hasText: 'told nobody new' }).waitFor();
+});
+
+test('a decision in either edition reaches the board and the summary', async () => {
+  const workshop = Workshop.fresh();
+  workshop.write('dist/workshop.html', await buildHtml(releasedThrough(2)));
+  rmSync(`${workshop.root}/web/package-lock.json`);
+  const { child, addresses } = await openRoom(workshop, '--port', String((await freePort()) - 1));
+  const [, join, boardUrl, pageUrl] = addresses as [string, string, string, string];
+  start(workshop, ...join.split(' '), '--name', 'Tess');
+  const browser = await launch();
+  onTestFinished(() => browser.close());
+  const [board, learner] = [await browser.newPage(), await browser.newPage({ reducedMotion: 'reduce' })];
+  await board.goto(boardUrl);
+  await learner.goto(`${pageUrl}#1`);
+  await learner.fill('#room input', 'Bea');
+  await learner.getByRole('button', { name: 'Join the class' }).click();
+
+  await decideFanout(workshop);
+  await board.locator('#decisions', { hasText: /1 of 2 decided.*fanout.*Tess.*Not yet: Bea/ }).waitFor();
+  for (const step of ALL_STEPS.slice(0, 2)) {
+    await learner.evaluate((number) => (location.hash = `#${number}`), step.number);
+    await learner.locator('#filename', { hasText: step.file }).waitFor({ state: 'attached' });
+    await replaceCode(learner, solutionOf(ROOT, step));
+    await learner.locator('#tests', { hasText: `Step ${step.number} is done` }).waitFor({ state: 'attached' });
+  }
+  await learner.click('[data-panel=lesson]');
+  await learner.check('#lesson [role=radiogroup] >> nth=1 >> input >> nth=1');
+  await learner.click('#lesson .decision tr:has-text("fanout 3")');
+  await board.locator('#decisions', { hasText: /2 of 2 decided.*Bea, Tess/ }).waitFor();
+
+  let summary = '';
+  child.stdout!.on('data', (data: Buffer) => (summary += data.toString()));
+  child.kill('SIGTERM');
+  await once(child, 'close');
+  expect(summary).toMatch(/ 2 {2}02 The fanout/);
 });
