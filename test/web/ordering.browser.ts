@@ -86,6 +86,7 @@ test('a late recording leaves the address of the next page alone', async () => {
 test.each([
   [
     'Start over',
+    1,
     async (page: Page) => {
       await page.click('#lesson >> text=Start over');
       await page.click('dialog >> text=Erase and start over');
@@ -93,12 +94,13 @@ test.each([
   ],
   [
     'a change of variant',
+    2,
     async (page: Page) => {
       await page.getByLabel('Variant').fill('2');
       await page.keyboard.press('Tab');
     },
   ],
-])("a late recording stays out of an incident's address after %s", async (_what, reopen) => {
+])("a late recording stays out of an incident's address after %s", async (_what, variant, reopen) => {
   const page = await open();
   const address = '#incidents/1-bad-routes';
   await hold(page, 'play', () => page.evaluate(`void (location.hash = '${address}?play=7')`));
@@ -106,7 +108,7 @@ test.each([
   await reopen(page);
   await page.evaluate('release()');
   await page.waitForSelector('text=Commit to this diagnosis');
-  expect(await page.evaluate('location.hash')).toBe(address);
+  expect(await page.evaluate('location.hash')).toBe(`${address}?variant=${variant}`);
 });
 
 test('an experiment concludes on the code that it played', async () => {
