@@ -10,8 +10,8 @@ export const KEYS = {
   up: 38,
   right: 39,
   down: 40,
-  h: 72,
   r: 82,
+  x: 88,
 } as const;
 
 /** The keys that move the deck forward or backward. */

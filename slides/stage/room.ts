@@ -233,7 +233,7 @@ export class RoomSlides implements RoomClient {
     const decline = (): void => this.#update({ stage: 'declined', hint: undefined });
     const isRunning = this.#state.stage === 'run' && this.#replayLength === undefined;
     if (keyCode === KEYS.escape) return isRunning ? () => this.#endEarly(timeStamp, decline) : decline;
-    if (keyCode === KEYS.h) return () => void this.#link.send({ do: 'hide' });
+    if (keyCode === KEYS.x) return () => void this.#link.send({ do: 'hide' });
     // Enter would start the hidden simulation.
     return keyCode === KEYS.enter ? () => {} : undefined;
   }

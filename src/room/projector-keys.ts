@@ -2,12 +2,15 @@
 import type { ActName } from './acts/acts.ts';
 import type { View } from './projector-view.ts';
 
+/** The faults have the same keys as in the viewer and in a cluster. */
 export const ACT_KEYS: Readonly<Record<ActName, readonly [key: string, label: string]>> = {
-  rumor: ['r', 'Rumor'],
-  lid: ['l', 'Close a laptop'],
+  rumor: ['g', 'Gossip a rumor'],
+  lid: ['k', 'Close a laptop'],
   cut: ['c', 'Partition'],
-  loss: ['x', 'Packet loss'],
+  loss: ['d', 'Packet loss'],
 };
+
+export const HIDE_KEY = 'x';
 
 const PRESSES: Readonly<Record<string, number>> = { PageDown: 1, ' ': 1, ArrowRight: 1, PageUp: -1, ArrowLeft: -1 };
 const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
@@ -44,7 +47,7 @@ export function effectOf(
   const act = Object.entries(ACT_KEYS).find(([, [each]]) => each === letter)?.[0];
   if (act !== undefined) return { command: { do: 'act', act } };
   if (key === 'Escape') return { command: { do: 'act' } };
-  if (letter === 'h') return { command: { do: 'hide' } };
+  if (letter === HIDE_KEY) return { command: { do: 'hide' } };
   if (letter === 'w') return { field: 'focus' };
   const step = STEPS[key];
   const isBackToReplay = key === 'ArrowLeft' && view.lastAct !== undefined;

@@ -125,7 +125,7 @@ test('a terminal learner, a browser learner and a phone get help, outlast a rest
 
   const whereToVote = projector.getByText('Vote on your phone');
   expect(await whereToVote.isVisible()).toBe(false);
-  await projector.keyboard.press('r');
+  await projector.keyboard.press('g');
   await whereToVote.waitFor();
   const poll = (await learner.getByRole('group', { name: 'Poll' }).boundingBox())!;
   expect(await learner.locator('#editor').boundingBox()).toEqual(editor);

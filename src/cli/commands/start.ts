@@ -22,7 +22,7 @@ export const start: Command = {
     once: { type: 'boolean', help: 'run once and exit (automatic without a terminal)' },
     plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
     poll: { type: 'boolean', help: 'poll for changes, for file systems that do not report them' },
-    editor: { type: 'string', value: 'COMMAND', help: 'editor that the n key opens (remembered): a command, none, or auto (VS Code in its terminal, otherwise $VISUAL or $EDITOR)' },
+    editor: { type: 'string', value: 'COMMAND', help: 'editor that the menu opens (remembered): a command, none, or auto (VS Code in its terminal, otherwise $VISUAL or $EDITOR)' },
     'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
   async run(args) {

@@ -55,7 +55,7 @@ export interface Step {
   readonly mechanism?: string;
   /** A half-day workshop ends after this step, so a summary of the course follows it. */
   readonly endsCore?: boolean;
-  /** What the g key offers in watch mode. */
+  /** What watch mode's menu offers once the step passes. */
   readonly reward?: 'paper' | 'incidents' | 'cluster' | 'scorecard';
 }
 

@@ -2,7 +2,7 @@
 import { button, el, setText } from '../../browser-viewer/controls.ts';
 import { Caller, poll, type CallFailure } from '../channel/caller.ts';
 import { MAX_RUMOR_LENGTH } from '../notice.ts';
-import { ACT_KEYS, effectOf, type Focus } from '../projector-keys.ts';
+import { ACT_KEYS, effectOf, HIDE_KEY, type Focus } from '../projector-keys.ts';
 import type { DeckAnswer, View } from '../projector-view.ts';
 import { ClassPicture } from './class-picture.ts';
 import { barsOf, panelOf, totalsOf, type AnswerBar } from './projector-panel.ts';
@@ -28,7 +28,7 @@ const acts = Object.entries(ACT_KEYS).map(([act, [key, label]]) => {
   return [act, control] as const;
 });
 const stopButton = button('Stop (esc)', () => sendCommand({ do: 'act' }));
-const hideButton = button('Hide a name (h)', () => sendCommand({ do: 'hide' }));
+const hideButton = button(`Hide a name (${HIDE_KEY})`, () => sendCommand({ do: 'hide' }));
 
 words.maxLength = MAX_RUMOR_LENGTH;
 words.oninput = () => sendCommand({ do: 'words', words: words.value });

@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import * as v from 'valibot';
 import { Control, projectorControls } from '../../../src/room/projector-controls.ts';
-import { effectOf } from '../../../src/room/projector-keys.ts';
+import { CLUSTER_KEYS } from '../../../src/cluster/live.ts';
+import { VIEWER_KEYS } from '../../../src/terminal-viewer/playing/viewer-keys.ts';
+import { SHARED_KEYS } from '../../../src/terminal/shared-keys.ts';
+import { WATCH_KEYS } from '../../../src/watch/actions/shortcuts.ts';
+import { ACT_KEYS, HIDE_KEY, effectOf } from '../../../src/room/projector-keys.ts';
 import { SavedPolls } from '../../../src/room/saved-polls.ts';
 import { canAsk, SlideState } from '../../../src/room/slide-state.ts';
 
@@ -14,13 +18,13 @@ const press = (step: number) => ({ command: { do: 'press', step } });
 const select = (step: number) => ({ command: { do: 'step', step } });
 
 test.each([
-  ['R starts the rumor', { key: 'R' }, 'page', {}, { command: { do: 'act', act: 'rumor' } }],
+  ['G starts the rumor', { key: 'G' }, 'page', {}, { command: { do: 'act', act: 'rumor' } }],
   ['Escape stops', { key: 'Escape' }, 'page', {}, { command: { do: 'act' } }],
-  ['h hides a name', { key: 'h' }, 'button', {}, { command: { do: 'hide' } }],
+  ['x hides a name', { key: 'x' }, 'button', {}, { command: { do: 'hide' } }],
   ['w goes to the field', { key: 'w' }, 'page', {}, { field: 'focus' }],
   ['an unknown key does nothing', { key: 'z' }, 'page', { act: 'cut' }, {}],
-  ['Ctrl+R is left to the browser', { key: 'r', ctrlKey: true }, 'page', {}, {}],
-  ['Alt+R is left to the browser', { key: 'r', altKey: true }, 'page', {}, {}],
+  ['Ctrl+D is left to the browser', { key: 'd', ctrlKey: true }, 'page', {}, {}],
+  ['Alt+D is left to the browser', { key: 'd', altKey: true }, 'page', {}, {}],
   ['Space advances', { key: ' ' }, 'page', {}, press(1)],
   ['Space is left to a button', { key: ' ' }, 'button', {}, {}],
   ['a held clicker advances once', { key: 'PageDown', repeat: true }, 'page', {}, {}],
@@ -28,7 +32,7 @@ test.each([
   ['Right advances a demonstration', { key: 'ArrowRight' }, 'page', { act: 'cut' }, press(1)],
   ['Left selects before the first one', { key: 'ArrowLeft' }, 'page', {}, select(-1)],
   ['Left reopens the last replay', { key: 'ArrowLeft' }, 'page', { lastAct: 'cut' }, press(-1)],
-  ['a letter in the field is text', { key: 'r' }, 'end of field', {}, {}],
+  ['a letter in the field is text', { key: 'g' }, 'end of field', {}, {}],
   ['Enter leaves the field', { key: 'Enter' }, 'field', {}, { field: 'blur' }],
   ['Right moves the cursor', { key: 'ArrowRight' }, 'field', {}, {}],
   ['Right after the text advances', { key: 'ArrowRight' }, 'end of field', {}, { field: 'blur', ...press(1) }],
@@ -108,4 +112,15 @@ test('saved votes return only to their own class, and damaged ones are left out'
   expect([7, 8].map((classId) => new SavedPolls(file).load(classId))).toEqual([[poll], []]);
   writeFileSync(file, '{"version":1,"classId":7,"polls":"');
   expect(new SavedPolls(file).load(7)).toEqual([]);
+});
+
+test("the projector's faults have the viewer's keys, and its other keys have no meaning there or in watch mode", () => {
+  const { crash, partition, loss } = SHARED_KEYS;
+  expect([ACT_KEYS.lid[0], ACT_KEYS.cut[0], ACT_KEYS.loss[0]]).toEqual([
+    crash.keys[0],
+    partition.keys[0],
+    loss.keys[0],
+  ]);
+  const taken = [...WATCH_KEYS, ...VIEWER_KEYS, ...CLUSTER_KEYS].flatMap(({ keys }) => keys);
+  expect([ACT_KEYS.rumor[0], HIDE_KEY].filter((key) => taken.includes(key))).toEqual([]);
 });
