@@ -1,8 +1,9 @@
 /** The figures that a claim can state about a run. They come from the simulator's nodes and trace. */
-import type { CreateNode, GossipNode, Message, NodeId } from '../../gossip/types.ts';
+import type { CreateNode, GossipNode, Message, NodeId, Update } from '../../gossip/types.ts';
 import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import { newcomersOf, type Scenario } from '../../sim/scenario.ts';
 import { Simulation } from '../../sim/simulate.ts';
+import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
 import { Clients } from '../../sim/clients/clients.ts';
 import type { Workload } from '../../sim/clients/workloads.ts';
@@ -69,6 +70,8 @@ export const MEASURES = {
     const perNode = recent.reduce((sum, bytes) => sum + bytes, 0) / recent.length / run.picks.length;
     return Math.round(perNode / 100) / 10;
   },
+  /** The keys whose latest write the average node lacks, averaged over the rounds. It needs steady writes. */
+  staleValues: (run) => Math.round((10 * run.staleValues) / run.simulation.round) / 10,
   /** Nodes that were declared dead in the last ten rounds while they were running. */
   recentlyDead: (run) => [...run.falseDeaths.values()].filter((round) => round > run.simulation.round - 10).length,
   /** Step 08: the bytes that the average node sends per round, and the percentage of syncs that go to the dead. */
@@ -119,6 +122,10 @@ export class MeasuredRun {
   lastChange = 0;
   lastFlap = 0;
   flaps = 0;
+  /** The sum, over the rounds, of the steadily written keys whose latest write the average node lacks. */
+  staleValues = 0;
+  /** The highest version of each such key. */
+  readonly #written = new Map<string, number>();
   /** For each healthy node, the healthy peers that now consider it dead. */
   readonly #declaredBy = new Map<NodeId, Set<NodeId>>();
   /** A node is healthy unless a link fault singles it out. */
@@ -169,6 +176,15 @@ export class MeasuredRun {
     this.simulation.playRound();
     if (this.#census !== undefined) this.members.push(this.#census.close());
     this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
+    if (this.#written.size > 0) this.#countStaleValues();
+  }
+
+  #countStaleValues(): void {
+    const { live } = this;
+    for (const [key, version] of this.#written) {
+      const behind = live.filter((node) => (node.read(key)?.version ?? 0) < version);
+      this.staleValues += behind.length / Math.max(1, live.length);
+    }
   }
 
   #listen(event: TraceEvent): void {
@@ -182,6 +198,11 @@ export class MeasuredRun {
     else if (event.type === 'recovered' || event.type === 'restarted' || event.type === 'joined')
       this.#noteUp(event.node);
     else if (event.type === 'learned' && event.update.key === this.key) this.lastChange = event.round;
+    else if (event.type === 'wrote' && STEADY_KEYS.includes(event.update.key)) this.#noteWrite(event.update);
+  }
+
+  #noteWrite({ key, version }: Update): void {
+    this.#written.set(key, Math.max(version, this.#written.get(key) ?? 0));
   }
 
   #noteUp(node: NodeId): void {

@@ -41,6 +41,11 @@ export interface Choice {
 }
 
 /** Each piece of prose is an array of paragraphs in Markdown. */
+interface Column {
+  readonly label: string;
+  readonly reading: Reading;
+}
+
 export interface Incident extends IncidentRun {
   /** Its folder's name without the number. Progress is stored under it. */
   readonly id: string;
@@ -54,7 +59,9 @@ export interface Incident extends IncidentRun {
   readonly followUp: { readonly question: string; readonly choices: readonly Choice[] } | undefined;
   readonly remedies: readonly Remedy[];
   /** The measures on which the remedies are compared. */
-  readonly comparison: readonly { readonly label: string; readonly reading: Reading }[];
+  readonly comparison: readonly Column[];
+  /** What a remedy may make worse. Unlike the other measures, these do not identify the code in stored results. */
+  readonly costs: readonly Column[];
   /** The sizing exercise follows it. */
   readonly hasSizing: boolean;
   /** The paragraphs of each of its questions, by name. */
@@ -104,9 +111,8 @@ export function parseIncident(page: string, markdown: string, number: number, si
     ...runIn('The symptom'),
     diagnosis: sections.has('Diagnose') ? parseDiagnosis(page, section('Diagnose')) : undefined,
     followUp: sections.has('Follow up') ? parseFollowUp(page, section('Follow up')) : undefined,
-    comparison: [...section('Choose a remedy').matchAll(/^<!-- compare (\S+): (.+) -->/gm)].map(
-      ([, reading, label]) => ({ label: label!, reading: parseReading(reading!) }),
-    ),
+    comparison: columnsIn(section('Choose a remedy'), /^<!-- compare (\S+): (.+) -->/gm),
+    costs: columnsIn(section('Choose a remedy'), /^<!-- cost (\S+): (.+) -->/gm),
     hasSizing,
     sizing: Object.fromEntries(
       sectionsOf(hasSizing ? sizing : '').map(({ title, body }) => [title, paragraphsOf(body)]),
@@ -175,4 +181,8 @@ function paragraphsOf(markdown: string): string[] {
         .replaceAll('\n', ' '),
     )
     .filter((paragraph) => paragraph !== '');
+}
+
+function columnsIn(text: string, comment: RegExp): Column[] {
+  return [...text.matchAll(comment)].map(([, reading, label]) => ({ label: label!, reading: parseReading(reading!) }));
 }

@@ -58,10 +58,22 @@ function actsOnNode({ title }: Remedy): boolean {
   return title.includes(TARGET);
 }
 
-/** The figures to compare come first, and then those of the run's claims. */
+/** The figures to compare come first, then those of the run's claims, and then the costs. */
 export function queryFor(incident: Incident, { run, conditions }: IncidentRun): Query {
   const compared = incident.comparison.map(({ reading }) => reading);
-  return { run, conditions: [...compared, ...conditions], hasEvidence: true, omitsLog: run !== incident.run };
+  const costs = incident.costs.map(({ reading }) => reading);
+  return { run, conditions: [...compared, ...conditions, ...costs], hasEvidence: true, omitsLog: run !== incident.run };
+}
+
+/** A run's figure for each column of the comparison. A stored run may lack a cost that was added later. */
+function cellsOf({ comparison, costs }: Incident, run: IncidentRun, figures: readonly Figure[] = []): string[] {
+  const firstCost = comparison.length + run.conditions.length;
+  const indexes = [...comparison.keys(), ...costs.map((_, index) => firstCost + index)];
+  return indexes.map((index) => String(figures[index] ?? '?'));
+}
+
+function labelsOf({ comparison, costs }: Incident): string[] {
+  return [...comparison, ...costs].map(({ label }) => label);
 }
 
 function meetsClaims({ comparison }: Incident, { conditions }: IncidentRun, { figures }: Observation): boolean {
@@ -136,7 +148,12 @@ export class Investigation {
   /** Figures from other code, or from an earlier version of the remedy, must not be compared with this attempt's. */
   #isComparable(letter: string, { baseline, scenario }: RemedyFigures): boolean {
     const current = this.attempt.incident.remedies.find((remedy) => remedy.letter === letter)?.run.join(' ');
-    return baseline === this.attempt.symptom.figures.join() && (scenario ?? current) === current;
+    return baseline === this.#baseline && (scenario ?? current) === current;
+  }
+
+  get #baseline(): string {
+    const { incident, symptom } = this.attempt;
+    return symptom.figures.slice(0, incident.comparison.length + incident.conditions.length).join();
   }
 
   get #progress(): IncidentProgress {
@@ -245,15 +262,17 @@ export class Investigation {
       const page = { title: `Remedy ${remedy.letter}: ${title}`, dashboard, paragraphs };
       return { ...observation, remedy, title, page };
     };
-    const measured = incident.comparison.map(({ label }, index) => {
-      return `${label}: ${observation.figures[index]}, against ${this.attempt.symptom.figures[index]} with no remedy.`;
+    const before = cellsOf(incident, incident, this.attempt.symptom.figures);
+    const after = cellsOf(incident, remedy, observation.figures);
+    const measured = labelsOf(incident).map((label, index) => {
+      return `${label}: ${after[index]}, against ${before[index]} with no remedy.`;
     });
     if (isElsewhere) return resultWith([measured.join(' ')]);
     const caveat = meetsClaims(incident, remedy, observation)
       ? []
       : ['Your code responds differently to this remedy. The rest describes the reference solution.'];
     const result = resultWith([measured.join(' '), ...caveat, ...remedy.outcome].filter((text) => text !== ''));
-    const origin = { baseline: this.attempt.symptom.figures.join(), scenario: remedy.run.join(' ') };
+    const origin = { baseline: this.#baseline, scenario: remedy.run.join(' ') };
     this.#tried = { ...this.#tried, [remedy.letter]: { ...origin, figures: observation.figures.map(String) } };
     this.#noteProgress();
     return result;
@@ -262,14 +281,12 @@ export class Investigation {
   /** Has figures only for the remedies that were tried. */
   comparison(): Table {
     const { incident, symptom } = this.attempt;
-    const cells = (figures: readonly Figure[] | undefined): string[] =>
-      incident.comparison.map((_, index) => String(figures?.[index] ?? '?'));
     const rows = incident.remedies.map((remedy) => [
       `${remedy.letter}) ${this.#titleOf(remedy)}`,
-      ...cells(this.#tried[remedy.letter]?.figures),
+      ...cellsOf(incident, remedy, this.#tried[remedy.letter]?.figures),
     ]);
-    const headings = ['Remedy', ...incident.comparison.map(({ label }) => label)];
-    return { headings, rows: [['None', ...cells(symptom.figures)], ...rows] };
+    const headings = ['Remedy', ...labelsOf(incident)];
+    return { headings, rows: [['None', ...cellsOf(incident, incident, symptom.figures)], ...rows] };
   }
 
   #titleOf({ title }: Remedy, node = this.attempt.incident.diagnosis?.culprit): string {

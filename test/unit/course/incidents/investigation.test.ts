@@ -28,6 +28,7 @@ const INCIDENT: Incident = {
   run: ['symptom'],
   conditions: [parseCondition('flaps = 5..')],
   comparison: [{ label: 'Flaps', reading: parseReading('flaps') }],
+  costs: [],
   diagnosis: {
     culprit: 1,
     candidates: [1, 2],
@@ -118,6 +119,23 @@ describe('progress', () => {
     each.comparison().rows[1]![1],
     each.nextHint().paragraphs!.length,
   ];
+
+  test('keeps a tried remedy when the incident gains a cost, which the next try fills in', async () => {
+    const { storage } = await solved();
+    const incident = { ...INCIDENT, costs: [{ label: 'Messages', reading: parseReading('sent') }] };
+    const observe: Observe = async (query, isReference) => {
+      const observation = (await observer(7)(query, isReference))!;
+      return { ...observation, figures: observation.figures.with(-1, query.run[0] === 'restart' ? 80 : 50) };
+    };
+    const investigation = (await investigate(incident, 1, true, observe)).resume(storage);
+    expect(investigation.comparison().rows).toEqual([
+      ['None', '7', '50'],
+      ['a) Restart node 1', '0', '?'],
+    ]);
+    const { page } = (await investigation.tryRemedy(RESTART))!;
+    expect(page.paragraphs![0]).toContain('Messages: 80, against 50 with no remedy.');
+    expect(investigation.comparison().rows[1]).toEqual(['a) Restart node 1', '0', '80']);
+  });
 
   test('survives a visit to another variant, and a window that was open all along', async () => {
     const { storage, stale } = await solved();
