@@ -8,6 +8,8 @@ import type { Layer } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessageLabel, paintMessages, type MovingFlight } from './messages.ts';
 import { GROUND, GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
+import type { Placement } from '../recording/views/placement.ts';
+import { paintPlacement } from './placement.ts';
 import { paintNumber, paintShape } from './shapes.ts';
 import { choiceRadius, LEAST_NUMBERED, NUMBERED, toScreen, viewOf, type Viewport } from './viewport.ts';
 
@@ -24,6 +26,7 @@ export interface Scene {
   readonly selected?: NodeId | undefined;
   /** The nodes that the caption names. */
   readonly named?: readonly NodeId[] | undefined;
+  readonly placement?: Placement | undefined;
   readonly slow?: readonly NodeId[];
   /** What each replica of an application shows its users. */
   readonly pages?: readonly string[] | undefined;
@@ -61,7 +64,10 @@ export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, heigh
     });
   }
   if (places.length <= CROWD) paintLines(ctx, view, places, underWay);
-  kept.nodes.put(ctx, width, height, [places, looks], (under) => paintNodes(under, view, scene));
+  kept.nodes.put(ctx, width, height, [places, looks, scene.placement], (under) => {
+    paintNodes(under, view, scene);
+    if (scene.placement !== undefined) paintPlacement(under, view, places, scene.placement);
+  });
   for (const each of flights) if (each.isLabeled === true) paintMessageLabel(ctx, view, places, each);
   paintMessages(ctx, view, places, underWay);
   for (const node of scene.named ?? []) paintChoice(ctx, view, places[node]!);

@@ -3,6 +3,7 @@ import { outlineOf, partitionIn, slowNodesIn, type Partition } from '../playback
 import type { Chain } from '../playback/causal-chain.ts';
 import type { Motion } from '../recording/recording.ts';
 import { pagesIn } from '../recording/views/clients.ts';
+import { placementOf } from '../recording/views/placement.ts';
 import { rolesAt, sceneOf, type RoundScene } from '../recording/views/scene.ts';
 import type { SceneMessage } from '../recording/views/view.ts';
 import type { RunView } from '../playback/run.ts';
@@ -85,6 +86,7 @@ export class Picture {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing || !this.hasMarks ? [] : run.pending,
       pages: run.film && pagesIn(run.film, run.film.frames[round]!),
+      placement: run.film && placementOf(run.film.scenario),
       marksLosses: this.hasMarks,
       named: this.cue.spotlight?.moment.nodes,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],

@@ -105,6 +105,7 @@ const KNOBS = {
   graceRounds: { kind: whole(1, MOST_ROUNDS, ROUNDS), default: 30, to: 'node', flag: 'grace-rounds', value: 'N', help: 'step 07: a tombstone is discarded after twice this many rounds; with the bonus task, it is synced only for this many' },
   budget: { kind: limit(1), default: Infinity, to: 'node', flag: 'budget', value: 'N', help: 'step 07 bonus task: maximum updates per message, or unlimited' },
   seeds: { kind: nodeList, default: [0, 1, 2] as readonly number[], to: 'world', flag: 'seed-nodes', value: 'IDS', help: 'step 08: the nodes that a newcomer contacts, such as 0,8,16' },
+  zones: { kind: whole(1, 26), default: 1, to: 'world', flag: 'zones', value: 'N', help: 'step 08: label the first members as N equal zones, and newcomers as their replacements in order' },
   rememberDead: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'remember-dead', value: 'N', help: 'step 08: forget a member N rounds after its death, or unlimited' },
   rejoinEvery: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'rejoin-every', value: 'N', help: 'step 08: every N rounds, sync with a seed node that is not a live member' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;

@@ -70,7 +70,7 @@ function checkMembership(step: Step, scenario: Scenario, args: Arguments): void 
   const { nodes, seeds } = scenario;
   const flag =
     ['join', 'leave', 'replace'].find((name) => args.texts(name).length > 0) ??
-    ['remember-dead', 'seed-nodes', 'rejoin-every'].find((name) => args.text(name) !== undefined);
+    ['remember-dead', 'seed-nodes', 'rejoin-every', 'zones'].find((name) => args.text(name) !== undefined);
   if (flag === undefined && !changesMembership(scenario)) return;
   const subject = flag === undefined ? 'a change of membership' : `--${flag}`;
   if (!kindOf(step).hasRuntime) throw new UsageError(`${subject} applies only to step ${labelOf(CLUSTER_STEP.number)}`);

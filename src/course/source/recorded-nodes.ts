@@ -47,6 +47,7 @@ const LATER_SETTINGS = [
   'seeds',
   'rememberDead',
   'rejoinEvery',
+  'zones',
 ] as const;
 
 /** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */

@@ -102,12 +102,17 @@ function knownByAll(change: Change): Moment | undefined {
   return moment({ round: knownIn, at: END_OF_ROUND, about: node }, sentence, [node]);
 }
 
+/** Every member knows that the node is gone, but some still list it. */
+function isRemembered(frame: Frame, node: NodeId): boolean {
+  const { presence, unnoticed } = membersIn(frame);
+  return presence[node] === 'remembered' || (presence[node] === 'crashed' && !unnoticed.includes(node));
+}
+
 function wastedSync(recording: Recording): Moment | undefined {
   const found = findFlight(
     recording,
     1,
-    ({ to, message }, round) =>
-      message.type === 'digest' && membersIn(recording.frames[round - 1]!).presence[to] === 'remembered',
+    ({ to, message }, round) => message.type === 'digest' && isRemembered(recording.frames[round - 1]!, to),
   );
   if (found === undefined || found.flight.loss !== 'crash') return undefined;
   const { from, to } = found.flight;
@@ -117,8 +122,7 @@ function wastedSync(recording: Recording): Moment | undefined {
 
 function firstForgotten({ frames }: Recording): Moment | undefined {
   for (const frame of frames.slice(1)) {
-    const before = membersIn(frames[frame.round - 1]!).presence;
-    const node = nodesThatAre(frame, 'absent').find((each) => before[each] === 'remembered');
+    const node = nodesThatAre(frame, 'absent').find((each) => isRemembered(frames[frame.round - 1]!, each));
     if (node === undefined) continue;
     const sentence = `Every member has now forgotten node ${node}, so no digest mentions it.`;
     return moment({ round: frame.round, at: END_OF_ROUND }, sentence, [node]);

@@ -15,9 +15,9 @@ export const PRESENCE: Readonly<Record<Presence, Category>> = {
   left: { label: 'left', role: 'left', meaning: 'has announced that it is leaving, and stopped', isRare: true },
   crashed: { label: 'crashed', role: 'down', meaning: 'has crashed', isRare: true },
   remembered: {
-    label: 'gone, still listed',
+    label: 'left, still listed',
     role: 'remembered',
-    meaning: 'is known to be dead, but members still list it and sync with it',
+    meaning: 'has left, but members still list it and sync with it',
     isRare: true,
   },
   shunned: { label: 'falsely dead', role: 'dead', meaning: 'is running, but a peer declared it dead', isRare: true },

@@ -52,7 +52,7 @@ const MARKERS = {
   joining: { hue: 'cyan', shape: 'triangle', ascii: '^' },
   joined: { hue: 'cyan', shape: 'disc', ascii: '+' },
   left: { hue: 'blue', shape: 'square', ascii: 'L' },
-  /** The node is gone, but members still have a record of it. */
+  /** The node has left, but members still have a record of it. */
   remembered: { hue: 'violet', shape: 'outline', ascii: '~' },
   /** The node has not started, or every member has forgotten it. */
   absent: { hue: 'gray', shape: 'speck', ascii: '_' },

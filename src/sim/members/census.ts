@@ -8,7 +8,8 @@ import { bytesOf } from '../uplinks.ts';
  * - `absent`: it has not started yet, or no running node lists it anymore.
  * - `joining`: it is new, and a member does not list it yet. After that, it has `joined`.
  * - `shunned`: it is running, but a running node has declared it dead.
- * - `left`, `crashed`: it has just gone, or a running node still takes it for alive. After that, it is `remembered`.
+ * - `left`: it has just left, or a running node still takes it for alive. After that, it is `remembered`.
+ * - `crashed`: it has crashed, and is not forgotten yet.
  */
 export type Presence = 'absent' | 'member' | 'joining' | 'joined' | 'shunned' | 'left' | 'crashed' | 'remembered';
 
@@ -125,7 +126,8 @@ export class Census {
     if (this.#isRunning(peer)) return views.some((view) => view >= DEAD) ? 'shunned' : life;
     const isRecent = this.#round - this.#goneSince.get(peer)! < RECENT_ROUNDS;
     if (isRecent || views.length === 0 || views.includes(LISTED)) return life;
-    return views.includes(LISTED | DEAD) ? 'remembered' : 'absent';
+    if (!views.includes(LISTED | DEAD)) return 'absent';
+    return life === 'left' ? 'remembered' : life;
   }
 
   #isRunning(node: NodeId): boolean {

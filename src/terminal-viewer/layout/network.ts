@@ -128,7 +128,7 @@ function resultInRow(context: FrameContext, rows: number): Line[] {
     size: { columns },
     options,
   } = context;
-  const { lines, nodes } = drawNetwork(context, { columns, rows: 2, form: 'arcs', hasLabels: true });
+  const { lines, nodes, marks } = drawNetwork(context, { columns, rows: 2, form: 'arcs', hasLabels: true });
   const room = rows - lines.length;
   const present = nodes.filter(({ count }) => count > 0);
   const gain = gainBars(context, columns);
@@ -138,8 +138,12 @@ function resultInRow(context: FrameContext, rows: number): Line[] {
   }
   // That no node holds some value is a result too.
   const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
-  const entries = listed.length < room ? listed : present;
-  const bars = entries.length > room ? [legendRow(present, columns)] : legendBars(entries, columns, options.unicode);
+  const markRows = marks.length === 0 ? [] : [legendRow(marks, columns)];
+  const entries = listed.length + markRows.length < room ? listed : present;
+  const bars =
+    entries.length + markRows.length > room
+      ? [legendRow([...present, ...marks], columns)]
+      : [...legendBars(entries, columns, options.unicode), ...markRows];
   return [
     ...filled([], Math.max(0, room - bars.length - 1)),
     ...filled(bars, Math.min(room, bars.length + 1)),
@@ -153,8 +157,9 @@ function endsOnBars(context: FrameContext): boolean {
 }
 
 /** One or two rows. In one, the messages get the columns that the nodes leave. */
-function legendRows({ nodes, messages, title }: NetworkPanel, prefix: Line, columns: number, rows: number): Line[] {
-  const present = nodes.filter(({ count }) => count > 0);
+function legendRows(panel: NetworkPanel, prefix: Line, columns: number, rows: number): Line[] {
+  const { nodes, marks, messages, title } = panel;
+  const present = [...nodes.filter(({ count }) => count > 0), ...marks];
   const first = join(prefix, legendRow(present, columns - widthOf(prefix)));
   const second = (room: number): Line =>
     title === undefined ? legendRow(messages, room) : cut(line(` ${title}`, 'bold'), room, '...');
@@ -162,11 +167,12 @@ function legendRows({ nodes, messages, title }: NetworkPanel, prefix: Line, colu
 }
 
 /** Its height does not change from round to round. */
-function nodeLegend({ nodes }: NetworkPanel, columns: number): Line[] {
+function nodeLegend({ nodes, marks }: NetworkPanel, columns: number): Line[] {
   const listed = nodes.filter(({ count, isRare }) => count > 0 || isRare !== true);
   // A legend that cut a value could make it look like another.
   const wanted = Math.max(LEGEND_COLUMNS, ...nodes.map(({ meaning }) => columnsOf(meaning) + COUNT_COLUMNS));
-  return filled(indented(legendColumn(listed, Math.min(wanted, columns - 1))), nodes.length);
+  const rows = filled(indented(legendColumn(listed, Math.min(wanted, columns - 1))), nodes.length);
+  return marks.length === 0 ? rows : [...rows, legendRow(marks, columns)];
 }
 
 function messageLegend({ messages, title }: NetworkPanel): Line[] {

@@ -32,6 +32,7 @@ const TURNED: Knobs = {
   seeds: [0, 2],
   rememberDead: 30,
   rejoinEvery: 10,
+  zones: 3,
 };
 
 test.each(KNOB_NAMES)('%s: its default and another value can be written in a flag, and read back', (name) => {

@@ -9,6 +9,7 @@ import { recordNodes, replayNodes } from '../../../src/course/source/recorded-no
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { Session } from '../../../src/recording/session.ts';
 import { storyOf } from '../../../src/recording/story/story.ts';
+import { placementOf } from '../../../src/recording/views/placement.ts';
 import { rolesAfter, contextOf } from '../../../src/recording/views/scene.ts';
 import { toggleNode } from '../../../src/sim/changes.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
@@ -67,6 +68,12 @@ describe('flags', () => {
   });
 });
 
+test('newcomers take the zones of the members that they replace, and seeds are marked only if a node joins', () => {
+  const { zones, seeds } = placementOf(scenarioOf('8 --nodes 6 --zones 3 --join 6-8@3 --seed-nodes 0,4'));
+  expect([zones.join(''), seeds]).toEqual(['AABBCCAAB', [0, 4]]);
+  expect(placementOf(scenarioOf('8 --nodes 6 --kill 3@5'))).toEqual({ zones: [], seeds: [] });
+});
+
 describe('the runtime', () => {
   test('a node passes through each state, and is forgotten in the end', () => {
     const recording = record('8 --nodes 6 --join 6@3 --leave 6@12 --kill 4@12 --remember-dead 10');
@@ -75,7 +82,7 @@ describe('the runtime', () => {
       return roles.filter((role, round) => role !== roles[round - 1]);
     };
     expect(rolesOf(6)).toEqual(['absent', 'joining', 'joined', 'left', 'remembered', 'absent']);
-    expect(rolesOf(4)).toEqual(['empty', 'down', 'remembered', 'absent']);
+    expect(rolesOf(4)).toEqual(['empty', 'down', 'absent']);
   });
 
   test('founders send only probes until something changes', () => {

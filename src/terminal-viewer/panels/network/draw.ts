@@ -6,6 +6,8 @@ import type { Link, SceneMessage } from '../../../recording/views/view.ts';
 import type { Size } from '../../../platform/text/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
 import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf, type Tag } from '../../../view/glyphs.ts';
+import type { Placement } from '../../../recording/views/placement.ts';
+import { labelsOf } from './placement.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -148,13 +150,14 @@ export interface NodeMarks {
   readonly named?: readonly NodeId[] | undefined;
   /** The nodes have been moved from their usual order, so a few numbers would mislead. */
   readonly isReordered: boolean;
+  readonly placement: Placement;
   /** What each node holds, to print beside it where there is room. */
   readonly values?: readonly (Tag | undefined)[] | undefined;
 }
 
 export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Role[], marks: NodeMarks): void {
   const { places, labelsAll } = geometry;
-  const { named = [], subject, selected } = marks;
+  const { named = [], subject, selected, placement } = marks;
   const pointedOut = [...new Set([selected, ...named, subject])].filter((node) => node !== undefined);
   const taken = places.map((at) => ({ at, width: 1, margin: 0 }));
   const isFree = (at: Point, width: number): boolean =>
@@ -166,7 +169,8 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
     });
   for (const node of pointedOut) {
     // Brackets show the selection without color.
-    const text = node === selected ? `[${node}]` : String(node);
+    const name = labelsOf(placement, node)[0]!;
+    const text = node === selected ? `[${name}]` : name;
     const { x, y } = places[node]!;
     const inside = { x, y: y < geometry.rows / 2 ? y + 1 : y - 1 };
     const at = [geometry.label(node, text.length), inside]
@@ -185,11 +189,15 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
       rank: RANKS.node,
     });
     const isMilestone = node % LABEL_EVERY === 0 && !marks.isReordered;
-    if (named.length > 0 || pointedOut.includes(node) || !(labelsAll || isMilestone)) return;
-    const at = geometry.label(node, String(node).length);
-    if (at === undefined || !isFree(at, String(node).length)) return;
-    taken.push({ at, width: String(node).length, margin: 0 });
-    sketch.text(at, String(node), { style: 'dim', rank: RANKS.label });
+    if (pointedOut.includes(node)) return;
+    const isSeed = placement.seeds.includes(node);
+    const hasNumber = named.length === 0 && (labelsAll || isMilestone);
+    for (const label of labelsOf(placement, node).slice(hasNumber ? 0 : 1)) {
+      const at = geometry.label(node, label.length);
+      if (at === undefined || !isFree(at, label.length)) continue;
+      taken.push({ at, width: label.length, margin: Math.sign(placement.zones.length) });
+      return sketch.text(at, label, { style: isSeed ? 'bold' : 'dim', rank: RANKS.label });
+    }
   });
   const { divider = -1 } = geometry;
   marks.values?.forEach((value, node) => {

@@ -10,6 +10,8 @@ import { badgeOf, legendOf, lostSymbol, symbolOf, valueTags, type Entry, type Ke
 import type { FrameContext } from '../context.ts';
 import { drawAxis, drawLinks, drawMessage, drawNodes, drawPartition, sampleLinks, sampleMessages } from './draw.ts';
 import { arcs, ring, seatingOf, type Geometry, type Seating } from './geometry.ts';
+import { placementOf } from '../../../recording/views/placement.ts';
+import { placementLegend } from './placement.ts';
 import { tree } from './tree.ts';
 import { spotlightMessages, type MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -24,6 +26,8 @@ export interface Area extends Size {
 export interface NetworkPanel {
   readonly lines: Line[];
   readonly nodes: readonly Entry[];
+  /** What the marks in the nodes' labels mean. */
+  readonly marks: readonly Key[];
   /** The kinds of messages on screen. They have no counts, because the picture shows only some of the traffic. */
   readonly messages: readonly Key[];
   /** What the picture shows, once the run has finished. */
@@ -54,11 +58,13 @@ export function drawNetwork(context: FrameContext, area: Area): NetworkPanel {
   drawNodes(sketch, geometry, roles, {
     ...marks,
     isReordered: false,
+    placement: placementOf(film.scenario),
     values: film.cluster && valueTags(film, frame.round, at),
   });
   return {
     lines: sketch.lines(),
     nodes: legendOf(round.categories, roles, options.unicode),
+    marks: placementLegend(placementOf(film.scenario)),
     messages: spotlight === undefined ? messageLegend(routine, options.unicode) : [],
   };
 }
@@ -94,10 +100,12 @@ function drawResult(context: FrameContext, round: RoundScene, area: Area): Netwo
     selected: undefined,
     subject: round.context.subject,
     isReordered: upright !== undefined,
+    placement: placementOf(film.scenario),
   });
   return {
     lines: sketch.lines(),
     nodes: legendOf(round.categories, roles, options.unicode),
+    marks: placementLegend(placementOf(film.scenario)),
     messages: [],
     title: isCrossing || upright !== undefined ? outcome?.title : undefined,
   };
