@@ -18,7 +18,7 @@ const PAGES: readonly Page[] = [
   ['the walkthrough', ENTRIES.walkthrough, /The problem/],
   ['the quiz', ENTRIES.answer, /The answer is/],
   ['the tests', ENTRIES.tests, /Bonus tasks|\n +ok /],
-  ['own tests', ENTRIES.ownTests, /Example tests: \d+ passing/],
+  ['own tests', ENTRIES.ownTests, /(Example|Your) tests: \d+ passing/],
   ['the search', ENTRIES.counterexample, /No bug found/],
   ['the solution', ENTRIES.compare, /solution:|identical to the solution/],
   ['the steps', 'l', /you are here/],
