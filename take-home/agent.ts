@@ -5,6 +5,7 @@ import type { NodeId, Update } from '../src/gossip/types.ts';
 import { isNewer } from '../steps/03-merge/merge.ts';
 import type { RepairMessage } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { Arrival, type JoinResult } from './arrival.ts';
+import { Clock } from './clock.ts';
 import type { Context } from './context.ts';
 import { Departure } from './departure.ts';
 import { Discovery } from './discovery.ts';
@@ -12,14 +13,16 @@ import { EagerPush } from './eager-push.ts';
 import { Identity } from './identity.ts';
 import { Membership, type Peer } from './membership.ts';
 import { Notifier, type Events } from './notifier.ts';
-import { STEP_ROUND, type Config } from './options.ts';
+import { nodeSetup, STEP_ROUND, type Config } from './options.ts';
 import { Outbox } from './outbox.ts';
-import { senderFormat, unpack } from './packets.ts';
+import { senderFormat, unpack, type Packet } from './packets.ts';
+import { ProbeMonitor } from './probe-monitor.ts';
 import { Reaper } from './reaper.ts';
 import { isEagerPush, recordKeys, redundant, statusKey, subjectOf } from './records.ts';
 import { RumorBudget } from './rumor-budget.ts';
 import type { Seeds } from './seeds.ts';
 import type { UdpSocket } from './socket.ts';
+import type { Stats } from './stats.ts';
 import { StepRunner, type StepHost } from './step-runner.ts';
 import { Store } from './store.ts';
 import { announceSuspicion, doubtDeath, pingSuspects, suspects } from './suspects.ts';
@@ -48,6 +51,7 @@ export class Agent {
   readonly #sync: Sync;
   readonly #eager: EagerPush;
   readonly #notifier: Notifier;
+  readonly #probes: ProbeMonitor;
   #arrival: Arrival | undefined;
   #departure: Departure | undefined;
 
@@ -69,10 +73,11 @@ export class Agent {
     this.#sync = new Sync(context);
     this.#eager = new EagerPush(context, this.#timers);
     this.#notifier = new Notifier(this.events, context.membership, this.#store);
+    this.#probes = new ProbeMonitor(context, this.#timers);
   }
 
   async join(): Promise<JoinResult> {
-    const { config, node, transport } = this.#context;
+    const { config, node, transport, clock } = this.#context;
     const arrival = new Arrival(this.#context, this.#sync);
     arrival.withhold(this.#timers);
     this.#arrival = arrival;
@@ -92,6 +97,7 @@ export class Agent {
     for (const source of arrival.sources) {
       for (const delay of FOLLOW_UP_SYNCS) this.#timers.after(delay * config.round, () => this.#sync.start(source));
     }
+    await clock.settle();
     // The caller can attach listeners only after `join` has resolved.
     setImmediate(() => this.#notifier.start());
     return result;
@@ -118,6 +124,12 @@ export class Agent {
   members(): Peer[] {
     const { node, membership } = this.#context;
     return [node.id, ...membership.peers()].flatMap((member) => membership.describe(member) ?? []);
+  }
+
+  stats(): Stats {
+    const { transport, outbox, clock } = this.#context;
+    const updatesWaiting = this.#budget.hotCount() + outbox.queuedUpdates();
+    return transport.tally.snapshot({ updatesWaiting, clockDifference: clock.largestDifference() });
   }
 
   get(key: string): string | undefined {
@@ -157,6 +169,7 @@ export class Agent {
   }
 
   #tick(): void {
+    this.#context.clock.tick();
     for (const key of this.#store.tick()) this.#sync.valueChanged(key);
     for (const member of this.#reaper.tick()) this.#memberChanged(member);
     this.#identity.tick();
@@ -171,6 +184,7 @@ export class Agent {
     const before = suspects(this.#context);
     callback();
     const added = suspects(this.#context).filter((member) => !before.includes(member));
+    this.#context.transport.tally.counters.suspicionsRaised += added.length;
     for (const member of added) announceSuspicion(this.#context, member);
     for (const member of [...before, ...added]) this.#memberChanged(member);
   }
@@ -178,6 +192,7 @@ export class Agent {
   #send(to: Destination, message: RepairMessage): void {
     // Step 08's farewell would look like a crash if it arrived alone, so `Departure` sends a fuller one.
     if (this.#departure !== undefined) return;
+    this.#probes.sent(to, message);
     if (typeof to === 'string') this.#context.outbox.send(to, withoutValueVersions(message));
     else if (message.type === 'digest') this.#sync.startScheduled(to);
     else if (message.type === 'delta') this.#sync.sendDelta(to, message);
@@ -185,20 +200,31 @@ export class Agent {
   }
 
   #receive(from: NodeId, payload: Uint8Array): void {
-    this.#context.membership.heardFrom(from, senderFormat(payload));
+    const { membership, transport, clock } = this.#context;
+    membership.heardFrom(from, senderFormat(payload));
     this.#sync.heardFrom(from);
-    for (const packet of unpack(payload)) {
-      if (this.#arrival?.receive(from, packet)) continue;
-      if (this.#departure !== undefined) this.#departure.receive(from, packet);
-      else if (packet.type === 'hashes') this.#sync.onHashes(from, packet);
-      else if (packet.type === 'range') this.#sync.onRangeDigest(from, packet);
-      else if (packet.type === 'superseded') this.#identity.onSuperseded(from, packet);
-      else this.#receiveMessage(from, packet);
+    clock.heardFrom(from);
+    const packets = unpack(payload);
+    const reason = packets.find((packet) => typeof packet === 'string');
+    if (reason !== undefined) transport.tally.dropped[reason]++;
+    for (const packet of packets) {
+      if (typeof packet !== 'string') this.#receivePacket(from, packet);
     }
   }
 
+  #receivePacket(from: NodeId, packet: Packet): void {
+    if (packet.type === 'clock') return this.#context.clock.receive(from, packet);
+    if (this.#arrival?.receive(from, packet)) return;
+    if (this.#departure !== undefined) this.#departure.receive(from, packet);
+    else if (packet.type === 'hashes') this.#sync.onHashes(from, packet);
+    else if (packet.type === 'range') this.#sync.onRangeDigest(from, packet);
+    else if (packet.type === 'superseded') this.#identity.onSuperseded(from, packet);
+    else this.#receiveMessage(from, packet);
+  }
+
   #receiveMessage(from: NodeId, message: RepairMessage): void {
-    const { node, outbox } = this.#context;
+    const { node, outbox, transport } = this.#context;
+    this.#probes.received(message);
     if (message.type === 'digest' || message.updates === undefined) {
       node.deliver(from, message);
       return;
@@ -215,6 +241,7 @@ export class Agent {
     }
     node.deliver(from, { ...message, updates: news });
     for (const update of news) {
+      if (update.key === statusKey(node.id) && update.value !== 'alive') transport.tally.counters.suspicionsRefuted++;
       this.#refresh(update.key);
       this.#forward(from, message, update);
     }
@@ -273,11 +300,12 @@ export class Agent {
 function createContext(config: Config, socket: UdpSocket, host: StepHost): Context {
   // The steps identify members by number.
   const id = createHash('sha256').update(config.name).digest().readUIntBE(0, 6);
-  const node = new StepRunner(id, host);
+  const node = new StepRunner(nodeSetup(id, config), host);
   const transport = new Transport(socket, id, config.secret, Math.max(1, Date.now()));
   const membership = new Membership(node, transport);
   const outbox = new Outbox(transport, (to) => membership.formatFor(to));
-  return { config, node, transport, membership, outbox };
+  const parts = { config, node, transport, membership, outbox };
+  return { ...parts, clock: new Clock(parts) };
 }
 
 /** Step 08 sends a digest to a seed in every round until one replies. This keeps it small, however full the store. */

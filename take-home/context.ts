@@ -1,3 +1,4 @@
+import type { Clock } from './clock.ts';
 import type { Membership } from './membership.ts';
 import type { Config } from './options.ts';
 import type { Outbox } from './outbox.ts';
@@ -11,4 +12,5 @@ export interface Context {
   readonly membership: Membership;
   readonly transport: Transport;
   readonly outbox: Outbox;
+  readonly clock: Clock;
 }

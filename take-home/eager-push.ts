@@ -1,7 +1,7 @@
 /**
  * Forwards a new rumor at once, instead of waiting for step 04's next round.
  *
- * Each member forwards it one time: to two random peers, which spreads it in O(log n) hops, and to its successor in ID
+ * Each member forwards it one time: to `fanout` random peers, which spreads it in O(log n) hops, and to its successor in ID
  * order, so that chance leaves nobody out. Step 04 and anti-entropy make up for lost packets.
  */
 import type { NodeId } from '../src/gossip/types.ts';
@@ -9,7 +9,6 @@ import type { Context } from './context.ts';
 import { eagerPush } from './records.ts';
 import type { Timers } from './timers.ts';
 
-const RANDOM_PEERS = 2;
 /** A token bucket. Once sustained writes have emptied it, batches are further apart and go to one random peer less. */
 const BURST_BATCHES = 16;
 const TOKENS_PER_ROUND = 3;
@@ -87,11 +86,11 @@ export class EagerPush {
   }
 
   #targets(): NodeId[] {
-    const { node, membership } = this.#context;
+    const { config, node, membership } = this.#context;
     const ring = membership.livePeers().sort((a, b) => a - b);
     const successor = ring.find((peer) => peer > node.id) ?? ring[0];
     if (successor === undefined) return [];
-    const count = this.#tokens > 1 ? RANDOM_PEERS : RANDOM_PEERS - 1;
+    const count = this.#tokens > 1 ? config.fanout : Math.max(1, config.fanout - 1);
     const others = membership.randomLivePeers(count + 1).filter((peer) => peer !== successor);
     return [successor, ...others.slice(0, count)];
   }

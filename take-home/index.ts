@@ -11,9 +11,10 @@ import { configure, type Options } from './options.ts';
 import { TOMBSTONE } from './records.ts';
 import { Seeds } from './seeds.ts';
 import { UdpSocket } from './socket.ts';
+import type { Stats } from './stats.ts';
 
 export { oncePerStore } from './application-store.ts';
-export type { JoinResult, Options, Peer, Store };
+export type { JoinResult, Options, Peer, Stats, Store };
 
 export interface Gossip extends EventEmitter<Events> {
   /** This member's address, which others can use as a seed. */
@@ -41,6 +42,8 @@ export interface Gossip extends EventEmitter<Events> {
   keys(prefix?: string): string[];
   /** A separate set of keys for one application, with the interface of step 10. Create that application only once. */
   store(name: string): Store;
+  /** A snapshot of this member's counters and gauges. */
+  stats(): Stats;
   /** Announces the departure, hands a peer whatever it lacks, and closes the socket. */
   leave(): Promise<void>;
 }
@@ -66,6 +69,7 @@ export async function join(options: Options): Promise<Gossip> {
     joinResult,
     caughtUp: () => (catchingUp ??= agent.catchUp()),
     members: () => agent.members(),
+    stats: () => agent.stats(),
     delete: (key: string) => agent.set(key, TOMBSTONE),
     store: (name: string) => stores.open(name),
     leave: () => (leaving ??= agent.leave()),

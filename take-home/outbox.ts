@@ -42,6 +42,11 @@ export class Outbox {
     return (this.#backlogs.get(to)?.length ?? 0) > 0;
   }
 
+  queuedUpdates(): number {
+    const packets = [...this.#backlogs.values()].flat();
+    return packets.reduce((sum, packet) => sum + (packet.type === 'delta' ? packet.updates.length : 0), 0);
+  }
+
   /** Sends the batches now. */
   flush(): void {
     for (const [to, batch] of this.#batches) this.#transmit(to, batch);

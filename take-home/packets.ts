@@ -1,5 +1,5 @@
 /**
- * Encodes packets: the messages of the steps, plus three that the library adds. There are two formats:
+ * Encodes packets: the messages of the steps, plus a few that the library adds. There are two formats:
  *
  * - Basic: one message of the steps, as JSON. Every member reads it, including the workshop's `cluster`.
  * - Extended: a zero byte, then any number of packets as compressed lines of JSON.
@@ -7,9 +7,11 @@
  * A member signals that it reads both by ending its basic messages with a tab, which JSON parsers ignore.
  */
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import type { RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
+import type { Digest, RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { decode, encode } from '../steps/08-cluster/cluster.ts';
 import { MAX_PAYLOAD_BYTES } from '../src/datagram/codec.ts';
+import { isMessageType, withKnownFields } from './known-fields.ts';
+import type { DropReason } from './stats.ts';
 
 type RangeHashes = Readonly<Record<string, number>>;
 /**
@@ -21,12 +23,15 @@ export type Hashes = { readonly type: 'hashes'; readonly hashes: RangeHashes; re
 export type RangeDigest = { readonly type: 'range'; readonly range: string; readonly versions: readonly Version[] };
 /** The sender knows a later life of the receiver. `isRunning` is true if that process still seems to be alive. */
 export type Superseded = { readonly type: 'superseded'; readonly life: number; readonly isRunning: boolean };
-export type Packet = RepairMessage | Hashes | RangeDigest | Superseded;
+/** Asks for the receiver's time, or with `time`, answers. `asked` is the asker's monotonic clock, and is returned. */
+export type ClockPacket = { readonly type: 'clock'; readonly asked: number; readonly time?: number };
+export type Packet = RepairMessage | Hashes | RangeDigest | Superseded | ClockPacket;
 
 export type Format = 'basic' | 'extended';
 
 const EXTENDED_MARKER = 0;
 const TAB = 9;
+const UTF8 = new TextDecoder('utf-8', { fatal: true });
 const MAX_INFLATED_BYTES = 1024 * 1024;
 /** Packets are small, and allocating zlib's default buffers would take half of the time. */
 const DEFLATE_SIZES = { chunkSize: 2_048, memLevel: 5, windowBits: 13 };
@@ -75,34 +80,47 @@ export function senderFormat(payload: Uint8Array): Format {
   return payload[0] === EXTENDED_MARKER || payload.at(-1) === TAB ? 'extended' : 'basic';
 }
 
-/** Drops malformed input, and never throws. */
-export function unpack(payload: Uint8Array): Packet[] {
-  if (payload[0] !== EXTENDED_MARKER) {
-    const message = decode(payload);
-    return message === undefined ? [] : [message];
-  }
+/** Returns each packet, or why it was dropped. It never throws. */
+export function unpack(payload: Uint8Array): (Packet | DropReason)[] {
   try {
+    if (payload[0] !== EXTENDED_MARKER) return [parseMessage(JSON.parse(UTF8.decode(payload)))];
     const text = inflateRawSync(payload.subarray(1), { dictionary, maxOutputLength: MAX_INFLATED_BYTES }).toString();
-    return text.split('\n').flatMap((line) => parsePacket(line) ?? []);
+    return text.split('\n').map(parseLine);
   } catch {
-    return [];
+    return ['malformed'];
   }
 }
 
-function parsePacket(line: string): Packet | undefined {
-  const packet = JSON.parse(line) as Packet;
+function parseLine(line: string): Packet | DropReason {
+  try {
+    return parsePacket(JSON.parse(line));
+  } catch {
+    return 'malformed';
+  }
+}
+
+function parsePacket(packet: Packet): Packet | DropReason {
   switch (packet.type) {
     case 'hashes': {
       const hashes = [...Object.values(packet.hashes), ...Object.values(packet.tombstones ?? {})];
-      return hashes.every(Number.isSafeInteger) ? packet : undefined;
+      return hashes.every(Number.isSafeInteger) ? packet : 'malformed';
     }
     case 'range': {
-      const digest = decode(encode({ type: 'digest', versions: packet.versions }));
-      return typeof packet.range === 'string' && digest !== undefined ? packet : undefined;
+      const digest = parseMessage({ type: 'digest', versions: packet.versions });
+      if (typeof packet.range !== 'string' || typeof digest === 'string') return 'malformed';
+      return { ...packet, versions: (digest as Digest).versions };
     }
     case 'superseded':
-      return Number.isSafeInteger(packet.life) && typeof packet.isRunning === 'boolean' ? packet : undefined;
+      return Number.isSafeInteger(packet.life) && typeof packet.isRunning === 'boolean' ? packet : 'malformed';
+    case 'clock':
+      return Number.isSafeInteger(packet.asked) && Number.isSafeInteger(packet.time ?? 0) ? packet : 'malformed';
     default:
-      return decode(Buffer.from(line));
+      return parseMessage(packet);
   }
+}
+
+/** Step 08 rejects a field that it does not know, which would cut this member off from any later release. */
+function parseMessage(message: RepairMessage): RepairMessage | DropReason {
+  if (!isMessageType(message.type)) return typeof message.type === 'string' ? 'unknownType' : 'malformed';
+  return decode(encode(withKnownFields(message))) ?? 'malformed';
 }

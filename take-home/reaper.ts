@@ -4,8 +4,6 @@ import type { Context } from './context.ts';
 import { addressKey, LEFT, statusKey, subjectOf } from './records.ts';
 
 const KEEP_LEFT_ROUNDS = 60;
-/** A dead member stays listed for longer, because it may only be partitioned. */
-const KEEP_DEAD_ROUNDS = 3_600;
 const KEEP_REAPED_ROUNDS = 86_400;
 const MAX_REAPED = 10_000;
 
@@ -79,10 +77,10 @@ export class Reaper {
   }
 
   #isExpired(member: NodeId): boolean {
-    const { node, membership } = this.#context;
+    const { config, node, membership } = this.#context;
     // The steps keep probing a member until its status is dead, even if it has left.
     if ((node.read(statusKey(member))?.value ?? 'dead') !== 'dead') return false;
-    const limit = membership.stateOf(member) === 'dead' ? KEEP_DEAD_ROUNDS : KEEP_LEFT_ROUNDS;
+    const limit = membership.stateOf(member) === 'dead' ? config.rememberDead : KEEP_LEFT_ROUNDS;
     return this.#round - this.#absentSince.get(member)! >= limit;
   }
 

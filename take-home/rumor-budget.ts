@@ -30,6 +30,10 @@ export class RumorBudget {
     return true;
   }
 
+  hotCount(): number {
+    return [...this.#costs.keys()].filter((key) => this.#node.isHot(key)).length;
+  }
+
   /** Call once per round. */
   tick(): void {
     for (const key of this.#costs.keys()) {

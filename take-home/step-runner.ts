@@ -2,10 +2,10 @@
  * Runs the node that the eight steps build. No other module can pass it an event, because any event may return effects
  * that an earlier `write` has queued, such as a suspicion's timer, and none of them may be lost.
  */
-import type { GossipEvent, NodeId, StoringNode, Update } from '../src/gossip/types.ts';
+import type { GossipEvent, NodeId, NodeSetup, StoringNode, Update } from '../src/gossip/types.ts';
 import type { Delta, Digest, RepairMessage, Version } from '../steps/07-anti-entropy/anti-entropy.ts';
 import { createNode, encode, run, type Member } from '../steps/08-cluster/cluster.ts';
-import { nodeSetup, random, REDUNDANT_PUSHES } from './options.ts';
+import { random } from './options.ts';
 import { redundant } from './records.ts';
 import type { Destination } from './transport.ts';
 
@@ -23,16 +23,18 @@ interface Limit {
 
 export class StepRunner {
   readonly id: NodeId;
+  readonly #setup: NodeSetup;
   readonly #host: StepHost;
   readonly #node: StoringNode<RepairMessage>;
   readonly #limits = new Map<string, Limit>();
   #member: Member | undefined;
   #listener: (from: NodeId, bytes: Uint8Array) => void = () => {};
 
-  constructor(id: NodeId, host: StepHost) {
-    this.id = id;
+  constructor(setup: NodeSetup, host: StepHost) {
+    this.id = setup.id;
+    this.#setup = setup;
     this.#host = host;
-    this.#node = createNode(nodeSetup(id));
+    this.#node = createNode(setup);
   }
 
   join(seeds: readonly string[]): void {
@@ -80,7 +82,7 @@ export class StepRunner {
   mute(update: Version): void {
     this.#limits.set(update.key, { update, isMuted: true });
     // This only saves CPU time: step 04 scans its hot rumors on every write. It may ignore unsolicited feedback.
-    for (let count = 0; count < REDUNDANT_PUSHES; count++) {
+    for (let count = 0; count < this.#setup.k; count++) {
       this.#dispatch({ type: 'message', from: 0, message: redundant(update) });
     }
   }
@@ -99,7 +101,7 @@ export class StepRunner {
 
   /** Step 07 compares whole replicas, so a temporary one that holds only `updates` answers a partial digest. */
   answerDigest(from: NodeId, digest: Digest, updates: readonly Update[]): Delta[] {
-    const replica = createNode(nodeSetup(this.id));
+    const replica = createNode({ ...this.#setup, members: [this.id] });
     for (const update of updates) replica.write(update);
     // Any other effect repeats one that the real node had when it stored these updates.
     return replica

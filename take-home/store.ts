@@ -2,7 +2,6 @@
 import type { Update } from '../src/gossip/types.ts';
 import { isNewer } from '../steps/03-merge/merge.ts';
 import type { Context } from './context.ts';
-import type { Config } from './options.ts';
 import { subjectOf, TOMBSTONE } from './records.ts';
 
 const MAX_KEYS = 10_000;
@@ -18,8 +17,8 @@ interface Entry {
 }
 
 /** Judged by the deletion's timestamp, so that all members agree, whenever they received it. */
-export function isExpired({ version }: Update, { tombstoneLifetime }: Config): boolean {
-  return Date.now() - version >= tombstoneLifetime;
+export function isExpired({ version }: Update, { config, clock }: Context): boolean {
+  return clock.now() - version >= config.tombstoneLifetime;
 }
 
 export class Store {
@@ -64,7 +63,7 @@ export class Store {
   /** Rejects an expired tombstone that deletes nothing. Otherwise, members would pass it back and forth forever. */
   accepts(update: Update): boolean {
     if (update.value !== TOMBSTONE || this.#entry(update.key) !== undefined) return true;
-    return !isExpired(update, this.#context.config);
+    return !isExpired(update, this.#context);
   }
 
   /** Call this after the node has received an update for the key. Returns true if the value has changed. */
@@ -85,7 +84,7 @@ export class Store {
     const changed: string[] = [];
     this.#round++;
     for (const [key, { update, round }] of this.#tombstones) {
-      if (!isExpired(update, config)) {
+      if (!isExpired(update, this.#context)) {
         // The clock may have been set back.
         if (!this.#unexpired.has(key)) changed.push(key);
         this.#unexpired.add(key);
@@ -112,8 +111,8 @@ export class Store {
 
   /** Versions are timestamps, but always exceed the one they replace, whatever the clock says. */
   #writeAbove(version: number, key: string, value: string): void {
-    const { node } = this.#context;
-    const update = { key, value, version: Math.max(Date.now(), version + 1), writer: node.id };
+    const { node, clock } = this.#context;
+    const update = { key, value, version: Math.max(clock.now(), version + 1), writer: node.id };
     node.write(update);
     this.#record(update, true);
   }

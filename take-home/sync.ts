@@ -33,11 +33,10 @@ export class Sync {
   }
 
   valueChanged(key: string): void {
-    const { node, config } = this.#context;
-    const update = node.read(key);
+    const update = this.#context.node.read(key);
     if (update === undefined) this.#tree.delete(key);
     else this.#tree.set(update, update.value !== TOMBSTONE);
-    if (update?.value === TOMBSTONE && !isExpired(update, config)) this.#tombstones.set(update, true);
+    if (update?.value === TOMBSTONE && !isExpired(update, this.#context)) this.#tombstones.set(update, true);
     else this.#tombstones.delete(key);
   }
 

@@ -3,6 +3,7 @@ import type { NodeId } from '../src/gossip/types.ts';
 import { ANYBODY, sealWith, type Cipher, type Datagram } from '../src/datagram/codec.ts';
 import { fragment, MAX_MESSAGE_BYTES, Reassembler } from '../src/datagram/fragments.ts';
 import type { UdpSocket } from './socket.ts';
+import { Tally } from './stats.ts';
 
 /** A member, or an address whose member is not known yet. */
 export type Destination = NodeId | string;
@@ -28,6 +29,7 @@ export class Transport {
   onStaleSender: (from: NodeId, source: string, current: Route) => boolean = () => false;
   /** A peer has returned one of this member's datagrams as stale. Return true unless that is a name conflict. */
   onRejected: (source: string) => boolean = () => false;
+  readonly tally = new Tally();
 
   readonly #socket: UdpSocket;
   readonly #id: NodeId;
@@ -72,7 +74,7 @@ export class Transport {
     if (isAddress) this.#rememberSend(header.number, destination);
     for (const address of addresses) {
       for (const [part, bytes] of fragments.entries()) {
-        this.#socket.send(this.#cipher.seal({ ...header, part, parts: fragments.length, bytes }), address);
+        this.#transmit(this.#cipher.seal({ ...header, part, parts: fragments.length, bytes }), address);
       }
     }
   }
@@ -106,6 +108,11 @@ export class Transport {
     return true;
   }
 
+  #transmit(datagram: Buffer, address: string): void {
+    this.tally.counters.bytesSent += datagram.length;
+    this.#socket.send(datagram, address);
+  }
+
   #rememberSend(number: number, address: string): void {
     this.#recentSends.set(number, address);
     if (this.#recentSends.size > MAX_RECENT_SENDS) this.#recentSends.delete(this.#recentSends.keys().next().value!);
@@ -118,14 +125,19 @@ export class Transport {
   }
 
   #receive(sealed: Buffer, source: string): void {
+    const { counters, dropped } = this.tally;
     const datagram = this.#cipher.open(sealed);
-    if (datagram === 'large') return;
+    counters.bytesReceived += sealed.length;
     if (typeof datagram === 'string') {
-      this.#warnBothSides(`ignoring ${source}: it uses a different secret or version`, source);
+      dropped[datagram === 'key' ? 'secret' : 'malformed']++;
+      if (datagram !== 'large')
+        this.#warnBothSides(`ignoring ${source}: it uses a different secret or version`, source);
     } else if (datagram.from === this.#id) {
       this.#receiveOwnId(datagram, source);
     } else if (datagram.to === this.#id || datagram.to === ANYBODY) {
       this.#receiveFromPeer(datagram, sealed, source);
+    } else {
+      dropped.misaddressed++;
     }
   }
 
@@ -133,9 +145,10 @@ export class Transport {
     const { from, life, number } = datagram;
     const current = this.#routes.get(from);
     if (current !== undefined && life < current.life) {
+      this.tally.dropped.stale++;
       if (this.onStaleSender(from, source, current)) return;
       // Receiving their own ID tells both processes about the conflict.
-      for (const address of [source, ...current.addresses]) this.#socket.send(sealed, address);
+      for (const address of [source, ...current.addresses]) this.#transmit(sealed, address);
       return;
     }
     this.#updateRoute(from, { addresses: [source], life, number });
@@ -168,7 +181,7 @@ export class Transport {
     if (address === undefined) return false;
     if (this.#aliases.has(address)) return true;
     const header = { from: this.#id, to: this.#id, life: this.life, number: 0, part: 0, parts: 0 };
-    this.#socket.send(this.#cipher.seal({ ...header, bytes: Buffer.from(address) }), address);
+    this.#transmit(this.#cipher.seal({ ...header, bytes: Buffer.from(address) }), address);
     const probes = this.#probes.get(address) ?? 0;
     this.#probes.set(address, probes + 1);
     return probes < ALIAS_PROBES;
@@ -178,6 +191,6 @@ export class Transport {
   #warnBothSides(warning: string, address: string): void {
     if (!this.warnOnce(warning)) return;
     const header = { from: this.#id, to: ANYBODY, life: this.life, number: 0, part: 0, parts: 0 };
-    this.#socket.send(this.#cipher.seal({ ...header, bytes: Buffer.alloc(0) }), address);
+    this.#transmit(this.#cipher.seal({ ...header, bytes: Buffer.alloc(0) }), address);
   }
 }

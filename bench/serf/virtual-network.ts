@@ -163,6 +163,7 @@ export class VirtualNetwork {
       setImmediate: (callback: () => void) => this.#after(owner, 1, callback),
       queueMicrotask: (callback: () => void) => this.#after(owner, 0, callback),
       Date: { now: () => EPOCH + Math.floor(this.clock.now()) + owner.skew },
+      performance: { now: () => this.clock.now() },
       Math: Object.create(Math, { random: { value: () => this.random.next() } }),
       process: { emitWarning: (warning: string) => this.warnings.push(warning) },
     });

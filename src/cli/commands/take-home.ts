@@ -1,5 +1,8 @@
 import { join, relative, resolve } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
+import { allDecisions } from '../../course/content/experiments.ts';
+import { findingsOf } from '../../learner/model/findings.ts';
+import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
@@ -56,10 +59,14 @@ export const takeHome: Command = {
     // By default, a signal skips the exit handler that removes a partial export.
     const exit = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
     for (const signal of ENDINGS) process.once(signal, exit);
-    await writeRepository({ root: ROOT, folder, own, hasApplications, onBusy: tellBusy }).catch((error: unknown) => {
-      const old = error instanceof MeasurementError && outdated(ROOT).find(({ number }) => own.has(number));
-      throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
-    });
+    const findings =
+      own.size === 0 ? [] : findingsOf(allDecisions(ROOT), activityIn(ROOT).read(), lookAt(ROOT, 'steps'));
+    await writeRepository({ root: ROOT, folder, own, hasApplications, findings, onBusy: tellBusy }).catch(
+      (error: unknown) => {
+        const old = error instanceof MeasurementError && outdated(ROOT).find(({ number }) => own.has(number));
+        throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
+      },
+    );
     // The export is complete, so from here on Ctrl-C only skips the remaining work.
     const skip = new AbortController();
     process.on('SIGINT', () => skip.abort()).off('SIGINT', exit);

@@ -7,6 +7,8 @@ import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { releaseOf } from '../../platform/release.js';
+import type { Finding } from '../model/findings.ts';
+import { withFindings } from './readme-findings.ts';
 import { recordAnimation } from './readme-results.ts';
 import { stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
@@ -85,13 +87,15 @@ export interface ExportOptions {
   readonly own: ReadonlySet<number>;
   /** Whether to add step 10 and its demo. */
   readonly hasApplications?: boolean;
+  /** What the learner has decided, for the README. */
+  readonly findings?: readonly Finding[];
   /** Called if other programs delay the simulation. */
   readonly onBusy: () => void;
 }
 
 /** Writes the files of the new repository, and removes them if the export fails. */
 export async function writeRepository(options: ExportOptions): Promise<void> {
-  const { root, folder, own, hasApplications = false, onBusy } = options;
+  const { root, folder, own, hasApplications = false, findings = [], onBusy } = options;
   const steps = hasApplications ? [...STEPS, APPLICATIONS_STEP] : STEPS;
   const isNew = !existsSync(folder);
   const write = (name: string, content: string | Uint8Array): void => replaceFile(join(folder, name), content);
@@ -113,7 +117,7 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
     write('run.svg', await recordAnimation(join(folder, 'steps'), onBusy));
     write(
       'README.md',
-      template('README.md')
+      withFindings(template('README.md'), findings)
         .replace('{{release}}', releaseOf(root))
         .replace('{{whose}}', attribution(own, steps))
         .replace('{{applications}}', hasApplications ? '' : WITHOUT_APPLICATIONS),

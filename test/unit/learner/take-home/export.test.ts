@@ -1,10 +1,14 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { validateTarget, writeRepository } from '../../../../src/learner/take-home/repository.ts';
+import { allDecisions } from '../../../../src/course/content/experiments.ts';
+import { findingsOf } from '../../../../src/learner/model/findings.ts';
+import { NO_ACTIVITY } from '../../../../src/learner/model/record/activity.ts';
+import { withFindings } from '../../../../src/learner/take-home/readme-findings.ts';
 import { stepFiles } from '../../../../src/learner/take-home/step-files.ts';
 import { ROOT, rumorHere } from '../../support/cli.ts';
 
@@ -32,6 +36,16 @@ test('a template file with a merge conflict is rejected', async () => {
   replaceFile(join(root, 'take-home/chat.ts'), '<<<<<<< ours\n=======\n>>>>>>> theirs\n');
   const written = writeRepository({ root, folder, own: new Set(), onBusy() {} });
   await expect(written).rejects.toThrow('take-home/chat.ts has git merge conflict markers');
+});
+
+test('each decision of the course has a place in the README, where its finding goes', () => {
+  const template = readFileSync(join(ROOT, 'take-home/README.md'), 'utf8');
+  const open = findingsOf(allDecisions(ROOT), NO_ACTIVITY, []);
+  const made = open.map((finding) => ({ ...finding, choice: finding.decision.options[0], outcome: finding.setting }));
+  const readme = withFindings(template, made.with(0, { ...made[0]!, points: [{ label: 'Cost', text: 'a | b' }] }));
+  expect(readme.match(/My finding: /g)).toHaveLength(open.length);
+  expect(readme).toMatch(/^\| `fanout` .* \*\*My finding: 02 The fanout\.\*\* Cost: a \\\| b \|$/m);
+  expect(withFindings(template, open)).not.toMatch(/finding|\{\{--/);
 });
 
 test('the command requires exactly one folder', async () => {

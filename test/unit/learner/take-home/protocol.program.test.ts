@@ -21,7 +21,7 @@ beforeEach(() => {
 
 const git = (...args: string[]) => spawnSync('git', args, { cwd: ROOT, encoding: 'utf8' });
 
-test.for(['15f5f68', '40bd00d2', '3aec7061'])(
+test.for(['15f5f68', '40bd00d2', '3aec7061', '805260d0'])(
   'a cluster exported at %s is upgraded one member at a time',
   async (commit, { skip }) => {
     const listing = git('ls-tree', '--name-only', commit, 'take-home/');

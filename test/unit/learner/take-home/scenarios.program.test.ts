@@ -208,6 +208,7 @@ describe('restarts', () => {
     expectConnected(all);
     expect(all.map((member) => member.get('color'))).toEqual(['new', 'new', 'new']);
     // Member 2 is not a seed, and was cut off while it joined.
+    expect(net.warnings.pop()).toContain("this member's clock is 60 min behind");
     expect(net.warnings).toEqual(index === 2 ? [expect.stringContaining('no peer can find this member')] : []);
   });
 
