@@ -4,6 +4,11 @@ import { el } from '../../src/browser-viewer/controls.ts';
 import { labelOf } from '../../src/course/content/steps.ts';
 import { courseMap, type MapRow } from '../../src/learner/model/course-map.ts';
 import { pageAt } from '../../src/learner/pages/flow-pages.ts';
+import type { Experiment } from '../../src/course/content/experiments.ts';
+import { withFinished } from '../../src/learner/model/flow.ts';
+import type { OpenPage } from '../../src/learner/pages/page.ts';
+import { advanceFlow, currentVisit } from './guide/visit.ts';
+import { decisionPageOf } from './lesson/decision-store.ts';
 import { byId, showDialog } from './dom.ts';
 import { currentRoute } from './route.ts';
 import { pageHost } from './shared/page-host.ts';
@@ -16,13 +21,20 @@ on('pageChosen', (to) => {
   const lesson = lessons[to.kind === 'decision' ? Number(to.decision.run[0]) - 1 : 0]!;
   // The dialog has a heading of its own.
   let heading = '';
-  const page = renderPage((host) => {
-    const { title = '', ...rest } = pageAt(to)(host);
+  const open: OpenPage = (host) => {
+    const { title = '', ...rest } = pageAt(to, decisionPageOf)(host);
     heading = title;
     return rest;
-  }, lesson);
+  };
+  const page = renderPage(open, lesson, finishInOpenStep);
   showDialog(heading, page);
 });
+
+/** The map also opens the decision of the step behind it. */
+function finishInOpenStep({ id }: Experiment): void {
+  const own = currentVisit().flow.experiments.find((experiment) => experiment.id === id);
+  if (own !== undefined) advanceFlow((flow) => withFinished(flow, own));
+}
 
 export function showCourseMap(): void {
   byId('steps').replaceChildren(...courseMap(pageHost(lessons[0]!, () => undefined)).map(renderRow));

@@ -1,24 +1,23 @@
 import type { ActName } from '../../room/acts/acts.ts';
 import type { Room } from '../../room/open-room.ts';
+import { ACT_KEYS, HIDE_KEY } from '../../room/projector-keys.ts';
 import type { View } from '../../room/projector-view.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { tellLostHost } from '../../wire/own-addresses.ts';
 import { keysLine, untilQuit } from './until-quit.ts';
 
-const ACTS: Readonly<Record<string, ActName | undefined>> = {
-  r: 'rumor',
-  l: 'lid',
-  c: 'cut',
-  x: 'loss',
-  escape: undefined,
-};
+const ACTS = new Map<string, ActName | undefined>([
+  ...Object.entries(ACT_KEYS).map(([act, [key]]) => [key, act as ActName] as const),
+  ['escape', undefined],
+]);
 const STEPS: Readonly<Record<string, 1 | -1>> = { right: 1, down: 1, left: -1, up: -1 };
 const PRESSES: Readonly<Record<string, 1 | -1>> = { right: 1, pagedown: 1, space: 1, left: -1, pageup: -1 };
 const KEYS = 'a other addresses and keys   q quit, and print the summary';
+const ACT_LABELS = Object.values(ACT_KEYS).map(([key, label]) => `${key} ${label.toLowerCase()}`);
 const DEMONSTRATION_KEYS =
-  'r rumor   l close a lid   c partition   x loss (press once to ask, again to start)   ' +
-  'left/right replay   esc stop   up/down select   h hide';
+  `${ACT_LABELS.join('   ')} (press once to ask, again to start)   ` +
+  `left/right replay   esc stop   up/down select   ${HIDE_KEY} hide`;
 const REFRESH_MS = 1_000;
 
 const BUILDING = 'Building the browser edition for learners without Node.js. The slide offers it once it is ready.';
@@ -63,11 +62,11 @@ export async function showRoom(room: Room, options: ShowOptions): Promise<void> 
   };
   const timer = setInterval(printChanges, REFRESH_MS);
   const quit = untilQuit((key) => {
-    if (Object.hasOwn(ACTS, key)) projector.act(ACTS[key]);
+    if (ACTS.has(key)) projector.act(ACTS.get(key));
     if (Object.hasOwn(PRESSES, key) && projector.view().act !== undefined) projector.press(PRESSES[key]!);
     else if (Object.hasOwn(STEPS, key)) projector.moveSelection(STEPS[key]!);
     if (key === 'a') [...addressesOf(room), DEMONSTRATION_KEYS].forEach(print);
-    if (key === 'h') projector.toggleName();
+    if (key === HIDE_KEY) projector.toggleName();
     printChanges();
   });
   // Only now does a signal end the class, instead of killing the process.

@@ -1,3 +1,4 @@
+import type { Decision } from '../../course/claims/decision.ts';
 import type { Prediction } from '../../course/claims/prediction.ts';
 import type { Flow, FlowPage } from '../model/flow.ts';
 import { decisionPage } from './decision.ts';
@@ -24,8 +25,12 @@ export function pageOf(flow: Flow): OpenPage | undefined {
   return FLOW_PAGES[flow.page]?.(flow);
 }
 
-export function pageAt(to: PageDestination): OpenPage {
+/** `modelOf` supplies a decision's model, if another page may be showing the same decision. */
+export function pageAt(
+  to: PageDestination,
+  modelOf = (decision: Decision): DecisionPage => new DecisionPage(decision),
+): OpenPage {
   if (to.kind !== 'decision') return to.kind === 'findings' ? findingsPage : libraryPage;
   const title = `Your decision in step ${labelOf(Number(to.decision.run[0]))}`;
-  return (host) => ({ ...decisionPage(new DecisionPage(to.decision))(host), title });
+  return (host) => ({ ...decisionPage(modelOf(to.decision))(host), title });
 }

@@ -52,10 +52,10 @@ function usualEntries(session: Session): Entry[] {
     counterexampleEntry,
     compareEntry,
     ...(session.host.plain ? [] : pictureEntries(session.page?.isInFlow === true ? 'experiment' : 'standard')),
+    ...(isJoining ? [] : classEntries(session)),
     rerun,
     catchUp,
     reset,
-    ...(isJoining ? [] : classEntries(session)),
   ];
 }
 

@@ -4,7 +4,7 @@ import { keysEntry } from '../pages/help.ts';
 import { hintShortcut, notesShortcut } from '../pages/hint.ts';
 import { mapShortcut } from '../pages/map.ts';
 import { askInstructorShortcut } from '../room/ask-instructor.ts';
-import { hideNewsShortcut, voteShortcut } from '../room/banner.ts';
+import { hasBanner, hideNewsShortcut, voteShortcut } from '../room/banner.ts';
 import type { Layout } from '../screen/layout.ts';
 import { playbackShortcuts } from '../screen/picture.ts';
 import { pageKey, type Page, type Shortcut } from '../session/page.ts';
@@ -56,7 +56,9 @@ function shortcutsOn(page: Page, screen: Screen | undefined): Shortcut[] {
 /** The keys that work now, the page's own first. Both the dispatch and the footer use this list. */
 export function bindingsOn({ page, home, state }: Shown, screen: Screen | undefined): Shortcut[] {
   const shown = page ?? home;
-  const banner = screen === undefined ? [] : [hideNewsShortcut];
+  // The digits vote while the banner says so, even on a page that has another use for them.
+  const vote = hasBanner(state) && shown.isExclusive !== true ? [voteShortcut] : [];
+  const banner = screen === undefined ? [] : [hideNewsShortcut, ...vote];
   const isClosable = screen !== undefined && page !== undefined && page.isInFlow !== true && page.isExclusive !== true;
   const own = available([...banner, ...(shown.bindings ?? [])], state);
   // A page that uses the arrow keys can still be scrolled with the others.

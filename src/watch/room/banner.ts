@@ -1,4 +1,4 @@
-/** Shows the room's poll and demonstration below the current page, which keeps its own keys. */
+/** Shows the room's poll and demonstration below the current page. */
 import { join, line, type Line } from '../../platform/text/line.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import type { Session, Shortcut } from '../session/page.ts';
@@ -40,7 +40,7 @@ export function bannerLines({ news = {} }: WatchState, canHide = false): Line[] 
   return canHide ? rows.with(0, join(rows[0]!, line('  (esc hides)', 'dim'))) : rows;
 }
 
-function hasBanner(state: WatchState): boolean {
+export function hasBanner(state: WatchState): boolean {
   return bannerLines(state).length > 0;
 }
 

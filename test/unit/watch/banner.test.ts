@@ -40,3 +40,13 @@ test('a rumor stays text, outlasts an autosave, and gives way to a later save', 
   vi.advanceTimersByTime(20_000);
   expect(watch.save().screen()).not.toContain('psst');
 });
+
+test("a digit votes while the banner shows a poll, and is the page's again once that is hidden", () => {
+  const { watch, room } = openInRoom({ question: { number: 7, text: 'Which?', answers: ['a', 'b', 'c'] } });
+  const run = vi.fn();
+  watch.session.show({ content: () => [], bindings: [{ keys: ['2'], help: 'blame node 2', run }] });
+  watch.after('2');
+  expect([readRoomFile(room, 'vote')?.answer, run.mock.calls.length]).toEqual([1, 0]);
+  watch.after('escape', '2');
+  expect(run).toHaveBeenCalledOnce();
+});

@@ -2,7 +2,7 @@
 import { el } from '../../../src/browser-viewer/controls.ts';
 import type { Block, OpenPage, Page, PageHost } from '../../../src/learner/pages/page.ts';
 import type { Lesson } from '../../protocol.ts';
-import { showChildren } from '../dom.ts';
+import { byId, showChildren } from '../dom.ts';
 import { on } from '../events.ts';
 import { renderFigure } from '../lesson/figure.ts';
 import { ConcludedRun } from './concluded-run.ts';
@@ -23,6 +23,9 @@ on('pageClosed', () => forEachPage((page) => page.stop()));
 on('testsStarted', () => forEachPage((page) => page.followsEdits && page.start()));
 // Code that cannot run leaves the last results in place.
 on('codeSettled', ({ trouble }) => forEachPage((page) => !page.followsEdits && trouble === undefined && page.start()));
+
+// A decision in the dialog shares its model with the one behind it.
+byId('dialog').addEventListener('close', () => forEachPage((page) => page.isDecision && page.start()));
 
 export function renderPage(open: OpenPage, lesson: Lesson, finish: PageHost['finish'] = () => {}): HTMLElement {
   const page = new SharedPage(open, lesson, finish);
@@ -72,6 +75,10 @@ class SharedPage {
 
   get followsEdits(): boolean {
     return this.#page.followsEdits === true;
+  }
+
+  get isDecision(): boolean {
+    return this.#page.name === 'decision';
   }
 
   start(): void {
