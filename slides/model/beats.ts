@@ -4,7 +4,7 @@ import type { Run } from '../../src/playback/run.ts';
 import type { Settings, Stop } from '../../src/playback/settings.ts';
 
 type Change =
-  | { readonly type: 'fanout' | 'k' | 'loss'; readonly value: number }
+  | { readonly type: 'fanout' | 'k' | 'loss' | 'nodes'; readonly value: number }
   | { readonly type: 'kill'; readonly nodes: readonly number[] }
   | { readonly type: 'heal' };
 
@@ -12,7 +12,7 @@ export interface Beat extends Stop {
   readonly change?: Change;
 }
 
-const CHANGE = /^(?:(fanout|k|loss)=(\d+(?:\.\d+)?)|kill=(\d+(?:,\d+)*)|heal) to (\d+): (.+)$/s;
+const CHANGE = /^(?:(fanout|k|loss|nodes)=(\d+(?:\.\d+)?)|kill=(\d+(?:,\d+)*)|heal) to (\d+): (.+)$/s;
 
 /** The stops, followed by `changes="fanout=3 to 6: Caption | heal to 20: Caption"`. Without stops, the whole run. */
 export function beatsOf({ stops, rounds, nodes }: Settings, changes: string | null): Beat[] {
@@ -23,9 +23,9 @@ export function beatsOf({ stops, rounds, nodes }: Settings, changes: string | nu
 function parseChange(text: string, nodeCount: number): Beat {
   const [, knob, value, killed, round, words] = CHANGE.exec(text) ?? [];
   const problem = (expected: string): Error => new Error(`<gossip-sim changes="${text}">: expected ${expected}`);
-  if (words === undefined) throw problem('fanout=N, k=N, loss=P, kill=NODE or heal, then "to ROUND: caption"');
+  if (words === undefined) throw problem('fanout=N, k=N, loss=P, nodes=N, kill=NODE or heal, then "to ROUND: caption"');
   const stop = { round: Number(round), words };
-  if (knob === 'fanout' || knob === 'k' || knob === 'loss') {
+  if (knob === 'fanout' || knob === 'k' || knob === 'loss' || knob === 'nodes') {
     return { ...stop, change: { type: knob, value: Number(value) } };
   }
   if (killed === undefined) return { ...stop, change: { type: 'heal' } };

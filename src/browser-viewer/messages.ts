@@ -31,7 +31,7 @@ const FAINT = { width: 1.2, alpha: 0.25 };
 /** How far a message gets: to the partition that stops it, to just short of a crashed node, or halfway. */
 export function reachOf({ from, to, loss }: Pick<Flight, 'from' | 'to' | 'loss'>, places: readonly Point[], cut: readonly [Point, Point] | undefined): number {
   if (loss === undefined) return 1;
-  if (loss === 'crash') return 0.85;
+  if (loss === 'crash' || loss === 'rejected') return 0.85;
   if (loss === 'loss' || cut === undefined) return 0.5;
   const [a, b] = cut;
   const distance = ({ x, y }: Point): number => (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x);

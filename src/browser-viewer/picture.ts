@@ -86,7 +86,7 @@ export class Picture {
       places: run.places, looks: this.looksAt(position), flights: this.flightsAt(position), cut, apart: cut === undefined ? partition?.side : undefined, asked, chain: asked === undefined ? chain?.arrows : undefined,
       selected: this.#selected, chosen: run.asked?.node ?? run.chosen, pending: run.head.playing || !this.hasMarks ? [] : run.pending,
       pages: run.film && pagesIn(run.film, run.film.frames[round]!),
-      placement: run.film && placementOf(run.film.scenario),
+      placement: run.film && placementOf(run.film.scenario, round),
       marksLosses: this.hasMarks,
       named: this.cue.spotlight?.moment.nodes,
       slow: this.marksSlowNodes && run.film ? slowNodesIn(run.film.scenario, round) : [],

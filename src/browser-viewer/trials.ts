@@ -1,5 +1,5 @@
 /** The runs of a decision as marks, which appear as the runs finish. The tour and the deck run them here. */
-import { SEEDS, Trials, unitOf, type Decision, type GoalRow, type Option } from '../course/claims/decision.ts';
+import { isGoal, SEEDS, Trials, unitOf, type Decision, type GoalRow, type Option } from '../course/claims/decision.ts';
 import type { Figure } from '../course/claims/measures.ts';
 import { el } from './controls.ts';
 
@@ -58,12 +58,12 @@ export function trialRows(trials: Trials, options: readonly Option[]): HTMLEleme
       'td',
       {},
       marksOf(row),
-      el('b', { class: classOf(row.isMet) }, row.isMet === undefined ? '' : String(row.count)),
+      el('b', { class: isGoal(row.goal) ? classOf(row.isMet) : '' }, row.isMet === undefined ? '' : String(row.count)),
     ),
     el('td', { class: 'average' }, el('b', {}, row.marks.length === 0 ? '' : row.average)),
   ];
   const headings = trials.decision.goals.flatMap((goal) => [
-    el('th', { scope: 'col' }, goal.label),
+    el('th', { scope: 'col' }, isGoal(goal) ? goal.label : `${goal.label} (not a goal)`),
     el('th', { scope: 'col', class: 'average' }, `avg. ${unitOf(goal)}`),
   ]);
   const rows = options.map(({ value, label }) =>

@@ -66,6 +66,7 @@ export function describeOutcome({ settings, words }: Outcome, other: Turnable): 
 
 function describeSetting(settings: Turnable, name: keyof Turnable): string {
   if (name === 'loss' || name === 'duplicate') return `${name} ${percent(settings[name])}`;
+  if (name === 'nodes') return `with ${settings.nodes} nodes`;
   if (name === 'step') return `step ${String(settings.step).padStart(2, '0')}`;
   if (name === 'writeRate') return `write rate ${knobRow(name).kind.write(settings[name])}`;
   return `${name === 'k' ? 'k =' : name} ${String(settings[name])}`;

@@ -5,7 +5,7 @@
 import type { Flight, Frame, Motion, Recording } from './recording.ts';
 
 const OUTCOMES = ['under way', 'news', 'known', 'taken', 'lost'] as const;
-const LOSSES = [undefined, 'loss', 'cut', 'crash', 'queue'] as const;
+const LOSSES = [undefined, 'loss', 'cut', 'crash', 'queue', 'rejected'] as const;
 const REPLIES = [undefined, false, true] as const;
 const NONE = -1;
 

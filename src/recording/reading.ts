@@ -1,7 +1,7 @@
 /** Queries on a recording. */
 import type { NodeId, Update } from '../gossip/types.ts';
 import { isPartition } from '../sim/changes.ts';
-import type { LinkFault } from '../sim/scenario.ts';
+import type { LinkFault, Write } from '../sim/scenario.ts';
 import type { NodeState } from './recording.ts';
 import {
   CRASHED,
@@ -283,4 +283,9 @@ export function sharesOf(frame: Frame): Shares {
     if (share === 'favoured') favoured++;
   }
   return { mean, deviation, spread: Math.sqrt(squares / called.length), least, most, never, neglected, favoured };
+}
+
+/** The writes to the watched key, with the versions that they really got. */
+export function writesOf({ scenario, key, assigned }: Recording): readonly Write[] {
+  return assigned ?? scenario.writes.filter((write) => write.key === key);
 }

@@ -1,6 +1,6 @@
 import type { Message, NodeId, Update } from '../gossip/types.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
-import { DEFAULT_KEY, changesMembership, newcomersOf, type Scenario } from '../sim/scenario.ts';
+import { DEFAULT_KEY, changesMembership, newcomersOf, type Scenario, type Write } from '../sim/scenario.ts';
 import { Beliefs } from './beliefs.ts';
 import { ChangeLog } from './change-log.ts';
 import { MotionLog, type MotionDetail } from './motion.ts';
@@ -37,6 +37,7 @@ export class Recorder {
   readonly #traffic: Traffic;
   readonly #changes = new ChangeLog();
   readonly #stored: Stored[] = [];
+  readonly #assigned: Write[] | undefined;
   readonly #refutations: Refutations;
   readonly #falseDeaths: FalseDeath[] = [];
   /** Present only if the view explains beliefs. */
@@ -52,6 +53,7 @@ export class Recorder {
     const { nodes, writes } = options.scenario;
     const view = VIEWS[options.view];
     this.#options = options;
+    if (options.scenario.versions !== 'given') this.#assigned = [];
     this.key = options.key ?? writes[0]?.key ?? DEFAULT_KEY;
     this.#values = new Values(nodes, view.detail === 'versions');
     this.#beliefs = new Beliefs(options.scenario, (node) => this.#values.isDown(node));
@@ -93,7 +95,7 @@ export class Recorder {
         this.#probes?.ended(event.from, event.to, event.message, 'lost');
         break;
       case 'wrote':
-        if (event.update.key === this.key) this.#values.wrote(event.update);
+        if (event.update.key === this.key) this.#noteWrite(event.update);
         break;
       case 'learned':
         if (event.update.key === this.key) this.#learn(event.node, event.update, event.from);
@@ -158,6 +160,7 @@ export class Recorder {
       frames: this.#frames,
       changes: this.#changes.changes,
       stored: this.#stored,
+      ...(this.#assigned && { assigned: this.#assigned }),
       refutations: this.#refutations.all,
       falseDeaths: this.#falseDeaths,
       probes: this.#probes?.kept ?? new Map(),
@@ -175,6 +178,12 @@ export class Recorder {
     // A real cluster runs without end, and only its latest round is ever drawn.
     const old = this.#options.motion === 'live' ? this.#frames.at(-3) : undefined;
     if (old !== undefined) this.#frames[this.#frames.length - 3] = { ...old, motion: undefined };
+  }
+
+  #noteWrite(update: Update): void {
+    const { key, value, version, writer: node } = update;
+    this.#values.wrote(update);
+    this.#assigned?.push({ round: this.#round, node, key, value, version });
   }
 
   #learn(node: NodeId, update: Update, from: NodeId | undefined): void {

@@ -1,7 +1,7 @@
 /** What happened in a run, as plain data that can be sent between processes. Every front end presents this. */
 import type { Message, NodeId, Update } from '../gossip/types.ts';
 import type { LossReason } from '../host/node/trace.ts';
-import type { Scenario } from '../sim/scenario.ts';
+import type { Scenario, Write } from '../sim/scenario.ts';
 import type { Probe, ProbeMessage } from './probes.ts';
 import type { ClientReport } from '../sim/clients/clients.ts';
 import type { ApplicationName } from '../sim/clients/workloads.ts';
@@ -29,7 +29,7 @@ export const BELIEF_CODES = { alive: 0, suspect: 1, dead: 2 } as const;
 export const WATCHED_KEY = -1;
 
 /** What became of a message. A `plain` one arrived and carried no update. */
-export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash', 'queue'] as const;
+export const OUTCOMES = ['new', 'duplicate', 'plain', 'loss', 'cut', 'crash', 'queue', 'rejected'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
 /** The numbers per message in `frame.messages`: from, to, index in `recording.kinds`, index in `OUTCOMES`. */
@@ -250,6 +250,8 @@ export interface Recording {
   readonly changes: Changes;
   /** In time order. Recorded only for a real cluster, because no scenario lists its writes. */
   readonly stored?: readonly Stored[];
+  /** The writes to the watched key so far, if their nodes assign the versions. Read them with `writesOf`. */
+  readonly assigned?: readonly Write[] | undefined;
   readonly refutations: readonly Refutation[];
   /** In time order. */
   readonly falseDeaths: readonly FalseDeath[];

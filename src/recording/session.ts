@@ -4,6 +4,7 @@ import { filterOutput, linesIn } from '../host/node/output.ts';
 import type { TraceListener } from '../host/node/trace.ts';
 import { sentenceOf } from '../platform/text/brief.ts';
 import { lastScripted } from '../sim/scenario.ts';
+import { nodesFor } from '../sim/server.ts';
 import { Simulation } from '../sim/simulate.ts';
 import type { EventRecorder } from './events/event-recorder.ts';
 import type { NodeHistory } from './events/history.ts';
@@ -79,7 +80,7 @@ export class Session {
     this.#instruments = instruments;
     const { scenario, inspect, card, motion, view, reportedView = view } = options;
     this.#options = options;
-    this.#createNode = createNode;
+    this.#createNode = nodesFor(scenario, createNode);
     this.#recorder = new Recorder(options);
     if (reportedView !== view) this.#reporter = new Recorder({ ...options, view: reportedView, motion: undefined });
     this.#keys = [...new Set(scenario.writes.map(({ key }) => key))];

@@ -132,3 +132,27 @@ export const nodeList: Kind<readonly number[]> = {
   write: (ids) => ids.join(','),
   quantity: { ...COUNT, expected: 'node IDs, such as 0,8,16 or 0-2' },
 };
+
+export const NONE = 'none';
+const MAX_IN_PAIR = 100_000_000;
+
+export type Pair = readonly [number, number] | typeof NONE;
+
+/** Two whole numbers, or none. A flag puts `separator` between them, and `expected` says what they mean. */
+export function pair(separator: string, [first, second]: readonly [minFirst: number, minSecond: number], expected: string): Kind<Pair> {
+  return {
+    check(field, value) {
+      if (value === NONE) return;
+      if (!Array.isArray(value) || value.length !== 2) refuse(field, value, `a pair of integers, or ${NONE}`);
+      wholeNumber(`${field}[0]`, value[0], first, MAX_IN_PAIR);
+      wholeNumber(`${field}[1]`, value[1], second, MAX_IN_PAIR);
+    },
+    read(text) {
+      if (text === NONE) return text;
+      const parts = text.split(separator);
+      return parts.length === 2 && parts.every((part) => /^\d+$/.test(part)) ? parts.map(Number) : NaN;
+    },
+    write: (value) => (value === NONE ? value : value.join(separator)),
+    quantity: { ...COUNT, expected },
+  };
+}

@@ -1,7 +1,8 @@
 import type { Decay, NodeSetup, ProbeOrder } from '../gossip/types.ts';
 import { ROUND } from '../host/node/round.ts';
 import { BYTES, KILOBYTES_PER_SECOND, MILLISECONDS, ROUNDS } from '../platform/text/read-number.ts';
-import { choice, fraction, limit, nodeList, schedule, span, whole, type Kind, type Schedule } from './kinds.ts';
+import { choice, fraction, limit, nodeList, NONE, pair, schedule, span, whole, type Kind, type Pair, type Schedule } from './kinds.ts';
+import type { VersionRule } from './versions.ts';
 
 /** What a node is told besides who it is. */
 export type NodeKnobs = Omit<NodeSetup, 'id' | 'members' | 'random'>;
@@ -23,6 +24,8 @@ export const MOST_NODES = 2_000_000;
 const MOST_ROUNDS = 100_000;
 /** No message and no time-out outlasts so many milliseconds. */
 export const MOST_MS = 1000 * ROUND;
+
+const ROLLOUT = pair('+', [1, 0], 'the first round and the rounds between nodes, such as 5+3');
 
 /**
  * Every knob, a row each. Types, defaults, checks, flags, what a node is set up with and what the
@@ -89,6 +92,30 @@ const KNOBS = {
     value: 'N',
     help: 'size of each value that --write-rate writes, 1 to 2000',
   },
+  server: {
+    kind: whole(0, MOST_NODES),
+    default: 0,
+    to: 'world',
+    flag: 'server',
+    value: 'N',
+    help: 'step 02: instead of gossip, node 0 sends each write to N nodes a round, and retries until they reply',
+  },
+  versions: {
+    kind: choice<VersionRule>('given', 'counter', 'clock', 'hybrid'),
+    default: 'given',
+    to: 'world',
+    flag: 'versions',
+    value: 'RULE',
+    help: "steps 03 to 08: a write's version is given, or its node takes a counter, its clock, or a hybrid of both",
+  },
+  fastClock: {
+    kind: pair(':', [0, 1], 'a node and its lead in seconds, such as 25:60'),
+    default: NONE as Pair,
+    to: 'world',
+    flag: 'fast-clock',
+    value: 'NODE:SECONDS',
+    help: "with --versions: this node's clock is ahead of the others",
+  },
   pingTimeout: { kind: whole(1, ROUND - 1, MILLISECONDS), default: 300, to: 'node', flag: 'ping-timeout', value: 'MS', help: 'step 05: how long to wait for an ack' },
   proxies: { kind: whole(0, MOST_NODES), default: 3, to: 'node', flag: 'proxies', value: 'N', help: 'step 05: number of proxies for an indirect probe' },
   probeOrder: {
@@ -107,6 +134,22 @@ const KNOBS = {
   seeds: { kind: nodeList, default: [0, 1, 2] as readonly number[], to: 'world', flag: 'seed-nodes', value: 'IDS', help: 'step 08: the nodes that a newcomer contacts, such as 0,8,16' },
   zones: { kind: whole(1, 26), default: 1, to: 'world', flag: 'zones', value: 'N', help: 'step 08: label the first members as N equal zones, and newcomers as their replacements in order' },
   rememberDead: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'remember-dead', value: 'N', help: 'step 08: forget a member N rounds after its death, or unlimited' },
+  sendField: {
+    kind: ROLLOUT,
+    default: NONE as Pair,
+    to: 'world',
+    flag: 'send-field',
+    value: 'ROUND+N',
+    help: 'step 08: from ROUND, one node every N rounds gets a release that sends one more field, and can read it',
+  },
+  readField: {
+    kind: ROLLOUT,
+    default: NONE as Pair,
+    to: 'world',
+    flag: 'read-field',
+    value: 'ROUND+N',
+    help: 'step 08: the same, for a release that can read that field, but does not send it',
+  },
   rejoinEvery: { kind: limit(1, ROUNDS), default: Infinity, to: 'world', flag: 'rejoin-every', value: 'N', help: 'step 08: every N rounds, sync with a seed node that is not a live member' },
 } satisfies { readonly [K in keyof NodeKnobs]: Knob<NodeKnobs[K]> & { readonly to: 'node' } } & Readonly<Record<string, Knob<unknown>>>;
 

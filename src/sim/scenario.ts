@@ -1,6 +1,7 @@
 import type { NodeId } from '../gossip/types.ts';
 import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
+import { NONE } from './kinds.ts';
 import { checkKnobs, KNOB_DEFAULTS, MOST_MS, type Knobs } from './knobs.ts';
 
 /** A client's write. It takes place at the start of its round, before anybody acts. */
@@ -128,6 +129,7 @@ export function defineScenario(wanted: Partial<Scenario> = {}): Scenario {
   checkKnobs(scenario);
   const { gossipCap, bandwidth } = scenario;
   if (gossipCap !== Infinity && (gossipCap >= bandwidth || bandwidth === Infinity)) refuse('gossipCap', gossipCap, 'a part of a limited bandwidth');
+  if (scenario.fastClock !== NONE) knownNode('fastClock[0]', scenario.fastClock[0], scenario);
   if (!Array.isArray(scenario.writes)) refuse('writes', scenario.writes, 'an array of writes');
   if (!Array.isArray(scenario.faults)) refuse('faults', scenario.faults, 'an array of faults');
   scenario.writes.forEach((write, i) => checkWrite(scenario, write, `writes[${i}]`));

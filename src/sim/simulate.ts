@@ -11,8 +11,10 @@ import { NodeSet } from './node-set.ts';
 import { hasSteadyWrites, lastScripted, foundersOf, newcomersOf, type NodeFailure, type Scenario, type Write } from './scenario.ts';
 import { SimulatedWorld, Timer, type Due } from './simulated-world.ts';
 import { steadyWritesIn } from './steady-writes.ts';
-import { hasRuntime, type HostEvent, type HostSettings } from '../host/node/host-event.ts';
+import { hasRejected, hasRuntime, type HostEvent, type HostSettings } from '../host/node/host-event.ts';
 import { ListObserver } from './members/list-observer.ts';
+import { asReceived, hasRollout } from './members/rollout.ts';
+import { clockOf, nextVersion } from './versions.ts';
 
 /** So many messages are read before the first of them is handed out … */
 const AHEAD = 128;
@@ -54,6 +56,7 @@ export class Simulation<M extends Message> {
   /** Present if the nodes have a runtime of their own. */
   readonly #founders: readonly NodeId[] | undefined;
   readonly #lists: ListObserver | undefined;
+  readonly #hasRollout: boolean;
   /** How often a node has begun anew. */
   readonly #births = new Map<NodeId, number>();
   #lastScripted: number;
@@ -65,6 +68,7 @@ export class Simulation<M extends Message> {
     this.#polled = polledKey === undefined ? undefined : [{ key: polledKey }];
     this.#scenario = scenario;
     this.#createNode = createNode;
+    this.#hasRollout = hasRollout(scenario);
     this.#knobs = nodeKnobs(scenario);
     this.#observer = listener && new Observer(scenario.nodes, listener);
     this.#world = new SimulatedWorld(scenario, this.#observer);
@@ -239,8 +243,8 @@ export class Simulation<M extends Message> {
     for (const { round, node: id, key, value, version } of writes) {
       if (round !== this.round || this.#crashed.has(id)) continue;
       const node = this.#nodes[id]!;
-      const update = { key, value, version, writer: id };
       this.#turnTo(id);
+      const update = { key, value, version: this.#assignedVersion(id, key) ?? version, writer: id };
       this.#observer?.tell({ type: 'wrote', node: id, update });
       const before = this.#observer?.remember(node, [update]);
       this.#caller.write(id, node, update);
@@ -248,6 +252,12 @@ export class Simulation<M extends Message> {
       this.onHandled?.(id);
       if (!this.#caller.isIdle(id, node)) this.#awake.add(id);
     }
+  }
+
+  #assignedVersion(id: NodeId, key: string): number | undefined {
+    const { versions, fastClock } = this.#scenario;
+    if (versions === 'given') return undefined;
+    return nextVersion(versions, this.read(id, key)?.version ?? 0, clockOf(fastClock, id, this.round));
   }
 
   readonly #play = ({ recipients, senders, items, size }: Batch<Due<M>>, order: Int32Array, instant: number): void => {
@@ -274,7 +284,8 @@ export class Simulation<M extends Message> {
       return;
     }
     this.delivered++;
-    const event: GossipEvent<M> = { type: 'message', from, message };
+    const received = this.#hasRollout ? asReceived(this.#scenario, message, from, to, this.round) : message;
+    const event: GossipEvent<M> = { type: 'message', from, message: received };
     if (this.#observer === undefined) {
       this.#act(to, event);
       return;
@@ -284,7 +295,8 @@ export class Simulation<M extends Message> {
     const before = this.#observer.remember(node, updates);
     const effects = this.#handle(to, event);
     const news = this.#observer.news(node, updates, before);
-    this.#observer.tellDelivered(from, to, message, news.length);
+    if (received !== message && hasRejected(node)) this.#world.lose(from, to, message, 'rejected');
+    else this.#observer.tellDelivered(from, to, message, news.length);
     this.#observer.learned(node, news, from);
     this.#carryOut(to, event, effects);
   }

@@ -6,7 +6,7 @@ import type { Recording, Frame } from '../recording/recording.ts';
 import { decays, isDown, messagesOf } from '../recording/reading.ts';
 import { contextOf } from '../recording/views/scene.ts';
 import { glyphsOf } from '../view/glyphs.ts';
-import { titleOf } from './panels/header.ts';
+import { describeFanout, titleOf } from './panels/header.ts';
 import { messageWord } from './panels/messages.ts';
 import { firstHeard, orderFor } from '../view/order.ts';
 import { plainPickBars } from './panels/pick-bars.ts';
@@ -73,10 +73,10 @@ function plainMoments(recording: Recording): string[] {
 }
 
 function plainTitle(film: Recording): string {
-  const { nodes, fanout, k, loss, duplicate, seed } = film.scenario;
+  const { nodes, k, loss, duplicate, seed } = film.scenario;
   const key = topicOf(film).key?.(film);
   const twice = duplicate === 0 ? '' : `, duplicate ${percent(duplicate, 1)}`;
-  return `${inline(titleOf(film))}: ${nodes} nodes, fanout ${fanout}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
+  return `${inline(titleOf(film))}: ${nodes} nodes, ${describeFanout(film)}${decays(film) ? `, k ${k}` : ''}, loss ${percent(loss, 1)}${twice}, seed ${seed}${key === undefined ? '' : `. ${key}`}`;
 }
 
 function plainRound(film: Recording, frame: Frame): string {

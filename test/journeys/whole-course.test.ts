@@ -7,6 +7,7 @@ import { ROOT } from '../unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
 import { drive, WITH_WARM_UP, type Drive } from '../unit/support/terminal.ts';
 import { experimentsOf } from '../../src/course/content/experiments.ts';
+import { isRequired } from '../../src/learner/model/flow.ts';
 import { isDecision, type Option } from '../../src/course/claims/decision.ts';
 
 const DOWN = '\x1b[B';
@@ -19,17 +20,18 @@ async function play(watch: Drive, moves: readonly (readonly [keys: string, text:
   }
 }
 
-/** Answers what lies between a step's run and its takeaway. Each decision must come up, in order. */
+/** Answers what lies between a step's run and its takeaway. Each required experiment must come up, in order. */
 async function decide(watch: Drive, step: Step) {
   const experiments = experimentsOf(ROOT, step);
   const decisions = experiments.filter(isDecision);
-  for (const experiment of [...new Set([...decisions.slice(0, 1), ...experiments])]) {
+  const ordered = [...new Set([...decisions.slice(0, 1), ...experiments])];
+  for (const experiment of ordered.slice(0, ordered.findLastIndex(isRequired) + 1)) {
     if (!isDecision(experiment)) {
       await play(watch, [
         ['\r', 'a/b/c predict'],
         ['a', 'enter skip'],
         ['\r', 'enter why?'],
-        ['\r', 'enter decide'],
+        ['\r', /You predicted[^]*enter (takeaway|decide|break it)/],
       ]);
       continue;
     }
@@ -41,8 +43,7 @@ async function decide(watch: Drive, step: Step) {
       watch,
       options.slice(1, right + 1).map((option) => [DOWN, selected(option)]),
     );
-    await watch.shows(/enter (takeaway|decide|break it)/);
-    if (experiment === decisions.at(-1)) return;
+    await watch.shows(/enter (takeaway|decide|break it|predict)/);
   }
 }
 

@@ -23,7 +23,12 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['After four rounds, 15 nodes', ({ knowing }) => knowing === 15],
   ['After 319 messages', ({ sent }) => sent === 319],
   ['next round: 319 messages', ({ sent }) => sent === 319],
-  ['The split stays at 18 to 22', ({ holders }) => holders[0] === 18 && holders[1] === 22],
+  ['reaches 30 nodes in', ({ knowing }) => knowing === 30],
+  ['reaches 300 nodes in', ({ knowing }) => knowing === 300],
+  ['Gossip still needs only 7 rounds', ({ knowing }) => knowing === 299],
+  ['The other 282 nodes never hear', ({ knowing }) => knowing === 299 - 282],
+  ['All 12 healthy nodes were declared dead', ({ accused }) => accused === 12],
+  ['With two deploys, no node', ({ accused }) => accused === 0],
   ['The nodes disagree', ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40],
   [
     'agree, but they count only 59 of the 200 likes',

@@ -5,6 +5,7 @@ import { experimentsOf } from '../../src/course/content/experiments.ts';
 import { REQUIRED_STEPS, type Step } from '../../src/course/content/steps.ts';
 import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf } from '../../src/course/content/variants.ts';
+import { isRequired } from '../../src/learner/model/flow.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';
@@ -20,13 +21,17 @@ function goOn(label: string): Promise<void> {
 }
 
 async function decide(step: Step): Promise<void> {
-  const decisions = experimentsOf(ROOT, step).filter(isDecision);
-  for (const [index, { title, options, answer }] of decisions.entries()) {
-    if (index > 0) {
-      await goOn('Break it');
+  const experiments = experimentsOf(ROOT, step);
+  const decisions = experiments.filter(isDecision);
+  const ordered = [...new Set([...decisions.slice(0, 1), ...experiments])];
+  for (const [index, experiment] of ordered.slice(0, ordered.findLastIndex(isRequired) + 1).entries()) {
+    if (index > 0) await goOn(experiment.title);
+    if (!isDecision(experiment)) {
       await page.click('#guide .answers button');
-      await goOn(title);
+      await expectText(page, '#guide .conclusion', experiment.question.because);
+      continue;
     }
+    const { options, answer } = experiment;
     const rows = page.locator('#guide .decision tr:has(th[scope=row])');
     await rows.first().waitFor();
     expect(await page.locator('#tests .success .primary').count()).toBe(0);

@@ -20,6 +20,8 @@ const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
   bytes: (amount) => `sent ${counted(amount, 'byte')} per node and round`,
   allKnown: (amount) => `healed in round ${amount}`,
   unjoined: (amount) => `left ${counted(amount, 'newcomer')} outside`,
+  lostAfterRestart: (amount) => (amount === 0 ? 'survived the restart' : 'lost a write to the restart'),
+  lostWhenInformed: (amount) => (amount === 0 ? 'survived the skew' : 'lost a write to the fast clock'),
 };
 
 /** What their figures count. */
@@ -33,6 +35,9 @@ const NOUNS: Partial<Record<Measure, string>> = {
   bytes: 'bytes per node and round',
   allKnown: 'healed by round',
   unjoined: 'newcomers left outside',
+  lostAfterRestart: 'writes lost after a restart',
+  lostWhenInformed: 'writes lost to a fast clock',
+  lostWhenConcurrent: 'concurrent writes lost',
 };
 
 /** The same in a word or two, for a column's heading. */
@@ -43,6 +48,9 @@ const UNITS: Partial<Record<Measure, string>> = {
   allKnown: 'round',
   sentPerRound: 'sent',
   unjoined: 'left out',
+  lostAfterRestart: 'writes lost',
+  lostWhenInformed: 'writes lost',
+  lostWhenConcurrent: 'writes lost',
 };
 
 const UNKNOWN = 'n/a';
@@ -68,11 +76,12 @@ export interface Decision {
 }
 
 export interface Option {
+  /** What follows the flag, which may include further flags. */
   readonly value: string;
   readonly label: string;
 }
 
-/** `condition` must hold in `needed` of the runs. */
+/** `condition` must hold in `needed` of the runs. With 0, its column only shows what no value can achieve. */
 export interface Goal {
   readonly label: string;
   readonly condition: Condition;
@@ -113,13 +122,17 @@ export function unitOf({ condition: { measure } }: Goal): string {
   return UNITS[measure] ?? measure;
 }
 
+export function isGoal({ needed }: Goal): boolean {
+  return needed > 0;
+}
+
 export function isDecision(experiment: Pick<Decision, 'title'>): experiment is Decision {
   return 'goals' in experiment;
 }
 
 /** The arguments of `play` for one of the runs. */
 export function trialArguments({ run, flag }: Decision, value: string, seed: number): string[] {
-  return [...run, flag, value, '--seed', String(seed)];
+  return [...run, flag, ...value.split(' '), '--seed', String(seed)];
 }
 
 export function conditionsOf({ goals }: Decision): Condition[] {
@@ -171,7 +184,7 @@ export class Trials {
       const count = marks.filter(Boolean).length;
       const isComplete = runs.length === SEEDS.length;
       const average = this.#average(value, index);
-      const tally = `${counted(count, 'run')} met it; ${goal.needed} must`;
+      const tally = `${counted(count, 'run')} met it${isGoal(goal) ? `; ${goal.needed} must` : ', which is not a goal'}`;
       return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
   }
@@ -194,7 +207,7 @@ export class Trials {
     const missed = rows.findIndex((row) => row.isMet === false);
     const figureOf = (seed: number): number => Number(this.#run(value, seed)[Math.max(0, missed)]) || 0;
     const seeds = SEEDS.filter((_, index) =>
-      missed === -1 ? rows.every(({ marks }) => marks[index]) : !rows[missed]!.marks[index],
+      missed === -1 ? rows.every(({ goal, marks }) => marks[index] || !isGoal(goal)) : !rows[missed]!.marks[index],
     ).sort((a, b) => figureOf(a) - figureOf(b));
     const middle = Math.floor(seeds.length / 2);
     return seeds.length === 0 ? [...SEEDS] : [...seeds.slice(middle), ...seeds.slice(0, middle)];
@@ -202,7 +215,9 @@ export class Trials {
 
   /** Says by how much a run lost, or else what it achieved. It is empty until the run has finished. */
   describeRun(value: string, seed: number): string {
-    const results = this.#run(value, seed).map((figure, index) => ({ figure, goal: this.decision.goals[index]! }));
+    const results = this.#run(value, seed)
+      .map((figure, index) => ({ figure, goal: this.decision.goals[index]! }))
+      .filter(({ goal }) => isGoal(goal));
     const lost = results.filter(({ figure, goal }) => !isMet(goal.condition, figure));
     const phrases = (lost.length > 0 ? lost : results).map(({ figure, goal: { condition, label } }) => {
       const phrase = typeof figure === 'number' ? PHRASES[condition.measure]?.(figure) : undefined;
@@ -242,7 +257,7 @@ export class Trials {
 
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
-  const needed = [...new Set(goals.map((goal) => goal.needed))].join(' and ');
+  const needed = [...new Set(goals.filter(isGoal).map((goal) => goal.needed))].join(' and ');
   return `Each mark is one run, and each figure an average. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
 }
 

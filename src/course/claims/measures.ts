@@ -2,6 +2,7 @@
 import type { CreateNode, GossipNode, Message, NodeId, Update } from '../../gossip/types.ts';
 import type { TraceEvent, TraceListener } from '../../host/node/trace.ts';
 import { newcomersOf, type Scenario } from '../../sim/scenario.ts';
+import { nodesFor } from '../../sim/server.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { STEADY_KEYS } from '../../sim/steady-writes.ts';
 import { WrongPairs } from '../../sim/wrong-pairs.ts';
@@ -10,6 +11,7 @@ import type { Workload } from '../../sim/clients/workloads.ts';
 import { Census, recentCost, type MemberCounts } from '../../sim/members/census.ts';
 import { hasRuntime } from '../../host/node/host-event.ts';
 import { WINDOW_SECONDS } from '../incidents/dashboard.ts';
+import { LostWrites } from './lost-writes.ts';
 
 export type Figure = number | string;
 export type Measure = keyof typeof MEASURES;
@@ -33,6 +35,13 @@ export const MEASURES = {
   /** The same, if every node has a value by then. */
   allReached: (run): Figure => (run.values.includes(NONE) ? 'never' : run.lastChange),
   sent: (run) => run.simulation.sent,
+  /** The messages up to the end of that round, and the most of them that one node sent. */
+  sentToReach: (run): Figure => run.costOfReach?.sent ?? NOT_APPLICABLE,
+  busiestSender: (run): Figure => run.costOfReach?.busiest ?? NOT_APPLICABLE,
+  /** The lost writes of a node that had restarted, that held the newest version, or that had yet to hear of it. */
+  lostAfterRestart: (run) => run.lostWrites.count('restarted'),
+  lostWhenInformed: (run) => run.lostWrites.count('informed'),
+  lostWhenConcurrent: (run) => run.lostWrites.count('concurrent'),
   /** The messages of the last round. */
   sentPerRound: (run) => run.simulation.sent - run.sentBefore,
   /** The digests that were sent. */
@@ -98,6 +107,7 @@ export const MEASURES = {
 } satisfies Record<string, (run: MeasuredRun) => Figure>;
 
 const NONE = 'none';
+const NOT_APPLICABLE = 'n/a';
 
 export class MeasuredRun {
   readonly simulation: Simulation<Message>;
@@ -115,6 +125,13 @@ export class MeasuredRun {
   readonly wrongPairs = new WrongPairs();
   /** One entry for each round, if the nodes have a runtime. */
   readonly members: MemberCounts[] = [];
+  readonly lostWrites = new LostWrites(
+    (node) => this.simulation.nodes[node]!.read(this.key),
+    () => this.live.map(({ id }) => id),
+  );
+  /** The traffic up to the last round in which a value changed. */
+  #costOfChanges = { sent: 0, busiest: 0 };
+  readonly #sentBy: number[];
   peakFalsePositives = 0;
   sentBefore = 0;
   syncs = 0;
@@ -150,10 +167,11 @@ export class MeasuredRun {
     this.firstWritten = scenario.writes[0]?.value || NONE;
     this.lastWritten = scenario.writes.findLast(({ key }) => key === this.key)?.value || NONE;
     this.picks = Array.from({ length: scenario.nodes }, () => 0);
+    this.#sentBy = [...this.picks];
     const groups = scenario.faults.flatMap((fault) => (fault.type === 'link' ? [fault.from, fault.to] : []));
     this.#unhealthy = new Set(groups.flatMap((group) => (group !== 'all' && group.length === 1 ? group : [])));
     const polledKey = isReplica ? this.key : undefined;
-    const nodes = this.clients?.hostedOn(createNode) ?? createNode;
+    const nodes = this.clients?.hostedOn(createNode) ?? nodesFor(scenario, createNode);
     this.simulation = new Simulation(scenario, nodes, (event) => this.#listen(event), polledKey);
     this.simulation.ignoreCooling();
     if (hasRuntime(this.simulation.nodes[0]!)) this.#census = new Census(scenario);
@@ -168,6 +186,10 @@ export class MeasuredRun {
     return this.live.map((node) => node.read(this.key)?.value || NONE);
   }
 
+  get costOfReach(): { readonly sent: number; readonly busiest: number } | undefined {
+    return this.values.includes(NONE) ? undefined : this.#costOfChanges;
+  }
+
   playRound(): void {
     this.#isRoundStart = true;
     this.sentBefore = this.simulation.sent;
@@ -176,6 +198,10 @@ export class MeasuredRun {
     this.simulation.playRound();
     if (this.#census !== undefined) this.members.push(this.#census.close());
     this.peakFalsePositives = Math.max(this.peakFalsePositives, this.wrongPairs.now);
+    if (this.lastChange === this.simulation.round) {
+      const busiest = this.#sentBy.reduce((most, count) => Math.max(most, count));
+      this.#costOfChanges = { sent: this.simulation.sent, busiest };
+    }
     if (this.#written.size > 0) this.#countStaleValues();
   }
 
@@ -191,6 +217,7 @@ export class MeasuredRun {
     this.#listener?.(event);
     this.wrongPairs.listen(event);
     this.#census?.listen(event);
+    if (event.type === 'restarted') this.lostWrites.noteRestart(event.node);
     if (event.type === 'sent') this.#noteSent(event);
     else if (event.type === 'delivered') this.#isRoundStart = false;
     else if (event.type === 'believes') this.#noteBelief(event);
@@ -198,11 +225,13 @@ export class MeasuredRun {
     else if (event.type === 'recovered' || event.type === 'restarted' || event.type === 'joined')
       this.#noteUp(event.node);
     else if (event.type === 'learned' && event.update.key === this.key) this.lastChange = event.round;
-    else if (event.type === 'wrote' && STEADY_KEYS.includes(event.update.key)) this.#noteWrite(event.update);
+    else if (event.type === 'wrote') this.#noteWrite(event.update);
   }
 
-  #noteWrite({ key, version }: Update): void {
-    this.#written.set(key, Math.max(version, this.#written.get(key) ?? 0));
+  #noteWrite(update: Update): void {
+    const { key, version } = update;
+    if (key === this.key) this.lostWrites.noteWrite(update);
+    if (STEADY_KEYS.includes(key)) this.#written.set(key, Math.max(version, this.#written.get(key) ?? 0));
   }
 
   #noteUp(node: NodeId): void {
@@ -210,10 +239,11 @@ export class MeasuredRun {
     this.#absent.delete(node);
   }
 
-  #noteSent({ round, to, message, bytes = 0 }: Extract<TraceEvent, { type: 'sent' }>): void {
+  #noteSent({ round, from, to, message, bytes = 0 }: Extract<TraceEvent, { type: 'sent' }>): void {
     // In step 09, a message can be any JSON value.
     const { type, updates } = Object(message) as { type?: unknown; updates?: unknown };
     this.picks[to]!++;
+    this.#sentBy[from]!++;
     this.bytesByRound[round - 1]! += bytes;
     if (type === 'digest') this.syncs++;
     if (type === 'push' && Array.isArray(updates)) this.pushedUpdates += updates.length;

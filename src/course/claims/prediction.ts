@@ -1,6 +1,7 @@
 /** A prediction about one run, and what a learner is told after that run. */
 import { labeledAnswer, type Question } from '../content/questions.ts';
 import { isMet, type Condition, type Reading } from './claims.ts';
+import type { Comparison } from './comparison.ts';
 import type { Figure } from './measures.ts';
 
 export interface Prediction {
@@ -11,6 +12,8 @@ export interface Prediction {
   readonly question: Question;
   /** Its question is the lesson's "Guess first". */
   readonly isGuess: boolean;
+  /** It comes before the takeaway, although no decision follows it. */
+  readonly isRequired?: boolean;
   /** The arguments of its `play` command. */
   readonly run: readonly string[];
   /** What happened, with a `{measure}` for each figure of the run. */
@@ -21,6 +24,7 @@ export interface Prediction {
   readonly conditions: readonly Condition[];
   /** What to measure: first `run`, for the conditions and its figures, and then a run for each other figure. */
   readonly measurements: readonly { readonly run: readonly string[]; readonly readings: readonly Reading[] }[];
+  readonly comparison?: Comparison | undefined;
 }
 
 /** What a learner is told after the run. */

@@ -6,7 +6,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
 import { parseClaim, parseCondition, parseReading, type Reading } from '../claims/claims.ts';
-import { isDecision, SEEDS, type Decision, type Goal } from '../claims/decision.ts';
+import type { Comparison } from '../claims/comparison.ts';
+import { isDecision, SEEDS, type Decision, type Goal, type Option } from '../claims/decision.ts';
 import { experimentIdFor } from './experiment-id.ts';
 import { readText } from './material.ts';
 import { pickStep } from './pick-step.ts';
@@ -21,7 +22,9 @@ export type Experiment = Prediction | Decision;
 /** Matches one experiment. The groups are its title, its question with the options, and its collapsed part. */
 export const EXPERIMENT = /^\*\*Experiment: (.+?)\.\*\* ([^]*?)^<details>$([^]*?)^<\/details>$/gm;
 const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.+?); otherwise: (.+) -->`, 'gm');
+const NON_GOAL = /^- (.+) \(not a goal\) <!-- shown: (.+?) -->/gm;
 const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
+const REQUIRED = /^<!-- required -->/m;
 const ID = /^<!-- id: ([\p{L}\p{N}-]+) -->/mu;
 
 /** The titles of the experiments that would lose the learners' results if they were reworded. */
@@ -91,7 +94,31 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   if (conditions.length === 0) throw missing('a claim that holds on every seed');
   const measurements = [{ run, readings: [...conditions, ...figures] }, ...others];
   const isGuess = details.includes(PLACES.guess.summary);
-  return { id, title, question, isGuess, run, caption, round: figures[0]!.round, conditions, measurements };
+  const { round } = figures[0]!;
+  const isRequired = REQUIRED.test(details);
+  const comparison = parseComparison(details, missing);
+  return { id, title, question, isGuess, isRequired, run, caption, round, conditions, measurements, comparison };
+}
+
+/** Reads `value: label | value: label`. A value without a label is its own. */
+function parseLabeled(list: string): Option[] {
+  return list.split(' | ').map((text) => {
+    const [value = '', label = value] = text.split(': ');
+    return { value, label };
+  });
+}
+
+function parseComparison(details: string, missing: (part: string) => UsageError): Comparison | undefined {
+  const lists = ['rows', 'designs', 'columns'].map((name) => new RegExp(`^<!-- ${name}: (.+) -->`, 'm').exec(details));
+  if (lists.every((match) => match === null)) return undefined;
+  if (lists.includes(null)) throw missing('rows, designs and columns for its table');
+  const [rows = [], designs = [], columns = []] = lists.map((match) => parseLabeled(match![1]!));
+  const withFlags = ({ value, label }: Option): Comparison['rows'][number] => ({ flags: value.split(' '), label });
+  return {
+    rows: rows.map(withFlags),
+    designs: designs.map(withFlags),
+    columns: columns.map(({ value, label }) => ({ reading: parseReading(value), label })),
+  };
 }
 
 function parseDecision(
@@ -106,14 +133,15 @@ function parseDecision(
     condition: parseCondition(condition!),
     advice: advice!,
   }));
+  for (const [, label, condition] of prompt.matchAll(NON_GOAL)) {
+    goals.push({ label: label!, needed: 0, condition: parseCondition(condition!), advice: '' });
+  }
   if (goals.length !== prompt.match(/^- /gm)?.length) throw missing('a list of goals, each with its condition');
   const [, flag = '', list = ''] = OPTIONS.exec(details)!;
-  const options = list.split(' | ').map((text) => {
-    const [value = '', label = value] = text.split(': ');
-    return { value, label };
-  });
-  const answer = words.at(-1)!;
-  if (words.at(-2) !== flag || !options.some(({ value }) => value === answer)) {
+  const options = parseLabeled(list);
+  const flagIndex = words.lastIndexOf(flag);
+  const answer = words.slice(flagIndex + 1).join(' ');
+  if (flagIndex === -1 || !options.some(({ value }) => value === answer)) {
     throw missing(`a play command that ends with ${flag} and the winning value`);
   }
   const lesson = /^\*\*.+?\*\* (.+)/m.exec(details)?.[1];
@@ -132,7 +160,7 @@ function parseDecision(
         .at(-1)!
         .trim(),
     ),
-    run: words.slice(0, -2),
+    run: words.slice(0, flagIndex),
     flag,
     options,
     answer,

@@ -25,6 +25,8 @@ export function describeIdleFlags(step: Step, scenario: Scenario, args: Argument
     const warning = `Warning: --${flag} has no effect`;
     if (args.text(flag) === undefined || scenario[name] === standard[name]) return [];
     if (name === 'valueBytes' && !hasSteadyWrites(scenario)) return [`${warning} without --write-rate.`];
+    if (name === 'fastClock' && ['given', 'counter'].includes(scenario.versions))
+      return [`${warning} without --versions clock or hybrid.`];
     return step.number < firstStep ? [`${warning} before step ${labelOf(firstStep)}.`] : [];
   });
 }

@@ -10,6 +10,7 @@ import { kindOf, labelOf, standardScenario, CLUSTER_STEP, type Step } from '../c
 import type { Arguments, Flag, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { readSchedule } from './node-schedule.ts';
+import { hasRollout } from '../../sim/members/rollout.ts';
 import { MAX_MEMBERS_WITH_RUNTIME } from '../../sim/members/member-host.ts';
 
 /** The flags that change a run. `replay.ts` writes them, this file reads them. */
@@ -45,10 +46,13 @@ export function scenarioFromFlags(step: Step, args: Arguments, readScenario: (fi
   const writes = args.texts('write').flatMap((text) => writesOf(text, nodes));
   if (writes.length > 0) changes.writes = withDefaultVersions(writes);
   if (faults.length > 0) changes.faults = faults;
+  // A deploy is the run's subject, like a fault.
+  else if (hasRollout(changes as Partial<Scenario>) && file === undefined) changes.faults = [];
   // A write must not be lost on a node that only the step's own run has kept out.
   else if (writes.length > 0 && file === undefined) changes.faults = base.faults.filter((fault) => !isJoinOrLeave(fault));
   const scenario = defineScenario({ ...base, ...(changes as Partial<Scenario>) });
   checkMembership(step, scenario, args);
+  checkDesign(step, scenario, writes);
   checkSize(step, scenario);
   checkForget(step, scenario);
   for (const warning of describeIdleEvents(scenario, (flag) => args.texts(flag).length > 0)) args.warn(warning);
@@ -70,15 +74,23 @@ function checkMembership(step: Step, scenario: Scenario, args: Arguments): void 
   const { nodes, seeds } = scenario;
   const flag =
     ['join', 'leave', 'replace'].find((name) => args.texts(name).length > 0) ??
-    ['remember-dead', 'seed-nodes', 'rejoin-every', 'zones'].find((name) => args.text(name) !== undefined);
-  if (flag === undefined && !changesMembership(scenario)) return;
-  const subject = flag === undefined ? 'a change of membership' : `--${flag}`;
+    ['remember-dead', 'seed-nodes', 'rejoin-every', 'zones', 'send-field', 'read-field'].find((name) => args.text(name) !== undefined);
+  if (flag === undefined && !changesMembership(scenario) && !hasRollout(scenario)) return;
+  const subject = flag === undefined ? 'a change of membership or release' : `--${flag}`;
   if (!kindOf(step).hasRuntime) throw new UsageError(`${subject} applies only to step ${labelOf(CLUSTER_STEP.number)}`);
   if (nodes > MAX_MEMBERS_WITH_RUNTIME) {
     throw new UsageError(`${subject} allows at most ${MAX_MEMBERS_WITH_RUNTIME} nodes, including newcomers; this run has ${nodes}`);
   }
   const typed = args.text('seed-nodes');
   for (const seed of typed === undefined ? [] : seeds) existing(seed, nodes, `--seed-nodes ${typed}`);
+}
+
+/** A server stands in for plain push gossip, and versions matter only to nodes that merge a client's writes. */
+function checkDesign(step: Step, { server, versions }: Scenario, typed: readonly TypedWrite[]): void {
+  if (server > 0 && step.improves !== 'reach') throw new UsageError('--server applies only to step 02');
+  if (versions === 'given') return;
+  if (!step.features?.includes('merge') || kindOf(step).hasApplications) throw new UsageError('--versions applies only to steps 03 to 08');
+  if (typed.some(({ version }) => version !== undefined)) throw new UsageError(`--versions ${versions} assigns every version, so --write cannot set one`);
 }
 
 /** A `forget` fault needs a written key, and nodes that can remove it. */

@@ -7,12 +7,13 @@ import type { Belief, CreateNode, Effect, GossipNode, NodeId, StoringNode, Updat
 import { PLAYBACK } from '../../host/node/wrapped.ts';
 import { KNOB_DEFAULTS } from '../../sim/knobs.ts';
 import type { Scenario } from '../../sim/scenario.ts';
+import { nodesFor } from '../../sim/server.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { writtenKeys } from '../../sim/steady-writes.ts';
 import type { Step } from '../content/steps.ts';
 import { EDITION_FOLDER } from './workshop-files.ts';
 import { JsonPacker, unpackJson, PackedJson, type PackedValue } from './packed-json.ts';
-import { hasRuntime } from '../../host/node/host-event.ts';
+import { hasRejected, hasRuntime } from '../../host/node/host-event.ts';
 
 /** What one call returned, and the visible state that it changed. */
 interface Call {
@@ -20,6 +21,7 @@ interface Call {
   readonly stored?: readonly (readonly [key: string, update: Update | null, isHot: boolean])[];
   readonly beliefs?: readonly (readonly [NodeId, Belief])[];
   readonly idle?: boolean;
+  readonly hasRejected?: true | undefined;
   /** Only in a node's initial state. */
   readonly hasRuntime?: true;
 }
@@ -48,6 +50,11 @@ const LATER_SETTINGS = [
   'rememberDead',
   'rejoinEvery',
   'zones',
+  'server',
+  'versions',
+  'fastClock',
+  'sendField',
+  'readField',
 ] as const;
 
 /** Where the recording of a run is stored. The name has an FNV-1a hash, which the browser can compute too. */
@@ -68,7 +75,7 @@ export function recordNodes(scenario: Scenario, createNode: CreateNode): PackedJ
   const simulation = new Simulation(scenario, (setup) => {
     const calls: PackedValue[] = [];
     recording.push(calls);
-    return recordingNode(createNode(setup), keys, (call) => calls.push(packer.pack(call)));
+    return recordingNode(nodesFor(scenario, createNode)(setup), keys, (call) => calls.push(packer.pack(call)));
   });
   while (!simulation.quiet && simulation.round < scenario.rounds) simulation.playRound();
   return packer.finish(packer.arrayOf(recording.map((calls) => packer.arrayOf(calls))));
@@ -101,6 +108,7 @@ function recordingNode(
       stored: stored.length === 0 ? undefined : stored,
       beliefs,
       idle: node.idle,
+      hasRejected: hasRejected(node) || undefined,
       ...traits,
     });
     lastBeliefs = beliefs ?? lastBeliefs;
@@ -152,6 +160,7 @@ export function replayNodes(recording: unknown): CreateNode {
     let isIdle: boolean | undefined;
     const node = {
       [PLAYBACK]: true,
+      hasRejected: false,
       ...(calls[0]?.hasRuntime && { hasRuntime: true }),
       id,
       get beliefs() {
@@ -168,13 +177,14 @@ export function replayNodes(recording: unknown): CreateNode {
     };
 
     function next(): Effect[] {
-      const { effects = [], stored = [], beliefs, idle } = calls[position++] ?? {};
+      const { effects = [], stored = [], beliefs, idle, hasRejected = false } = calls[position++] ?? {};
       for (const [key, update, isHot] of stored) {
         updates.set(key, update ?? undefined);
         hot.set(key, isHot);
       }
       if (beliefs !== undefined) currentBeliefs = new Map(beliefs);
       isIdle = idle;
+      node.hasRejected = hasRejected;
       return effects;
     }
 

@@ -3,6 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { scenarioOf } from '../../playback/settings.ts';
 import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../playback/tour.ts';
 import { measureTrial } from '../../playback/trial.ts';
+import { comparedRuns } from '../../course/claims/comparison.ts';
 import { isDecision, SEEDS } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
@@ -58,8 +59,10 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
   );
   const experiments = REQUIRED_STEPS.flatMap((step) => experimentsOf(ROOT, step))
-    .flatMap((each) => (isDecision(each) ? [] : each.measurements))
-    .map(({ run }) => run.join(' '));
+    .flatMap((each) =>
+      isDecision(each) ? [] : [...each.measurements.map(({ run }) => run), ...comparedRuns(each.run, each.comparison)],
+    )
+    .map((run) => run.join(' '));
   const commands = [
     FINALE.run,
     FINALE.baseline,

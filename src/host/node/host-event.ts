@@ -20,6 +20,11 @@ export function hasRuntime(node: GossipNode): boolean {
   return (node as { hasRuntime?: boolean }).hasRuntime === true;
 }
 
+/** Whether the node's `decode` has refused the message that it was just given. */
+export function hasRejected(node: GossipNode): boolean {
+  return (node as { hasRejected?: boolean }).hasRejected === true;
+}
+
 export function isHostEvent(event: { readonly type: string }): event is HostEvent {
   return ['start', 'join', 'leave', 'resume'].includes(event.type);
 }

@@ -1,7 +1,7 @@
 import type { Belief, Message, NodeId, Update } from '../../gossip/types.ts';
 
-/** Why a message did not arrive: packet loss, a partition, a crashed recipient, or the sender's full queue. */
-export type LossReason = 'loss' | 'cut' | 'crash' | 'queue';
+/** Why a message did not arrive: packet loss, a partition, a crashed recipient, a full queue, or the recipient's `decode`. */
+export type LossReason = 'loss' | 'cut' | 'crash' | 'queue' | 'rejected';
 
 /** When something happened: in which round, and at which millisecond of simulated time. */
 interface When {

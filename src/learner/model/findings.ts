@@ -51,32 +51,62 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
     const outcome = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
     return { step, decision, setting, choice, outcome, isOutdated, points: [] };
   }
-  const others = complete.filter((option) => option !== choice);
-  const comparisons = others.map((rival) => ({
-    bought: differences(trials, choice, rival, 1),
-    cost: differences(trials, choice, rival, -1),
-  }));
-  // Against one value, no figure can be both a gain and a cost.
-  const gains = comparisons.filter(({ bought }) => bought !== '');
-  const { bought, cost } = gains.find((each) => each.cost !== '') ?? gains[0] ?? { bought: '', cost: '' };
-  const points = [
-    ...(bought === '' ? [] : [{ label: 'Bought', text: bought }]),
-    cost === '' ? { label: 'Why', text: decision.lesson } : { label: 'Cost', text: cost },
-  ];
+  const points = pointsOf(
+    trials,
+    choice,
+    complete.filter((option) => option !== choice),
+  );
   const outcome = isOutdated ? `${choice.label} (out of date)` : choice.label;
   return { step, decision, setting, choice, outcome, isOutdated, points };
 }
 
-/** Less is better for every goal. With `sign` 1, this lists the goals on which the choice wins, and with −1 loses. */
-function differences(trials: Trials, choice: Option, rival: Option, sign: 1 | -1): string {
-  const phrases = trials.decision.goals.flatMap(({ condition: { measure } }, goal) => {
-    const mean = ({ value }: Option): number => trials.mean(value, goal);
-    const average = (option: Option): string =>
-      mean(option) === Infinity ? 'never' : trials.rows(option.value)[goal]!.average;
-    const differs = sign * (mean(rival) - mean(choice)) > 0 && average(rival) !== average(choice);
-    return differs ? [`${nounOf(measure)} ${average(choice)}, against ${average(rival)} (${rival.label})`] : [];
+/** A gain and a cost, in different figures. `rivals` are in the order of the options. */
+function pointsOf(trials: Trials, choice: Option, rivals: readonly Option[]): Finding['points'] {
+  const { options, lesson } = trials.decision;
+  const comparisons = rivals.map((rival) => ({
+    isBeyond: options.indexOf(rival) > options.indexOf(choice),
+    gains: differences(trials, choice, rival),
+    costs: differences(trials, rival, choice),
+    rival,
+  }));
+  const point = (label: string, goals: readonly number[], rival: Option): Finding['points'][number] => ({
+    label,
+    text: `${capitalized(describeFigures(trials, goals, choice, rival))}.`,
   });
-  return phrases.length === 0 ? '' : `${capitalized(phrases.join('; '))}.`;
+  const better = comparisons.filter(({ gains }) => gains.length > 0);
+  const tradeOff = better.find(({ costs }) => costs.length > 0);
+  const [first] = better;
+  if (first === undefined) return [{ label: 'Why', text: lesson }];
+  if (tradeOff === undefined) return [point('Bought', first.gains, first.rival), { label: 'Why', text: lesson }];
+  // Against a higher value alone, the purpose of a setting would appear as its cost.
+  const purpose = first.gains.filter((goal) => tradeOff.costs.includes(goal));
+  const hasAmounts = tradeOff.gains.every((goal) => trials.mean(tradeOff.rival.value, goal) < Infinity);
+  if (tradeOff.isBeyond && !first.isBeyond && purpose.length > 0 && hasAmounts) {
+    const excess = describeFigures(trials, tradeOff.gains, tradeOff.rival, choice);
+    return [point('Bought', purpose, first.rival), { label: 'Cost', text: `With ${tradeOff.rival.label}, ${excess}.` }];
+  }
+  return [point('Bought', tradeOff.gains, tradeOff.rival), point('Cost', tradeOff.costs, tradeOff.rival)];
+}
+
+function averageOf(trials: Trials, { value }: Option, goal: number): string {
+  return trials.mean(value, goal) === Infinity ? 'never' : trials.rows(value)[goal]!.average;
+}
+
+/** The indexes of the goals on which `winner` visibly beats `loser`. Less is better for every goal. */
+function differences(trials: Trials, winner: Option, loser: Option): number[] {
+  return [...trials.decision.goals.keys()].filter(
+    (goal) =>
+      trials.mean(winner.value, goal) < trials.mean(loser.value, goal) &&
+      averageOf(trials, winner, goal) !== averageOf(trials, loser, goal),
+  );
+}
+
+function describeFigures(trials: Trials, goals: readonly number[], choice: Option, rival: Option): string {
+  const phrases = goals.map((goal) => {
+    const noun = nounOf(trials.decision.goals[goal]!.condition.measure);
+    return `${noun} ${averageOf(trials, choice, goal)}, against ${averageOf(trials, rival, goal)} (${rival.label})`;
+  });
+  return phrases.join('; ');
 }
 
 export function findingsMarkdown(findings: readonly Finding[], sizing: readonly string[] = []): string {

@@ -66,10 +66,14 @@ export function startFlow(
   return { page: 'run', isFirstRun, experiments: ordered, finished, skipped: [], decisions: decisions.map(pageOf) };
 }
 
-/** What comes before the takeaway: each open decision, and the predictions that lead to it. */
+/** What comes before the takeaway: each open decision or required prediction, and the predictions that lead to it. */
 export function pendingExperiment({ experiments, finished, skipped }: Flow): Experiment | undefined {
   const open = experiments.filter(({ id }) => !finished.includes(id) && !skipped.includes(id));
-  return open.some(isDecision) ? open[0] : undefined;
+  return open.some(isRequired) ? open[0] : undefined;
+}
+
+export function isRequired(experiment: Experiment): boolean {
+  return isDecision(experiment) || experiment.isRequired === true;
 }
 
 export function leadsToDecision(flow: Flow): boolean {
@@ -144,7 +148,8 @@ function onwardAction(flow: Flow, step: Step, open: Step | undefined): Action | 
   const left = page === 'prediction' ? withSkipped(flow, experiment!) : flow;
   const pending = pendingExperiment(left);
   if (pending !== undefined) return experimentAction(left, pending);
-  if (page === 'decision' || (page === 'prediction' && pendingExperiment(flow) !== undefined)) {
+  const wasOnMainPath = page === 'prediction' && (isRequired(experiment!) || pendingExperiment(flow) !== undefined);
+  if (page === 'decision' || wasOnMainPath) {
     return { label: 'See the takeaway', name: 'takeaway', to: withPage(left, 'takeaway') };
   }
   if (step.endsCore === true)
@@ -177,6 +182,7 @@ function detourAction(flow: Flow): Actions['detour'] {
 function experimentAction(flow: Flow, experiment: Experiment): Action & { readonly to: Flow } {
   const to = withExperiment(flow, experiment);
   if (isDecision(experiment)) return { label: capitalized(experiment.title), name: 'decide', to };
+  if (isRequired(experiment)) return { label: capitalized(experiment.title), name: 'predict', to };
   return { label: `Break it: ${experiment.title}`, name: 'break it', to };
 }
 

@@ -52,7 +52,7 @@ export function decisionPage(model: DecisionPage): OpenPage {
           tone,
           text: tone === 'dim' && isReference ? `${text} This is the reference solution.` : text,
         },
-        ...(decision.setup === '' ? [] : [{ kind: 'text', text: decision.setup, tone: 'dim', isExtra: true } as const]),
+        ...(decision.setup === '' ? [] : [{ kind: 'footnote', text: decision.setup } as const]),
         // A withheld solution has published results, but no code to replay.
         { kind: 'buttons', actions: isReference && !host.hasSolution(ALL_STEPS[index]!) ? [] : [replay] },
       ];

@@ -3,6 +3,7 @@
  * `src/watch/shared` and `web/page/shared`.
  */
 import type { Reading } from '../../course/claims/claims.ts';
+import type { ComparisonTable } from '../../course/claims/comparison.ts';
 import type { Decision } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import type { Application } from '../../course/content/applications.ts';
@@ -51,6 +52,8 @@ export type Block =
   | { readonly kind: 'answer'; readonly text: string; readonly tone: 'good' | 'bad' | 'dim' }
   /** A low window leaves out an extra. */
   | { readonly kind: 'text'; readonly text: string; readonly tone?: 'warning' | 'dim'; readonly isExtra?: boolean }
+  /** A low window shows it last, and says that it is below. */
+  | { readonly kind: 'footnote'; readonly text: string }
   /** A colon ends the name of an item. */
   | { readonly kind: 'list'; readonly items: readonly string[] }
   | { readonly kind: 'points'; readonly takeaway: Takeaway; readonly to?: Destination | undefined }
@@ -103,6 +106,8 @@ export interface RunBlock {
 
 export interface Conclusion {
   readonly result: string;
+  /** It belongs to the result. In a low terminal, it takes the picture's place. */
+  readonly table?: ComparisonTable | undefined;
   /** In the terminal, these two have a screen of their own. */
   readonly verdict?: string;
   readonly explanation?: string;

@@ -1,4 +1,5 @@
 /** A question about a run, and then the run: a lesson's experiment, or step 10's guess about the obvious counter. */
+import { comparedRuns, tabulate, type ComparisonTable } from '../../course/claims/comparison.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import { conclude, type Prediction } from '../../course/claims/prediction.ts';
 import { COUNTER, runOf } from '../../course/content/applications.ts';
@@ -18,7 +19,7 @@ export function predictionPage(experiment: Prediction): OpenPage {
         for (const { run, readings } of measurements) {
           figures.push(...(await host.measure([{ args: run }], readings, signal)).flat());
         }
-        return conclude(experiment, letter, figures);
+        return { ...conclude(experiment, letter, figures), table: await compare(host, experiment, signal) };
       },
       onConcluded: () => host.finish(experiment),
     });
@@ -30,6 +31,17 @@ export function predictionPage(experiment: Prediction): OpenPage {
     const preview = [{ ...runFor(''), isHeld: true }];
     return askThenRun(host, `Experiment: ${title}`, question, onAnswer, { preview, guess });
   };
+}
+
+async function compare(
+  host: PageHost,
+  { run, comparison }: Prediction,
+  signal: AbortSignal,
+): Promise<ComparisonTable | undefined> {
+  if (comparison === undefined) return undefined;
+  const runs = comparedRuns(run, comparison).map((args) => ({ args }));
+  const readings = comparison.columns.map(({ reading }) => reading);
+  return tabulate(comparison, await host.measure(runs, readings, signal));
 }
 
 export function counterGuessPage(question: Question): OpenPage {

@@ -107,6 +107,7 @@ export class LinkTracker {
 
 function describeLoss(reason: LossReason, from: NodeId, to: NodeId): string {
   if (reason === 'crash') return `node ${to} was down`;
+  if (reason === 'rejected') return `the decode of node ${to} dropped it`;
   if (reason === 'queue') return `the send queue of node ${from} was full`;
   return reason === 'cut' ? `the network was cut between ${from} and ${to}` : 'random packet loss';
 }

@@ -7,6 +7,7 @@ import { factsOf, type RunFacts } from './facts.ts';
 import { counted, outOf } from './moment.ts';
 import { narrate } from './narrator.ts';
 import { findCrossing } from './values.ts';
+import { describeLostWrites } from './versions.ts';
 
 const CAUSES: Readonly<Record<NonNullable<FalseDeath['cause']>, string>> = {
   early: 'the timeout had not expired',
@@ -78,9 +79,11 @@ function describeReach(recording: Recording): string {
 }
 
 export function valuesEnding(recording: Recording): string {
+  const agreement = describeAgreement(recording);
   return [
-    describeAgreement(recording),
-    ...describeLostWrite(recording),
+    ...(recording.assigned === undefined
+      ? [agreement, ...describeLostWrite(recording)]
+      : [describeLostWrites(recording), agreement]),
     ...membershipFailures(recording),
     ...describeCrossing(recording),
   ].join(' ');

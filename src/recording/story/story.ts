@@ -20,6 +20,9 @@ import { pickMoments } from './picks.ts';
 import { cartChanges, firstWrite, likes, pageVisits } from './requests.ts';
 import { rumorMoments } from './spread.ts';
 import { majorities, valueMoments } from './values.ts';
+import { hasRollout } from '../../sim/members/rollout.ts';
+import { rolloutMoments } from './rollout.ts';
+import { serverEnding, serverMoments } from './server.ts';
 import { memberMoments, membersEnding } from './members.ts';
 
 export interface Story {
@@ -57,6 +60,13 @@ const NARRATORS: Readonly<Record<ViewName, Narrator>> = {
   profile: { requests: pageVisits, ending: clientsEnding },
 };
 
+/** A server and a deploy have a story of their own, in the view that shows them. */
+function narratorOf({ view, scenario }: Recording): Narrator {
+  if (view === 'rumor' && scenario.server > 0) return { moments: serverMoments, ending: serverEnding };
+  if (view === 'beliefs' && hasRollout(scenario)) return { ...NARRATORS.beliefs, moments: rolloutMoments };
+  return NARRATORS[view];
+}
+
 const STORIES = new WeakMap<Recording, Story>();
 
 export function storyOf(recording: Recording): Story {
@@ -84,7 +94,7 @@ export function runningTotal(recording: Recording, round: number): string {
 }
 
 function momentsOf(recording: Recording): Moment[] {
-  const { requests, moments = requests, symptoms } = NARRATORS[recording.view];
+  const { requests, moments = requests, symptoms } = narratorOf(recording);
   const found =
     recording.hidesCauses === true
       ? (symptoms?.(recording) ?? [])
@@ -99,13 +109,14 @@ function momentsOf(recording: Recording): Moment[] {
 function endingOf(recording: Recording): Conclusion | undefined {
   const { view, frames, fault, isGrowing } = recording;
   if (isGrowing === true) return undefined;
-  const { moments, ending } = NARRATORS[view];
+  const { moments, ending } = narratorOf(recording);
   const flood = moments === undefined ? undefined : describeFlood(recording);
   if (fault !== undefined) return { sentence: flood ?? `The run stops early, in round ${fault.round}.` };
   const sentence = ending(recording, frames.at(-1)!);
   if (flood !== undefined) return { sentence: flood, detail: sentence };
-  // No refutation can cross a partition, so its fate explains nothing there.
-  const hasCauses = view === 'beliefs' && recording.hidesCauses !== true && !latestPartitionSide(recording, Infinity);
+  // No refutation can cross a partition or a one-way link, so its fate explains nothing there.
+  const isCut = latestPartitionSide(recording, Infinity) !== undefined || hasRollout(recording.scenario);
+  const hasCauses = view === 'beliefs' && recording.hidesCauses !== true && !isCut;
   return (
     concludeGain(recording) ?? { sentence, detail: hasCauses ? explainFalseDeaths(factsOf(recording)) : undefined }
   );

@@ -1,7 +1,7 @@
 /** The moments at which values are written, meet, and disappear. */
 import type { NodeId } from '../../gossip/types.ts';
 import type { Write } from '../../sim/scenario.ts';
-import { isDown, latestPartitionSide, liveNodes, partitionSide, valueIn } from '../reading.ts';
+import { isDown, latestPartitionSide, liveNodes, partitionSide, valueIn, writesOf } from '../reading.ts';
 import { FRESH, STATE_BITS, WATCHED_KEY, type Flight, type Recording } from '../recording.ts';
 import { isSync } from '../views/messages.ts';
 import { groupOf } from '../views/values.ts';
@@ -21,12 +21,14 @@ import {
   type Leg,
   type Moment,
 } from './moment.ts';
+import { versionMoments } from './versions.ts';
 import { outlineText, valueText } from '../../host/node/notation.ts';
 
 /** Further writes, and further changes of the majority, are repeats. */
 const MAX_PER_KIND = 3;
 
 export function valueMoments(recording: Recording): (Moment | undefined)[] {
+  if (recording.assigned !== undefined) return versionMoments(recording);
   return [
     ...writeMoments(recording),
     firstLoss(recording),
@@ -107,7 +109,8 @@ export function firstLoss(recording: Recording): Moment | undefined {
   const { from, to, loss, message, depart, arrive } = flight;
   const blocked = partitionSide(recording, round) === undefined ? 'is lost on a dead link' : 'stops at the partition';
   const queue = 'is dropped, because the send queue is full';
-  const fate = { loss: 'is lost', cut: blocked, crash: 'is lost, because that node is down', queue }[loss!];
+  const rejected = 'is dropped by its decode';
+  const fate = { loss: 'is lost', cut: blocked, crash: 'is lost, because that node is down', queue, rejected }[loss!];
   const sentence = `Node ${from}'s ${message.type} to node ${to} ${fate}.`;
   // The simulator drops a message as it is sent, but the story first shows it leaving.
   const at = Math.max(arrive, depart + Math.max(...[recording.scenario.latency].flat()));
@@ -223,12 +226,13 @@ function firstKept(recording: Recording, filter: ChoiceFilter): Choice | undefin
 
 /** If each value was written once: whether last-writer-wins picks the winner, and how to end the sentence about it. */
 function compareWrites(
-  { scenario, key, features, values }: Recording,
+  recording: Recording,
   winner: string,
   loser: string,
 ): { readonly ending: string; readonly isRight: boolean } | undefined {
+  const { features, values } = recording;
   const [won, lost] = [winner, loser].map((value) => {
-    const writes = scenario.writes.filter((write) => write.key === key && write.value === value);
+    const writes = writesOf(recording).filter((write) => write.value === value);
     return writes.length === 1 ? writes[0] : undefined;
   });
   if (won === undefined || lost === undefined || !features.includes('merge')) return undefined;

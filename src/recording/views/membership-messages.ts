@@ -22,6 +22,7 @@ const MEMBERSHIP_NEWS: readonly Category[] = [
   { label: 'news of death', role: 'aware' },
 ];
 const OTHER_NEWS: Category = { label: 'news of a peer', role: 'message' };
+const REJECTED: Category = { label: 'dropped by decode', role: 'message' };
 const WRITE: Category = { label: 'write', role: 'hot' };
 /** With more failed probes in a round, their proxies would hide everything else. */
 const MAX_INDIRECT_PROBES = 3;
@@ -48,6 +49,7 @@ export function describeMembership(
   const describeSubject = (flight: Flight): MessageLook | undefined => {
     const news = flight.news.findLast(({ about }) => about === subject);
     if (news !== undefined) return bright(MEMBERSHIP_NEWS[news.belief]!, flight);
+    if (flight.loss === 'rejected') return bright(REJECTED, flight);
     if (bringsWatchedKey(flight)) return bright(WRITE, flight);
     if (isSync(flight) && crosses(flight, side) && (needsRepair || flight.loss === 'cut')) return bright(SYNC, flight);
     if (flight.probe === undefined || !failed.has(threadOf(flight))) return undefined;

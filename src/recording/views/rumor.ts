@@ -11,11 +11,12 @@ export const RUMOR_VIEW: View = {
   messages: 'watched',
   legend({ recording }) {
     const decays = recording.features.includes('decay');
+    const meaning = recording.scenario.server > 0 ? 'has heard it' : 'has heard it, and pushes (sends) it to peers';
     return [
       { label: 'not reached', role: 'empty', meaning: 'has not heard the rumor' },
       decays
         ? { label: 'hot', role: 'hot', meaning: 'is spreading it (hot)' }
-        : { label: 'has the rumor', role: 'hot', meaning: 'has heard it, and pushes (sends) it to peers' },
+        : { label: 'has the rumor', role: 'hot', meaning },
       { label: 'cooled', role: 'cooled', meaning: 'has stopped spreading it (cooled)', isRare: !decays },
     ];
   },
@@ -37,7 +38,7 @@ export const RUMOR_VIEW: View = {
     const counts = frames.map(latestHolders);
     const series: Series[] = [{ label: 'reached', role: 'reached', counts }];
     if (decays) series.push({ label: 'hot', role: 'hot', counts: frames.map((frame) => frame.spreading) });
-    return { series, outOf: scenario.nodes, theory: theoryOf(scenario) };
+    return { series, outOf: scenario.nodes, ...(scenario.server === 0 && { theory: theoryOf(scenario) }) };
   },
   counts: watchedTraffic,
   summary: (recording, last) => [coverage(recording, last), watchedTraffic(recording, last).join(', ')],
@@ -52,7 +53,7 @@ export function theoryOf({ nodes, fanout, loss, rounds, writes }: Scenario): num
 }
 
 function coverage(recording: Recording, last: Frame): string {
-  const { nodes, fanout } = recording.scenario;
+  const { nodes, fanout, server } = recording.scenario;
   const round = knownByAll(recording);
   const live = liveNodes(recording, last);
   if (round === undefined) {
@@ -61,6 +62,7 @@ function coverage(recording: Recording, last: Frame): string {
       lost === 0 ? 'never heard the rumor' : `${last.susceptible - lost} never heard the rumor, ${lost} lost it`;
     return `residue ${last.susceptible} of ${live}${live < nodes ? ' live nodes' : ''} (${how})`;
   }
-  const theory = fanout === 1 ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
+  const theory =
+    fanout === 1 && server === 0 ? ` (theory for push with fanout 1: about ${roundsToAll(nodes).toFixed(1)})` : '';
   return `all ${live < nodes ? `${live} live ` : ''}nodes reached in round ${round}${theory}`;
 }

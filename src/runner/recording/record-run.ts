@@ -98,7 +98,7 @@ export async function loadRun(
   loadDemo?: () => CreateNode,
 ): Promise<LoadedRun> {
   const { code, isObvious } = request;
-  const { nodes, decay, budget } = request.scenario;
+  const { nodes, decay, budget, server } = request.scenario;
   function withBudgetNote(note: string | undefined, createNode: CreateNode | undefined): string | undefined {
     if (createNode === undefined || budget === Infinity || !step.settings.includes('budget')) return note;
     if (!guarded(runtime, { nodes: 2 }, () => ignoresBudget(createNode))) return note;
@@ -112,7 +112,7 @@ export async function loadRun(
       isWritten ? simulatedNote(step, nodes) : unwrittenNote(decay),
       loadDemo ? undefined : createNode,
     );
-    return { createNode, title: runTitle(step, decay, isWritten), note };
+    return { createNode, title: server > 0 ? 'One server' : runTitle(step, decay, isWritten), note };
   }
   const { folder, step: storeStep, note } = storeCode(runtime.files, code);
   const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;

@@ -19,6 +19,7 @@ import { isTermination } from '../../host/node/validate-effects.ts';
 import { WRAPPED } from '../../host/node/wrapped.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { ForgettingNode } from './forgetting-node.ts';
+import { hasNewField } from './rollout.ts';
 import { OuterNode } from '../../host/node/outer-node.ts';
 
 export interface Member {
@@ -30,6 +31,7 @@ export interface Member {
 export interface MemberCode {
   readonly createNode: CreateNode;
   readonly run: (node: StoringNode, world: World) => Member;
+  readonly decode: (bytes: Uint8Array) => unknown;
 }
 
 /** Each member stores a record of every other, and lists them all in each digest. */
@@ -59,6 +61,7 @@ class MemberHost extends OuterNode<Message> {
   #listener: Parameters<World['listen']>[0] | undefined;
   #effects: Effect[] = [];
   #timerCount = 0;
+  #hasRejected = false;
   /** The share of a new timer's delay that is still to come. */
   #remaining = 1;
 
@@ -72,8 +75,13 @@ class MemberHost extends OuterNode<Message> {
     return this.#member ?? this.inner;
   }
 
+  get hasRejected(): boolean {
+    return this.#hasRejected;
+  }
+
   handle(event: GossipEvent | HostEvent): Effect[] {
     this.#effects = [];
+    this.#hasRejected = false;
     try {
       this.#dispatch(event);
     } catch (error) {
@@ -86,7 +94,7 @@ class MemberHost extends OuterNode<Message> {
   #dispatch(event: GossipEvent | HostEvent): void {
     switch (event.type) {
       case 'message':
-        return this.#listener?.(event.from, ENCODER.encode(JSON.stringify(event.message)));
+        return this.#receive(event.from, event.message);
       case 'timer': {
         const timer = this.#timers.get(event.id);
         this.#timers.delete(event.id);
@@ -101,6 +109,13 @@ class MemberHost extends OuterNode<Message> {
       case 'resume':
         for (const [id, { after }] of this.#timers) this.#effects.push({ type: 'timer', id, after });
     }
+  }
+
+  #receive(from: NodeId, message: Message): void {
+    const bytes = ENCODER.encode(JSON.stringify(message));
+    // The member drops a datagram silently, so only `decode` can tell.
+    this.#hasRejected = hasNewField(message) && this.#code.decode(bytes) === undefined;
+    this.#listener?.(from, bytes);
   }
 
   /** A founder knows the others, that news has cooled, and it is somewhere within its round. */

@@ -172,7 +172,7 @@ function nodeLegend({ nodes, marks }: NetworkPanel, columns: number): Line[] {
   // A legend that cut a value could make it look like another.
   const wanted = Math.max(LEGEND_COLUMNS, ...nodes.map(({ meaning }) => columnsOf(meaning) + COUNT_COLUMNS));
   const rows = filled(indented(legendColumn(listed, Math.min(wanted, columns - 1))), nodes.length);
-  return marks.length === 0 ? rows : [...rows, legendRow(marks, columns)];
+  return [...rows, ...indented(legendColumn(marks, Math.min(wanted, columns - 1)))];
 }
 
 function messageLegend({ messages, title }: NetworkPanel): Line[] {

@@ -54,11 +54,15 @@ export function roundLabel(recording: Recording, { round }: Frame): string {
 
 /** The numbers of the run, the most important first. */
 function numbersOf(film: Recording, frame: Frame): string[] {
-  const { nodes, fanout, k, duplicate, seed } = film.scenario;
+  const { nodes, k, duplicate, seed } = film.scenario;
   const loss = lossIn(film.scenario, Math.max(1, frame.round));
   const faults = [
     ...(loss === 0 ? [] : [`loss ${percent(loss, 1)}`]),
     ...(duplicate === 0 ? [] : [`duplicate ${percent(duplicate, 1)}`]),
   ];
-  return [`${nodes} nodes`, `fanout ${fanout}`, ...(decays(film) ? [`k ${k}`] : []), ...faults, `seed ${seed}`];
+  return [`${nodes} nodes`, describeFanout(film), ...(decays(film) ? [`k ${k}`] : []), ...faults, `seed ${seed}`];
+}
+
+export function describeFanout({ scenario: { fanout, server } }: Recording): string {
+  return server > 0 ? `${server} sent a round` : `fanout ${fanout}`;
 }

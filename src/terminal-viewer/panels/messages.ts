@@ -12,12 +12,13 @@ const MESSAGE_STYLES = {
   cut: 'dead',
   crash: 'dead',
   queue: 'dead',
+  rejected: 'dead',
 } as const;
 
 /** One message, as short as it can be told. */
 export function messageWord(film: Recording, { from, to, kind, outcome }: Listed): string {
   const { duplicates, kinds } = topicOf(film).signs;
-  const lost = outcome === 'loss' || outcome === 'cut' || outcome === 'crash' || outcome === 'queue';
+  const lost = MESSAGE_STYLES[outcome] === 'dead';
   const sign = lost ? '!' : outcome === 'duplicate' && duplicates ? '=' : '>';
   return `${from}${sign}${to}${kinds ? ` ${ascii(kind)}` : ''}`;
 }

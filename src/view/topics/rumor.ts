@@ -40,7 +40,7 @@ function curves(film: Recording, position: number, unicode: boolean): Curves {
   if (!decays(film)) {
     const you: Series = { values: knowing, style: 'infective', shape: 'line', sign: '*' };
     return {
-      title: join(line(unicode ? '⠤⠤ reached' : '* reached', 'infective'), line(unicode ? '  ⠂⠂ theory' : '  - theory  = both')),
+      title: join(line(unicode ? '⠤⠤ reached' : '* reached', 'infective'), film.scenario.server > 0 ? [] : line(unicode ? '  ⠂⠂ theory' : '  - theory  = both')),
       series: [expected, you],
       axes: roundAxes(film),
     };
@@ -66,8 +66,12 @@ function story(film: Recording, frame: Frame): string[] {
   const expected = theoryOf({ ...film.scenario, rounds: frame.round })[frame.round] ?? 0;
   const hasDecay = film.features.includes('decay') || decays(film);
   const states = hasDecay ? `${frame.infective} hot, ${frame.removed} cooled` : `${frame.infective} spreading`;
+  const reached = `${frame.knowing} of ${nodes} reached`;
+  const share = percent(frame.knowing / Math.max(1, nodes));
   return [
-    `${frame.knowing} of ${nodes} reached (${percent(frame.knowing / Math.max(1, nodes))}, theory${hasDecay ? ' without decay' : ''} ${percent(expected)}), ${frame.fresh} new, ${states}`,
+    film.scenario.server > 0
+      ? `${reached} (${share}), ${frame.fresh} new`
+      : `${reached} (${share}, theory${hasDecay ? ' without decay' : ''} ${percent(expected)}), ${frame.fresh} new, ${states}`,
     newcomers(frame),
     trafficSentence(film, frame),
   ];

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { inline, plural } from '../../platform/text/line.ts';
 import { CRASHED, FRESH, INFECTIVE, REMOVED, STATE_BITS, type Recording, type Frame } from '../../recording/recording.ts';
-import { decays, isDown, lastStored, toldBy, valueIn } from '../../recording/reading.ts';
+import { decays, isDown, lastStored, toldBy, valueIn, writesOf } from '../../recording/reading.ts';
 import { wayTo, wayWords } from '../order.ts';
 import { named, kindWords } from './words.ts';
 import type { MessageSigns, News } from './topic.ts';
@@ -37,8 +37,9 @@ export function newcomers(frame: Frame): string {
 }
 
 /** The value with its version and writer, provided that only one write has that value. */
-export function valueWithVersion({ scenario, key, values }: Recording, value: string): string {
-  const [write, another] = scenario.writes.filter((each) => each.key === key && each.value === value);
+export function valueWithVersion(recording: Recording, value: string): string {
+  const { key, values } = recording;
+  const [write, another] = writesOf(recording).filter((each) => each.value === value);
   if (write === undefined || another !== undefined || value === '') return inline(valueText(value, values));
   return inline(updateText({ key, value, version: write.version, writer: write.node }));
 }

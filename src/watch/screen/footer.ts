@@ -27,7 +27,7 @@ export function footerLine(view: View, layout: Layout, columns: number, unicode:
   // The next thing and scrolling stay, however narrow the window is.
   const kept = [
     ...(menuOf(ordered.filter(isEnter), view.state).length > 0 ? entries.splice(0, 1) : []),
-    ...scrollEntry(layout, unicode),
+    ...scrollEntry(layout, unicode, page.bindings?.some(({ keys }) => keys.includes('down')) === true),
   ];
   const hasMenu = page.isExclusive !== true || (page.entries ?? []).length > 0;
   // A low window has no row to point out the experiments.
@@ -46,7 +46,8 @@ function isEnter({ keys }: Shortcut): boolean {
   return keys[0] === 'return';
 }
 
-function scrollEntry({ linesBelow, isPictureBelow, position }: Layout, unicode: boolean): Line[] {
+function scrollEntry({ linesBelow, isPictureBelow, position }: Layout, unicode: boolean, usesArrows: boolean): Line[] {
+  if (usesArrows && (linesBelow > 0 || position > 0)) return [line(linesBelow > 0 ? 'pgdn more' : 'pgup back', 'bold')];
   const down = unicode ? '↓' : 'down:';
   if (linesBelow > 0) return [line(`${down} ${plural(linesBelow, 'more line')}`, 'bold')];
   if (isPictureBelow === true) return [line(`${down} picture`, 'bold')];

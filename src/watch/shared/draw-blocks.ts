@@ -59,6 +59,8 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
       if (block.tone === 'warning') return [...gap, line(` ${block.text}`, 'suspect'), ...gap];
       if (block.isExtra !== true) return [line(` ${block.text}`, block.tone)];
       return details.isRepeat || details.run?.stage === 'result' ? [] : [extra(line(` ${block.text}`, block.tone))];
+    case 'footnote':
+      return details.isRepeat ? [] : [{ priority: 'normal', lines: [line(` ${block.text}`, 'dim')] }];
     case 'list':
       return [{ priority: 'high', lines: block.items.map(itemLine), minRows: MIN_ITEMS }];
     case 'points':

@@ -1,5 +1,6 @@
-/** The blocks of a page that the terminal draws in its own way: answers, replicas, and a decision's table. */
-import { describeRow, SEEDS, unitOf, type Goal, type GoalRow } from '../../course/claims/decision.ts';
+/** The blocks of a page that the terminal draws in its own way: answers, replicas, and tables of runs. */
+import type { ComparisonTable } from '../../course/claims/comparison.ts';
+import { describeRow, isGoal, SEEDS, unitOf, type Goal, type GoalRow } from '../../course/claims/decision.ts';
 import { LETTERS } from '../../course/content/questions.ts';
 import type { DecisionPage } from '../../learner/model/decision.ts';
 import { inline, join, line, type Line, type Style } from '../../platform/text/line.ts';
@@ -25,6 +26,26 @@ export function frameBlock(frame: ReplicaFrame, { columns, unicode, plain }: Vie
   return { priority: 'essential', minRows: MIN_REPLICA_ROWS + 2, fallback: text, draw };
 }
 
+/** The designs side by side. Without room for that, each row and design is a sentence. */
+export function comparisonLines({ designs, columns, rows }: ComparisonTable, viewport: Viewport): Line[] {
+  const labelWidth = Math.max(...rows.map(({ label }) => label.length)) + 2;
+  const groupOf = (cells: readonly string[]): string =>
+    `  ${cells.map((cell, index) => cell.padStart(columns[index]!.length + 2)).join('')}`;
+  const headings = ' '.repeat(labelWidth) + groupOf(columns).repeat(designs.length);
+  if (viewport.plain || headings.length > viewport.columns) {
+    const describe = (cells: readonly string[]): string => cells.map((cell, at) => `${columns[at]} ${cell}`).join(', ');
+    return rows.flatMap(({ label, cells }) =>
+      designs.map((design, index) => line(`  ${design}, ${label}: ${describe(cells[index]!)}.`)),
+    );
+  }
+  const names = designs.map((design) => `    ${design}`.padEnd(groupOf(columns).length));
+  return [
+    line(`${' '.repeat(labelWidth)}${names.join('')}`.trimEnd(), 'bold'),
+    line(headings, 'dim'),
+    ...rows.map(({ label, cells }) => line(`  ${label}`.padEnd(labelWidth) + cells.map(groupOf).join(''))),
+  ];
+}
+
 /** One row for each value, with a mark for each run of the learner's code. Plain mode has only the chosen value. */
 export function trialLines(model: DecisionPage, viewport: Viewport): Line[] {
   if (!viewport.plain) return tableOf(model, viewport);
@@ -41,7 +62,7 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
   const hasMarks = width + goals.length * GOAL_COLUMNS <= viewport.columns + 2;
   const cellWidth = hasMarks ? GOAL_COLUMNS : Math.floor((viewport.columns - width) / goals.length);
   const { met, failed } = viewport.unicode ? MARKS.unicode : MARKS.ascii;
-  const cellOf = ({ marks, count, average, isMet }: GoalRow, index: number): Line => {
+  const cellOf = ({ goal, marks, count, average, isMet }: GoalRow, index: number): Line => {
     const drawn = SEEDS.map((_, run) =>
       line(run < marks.length ? (marks[run] ? met : failed) : '.', styleOf(marks[run])),
     );
@@ -50,24 +71,33 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
     return join(
       line(index === 0 ? '' : '  '),
       ...(hasMarks ? drawn : []),
-      line(tally.padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), styleOf(isMet)),
+      line(tally.padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), isGoal(goal) ? styleOf(isMet) : 'plain'),
       line(figure, 'bold'),
     );
   };
-  const headingOf = (goal: Goal): string => {
-    const space = cellWidth - 2 - goal.label.length;
-    const unit = [`avg ${unitOf(goal)}`, unitOf(goal)].find(({ length }) => length < space) ?? '';
-    return goal.label + unit.padStart(space);
-  };
-  const headings = goals.map(headingOf).join('  ');
   return [
-    line(' '.repeat(width) + headings),
+    ...headingsOf(goals, cellWidth - 2).map((cells) => line(' '.repeat(width) + cells.join('  '))),
     ...options.map((each) =>
       join(
         line(`${each === option ? ' > ' : '   '}${each.label}`.padEnd(width), each === option ? 'bold' : 'plain'),
         ...trials.rows(each.value).map(cellOf),
       ),
     ),
+  ];
+}
+
+/** Each goal's unit is beside its label, or else on a second row. */
+function headingsOf(goals: readonly Goal[], columns: number): string[][] {
+  const withUnit = (text: string, goal: Goal): string | undefined => {
+    const space = columns - text.length;
+    const unit = [`avg ${unitOf(goal)}`, unitOf(goal)].find(({ length }) => length < space);
+    return unit && text + unit.padStart(space);
+  };
+  const single = goals.map((goal) => (isGoal(goal) ? withUnit(goal.label, goal) : undefined));
+  if (single.every((heading) => heading !== undefined)) return [single];
+  return [
+    goals.map(({ label }) => label.padEnd(columns)),
+    goals.map((goal) => withUnit(isGoal(goal) ? '' : 'no goal', goal) ?? ''.padEnd(columns)),
   ];
 }
 

@@ -10,6 +10,7 @@ import { textBlock, type Block } from '../screen/layout.ts';
 import { pictureBlock } from '../screen/picture.ts';
 import { pageKey, type Session, type Shortcut, type Viewport } from '../session/page.ts';
 import type { WatchState } from '../session/state.ts';
+import { comparisonLines } from './pictures.ts';
 import { requestOf } from './page-host.ts';
 import { isApplication } from '../../sim/clients/workloads.ts';
 
@@ -104,9 +105,13 @@ export class PlayedRun {
       const heading = line('  Your code passes its tests, but failed in this experiment:', 'bad');
       return [textBlock([heading, line(`    ${outcome.sentence}`), ...place])];
     }
-    const { result, verdict, explanation } = outcome;
+    const { result, table, verdict, explanation } = outcome;
     const headline = textBlock([line(`  ${result}`, 'bold')]);
-    if (this.stage === 'result') return [headline, ...picture('essential')];
+    const figures = table === undefined ? [] : [textBlock(comparisonLines(table, viewport))];
+    if (this.stage === 'result') {
+      if (table === undefined) return [headline, ...picture('essential')];
+      return [headline, ...figures, ...(viewport.compact ? [] : picture('low'))];
+    }
     const recording = state.findings.players?.experiment?.recording;
     // An application's run is long, and its rounds say nothing about the answer.
     const isTold = viewport.plain && recording !== undefined && !isApplication(recording.view);
@@ -114,6 +119,7 @@ export class PlayedRun {
     return [
       textBlock(story.map((text) => line(text))),
       headline,
+      ...(viewport.compact ? [] : figures),
       { priority: 'normal', lines: [[]] },
       textBlock(verdict === undefined ? [] : [line(`  ${verdict}`, 'bold')]),
       textBlock(explanation === undefined ? [] : [line(`  ${explanation}`)]),

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { measureRun } from '../../../src/course/claims/claims.ts';
+import { trialArguments } from '../../../src/course/claims/decision.ts';
 import type { Figure } from '../../../src/course/claims/measures.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { CLUSTER_STEP } from '../../../src/course/content/steps.ts';
@@ -56,6 +57,27 @@ test('a finding has a gain and a cost in different figures, after a reload', asy
       { label: 'Cost', text: 'Bytes per node and round 350, against 310 (10 rounds).' },
     ],
   });
+});
+
+test('where the lower values are worse in every figure, the gain is over them and the cost is that of more', async () => {
+  const page = new DecisionPage(decisionsOf(ROOT)[5]!);
+  for (const index of [0, 3]) page.select(index);
+  await page.run(runnerOf({ 0: [38, 9000], 3: [1, 3000], 8: [0, 4300] }), new AbortController().signal, () => {});
+  expect(findingOf(page).points).toEqual([
+    { label: 'Bought', text: 'False deaths 1, against 38 (0 proxies).' },
+    { label: 'Cost', text: 'With 8 proxies, messages 4,300, against 3,000 (3 proxies).' },
+  ]);
+});
+
+test('a value with a further flag runs both, and a column that is no goal cannot fail it', async () => {
+  expect(trialArguments(DECISION, DECISION.answer, 7).slice(-6).join(' ')).toBe(
+    '--remember-dead 10 --rejoin-every 10 --seed 7',
+  );
+  const page = new DecisionPage(decisionsOf(ROOT)[3]!);
+  page.select(2);
+  await page.run(runnerOf({ counter: [1, 0, 1], hybrid: [0, 0, 1] }), new AbortController().signal, () => {});
+  expect([page.isWon, page.trials.rows('hybrid')[2]!.count]).toEqual([true, 0]);
+  expect(page.nextReplay().caption).toBe('This run survived the restart and survived the skew.');
 });
 
 test('a decision that was not won says so, and the file has the command of one that was', async () => {

@@ -1,6 +1,6 @@
 /** The pages that both editions show. Their wording is pinned once, in the snapshot. */
 import { expect, test, vi } from 'vitest';
-import { isDecision, SEEDS } from '../../../src/course/claims/decision.ts';
+import { SEEDS } from '../../../src/course/claims/decision.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import { APPLICATIONS, COUNTER } from '../../../src/course/content/applications.ts';
 import { decisionsOf, experimentsOf } from '../../../src/course/content/experiments.ts';
@@ -21,7 +21,7 @@ import { courseMap } from '../../../src/learner/model/course-map.ts';
 import { noteIncident } from '../../../src/learner/model/record/incident-activity.ts';
 
 const DECISION = decisionsOf(ROOT)[2]!;
-const PREDICTION = experimentsOf(ROOT, ALL_STEPS[1]!).find((each) => !isDecision(each)) as Prediction;
+const PREDICTION = experimentsOf(ROOT, ALL_STEPS[1]!).find(({ id }) => id === 'drop-packets') as Prediction;
 const GUESS = { text: 'How many?', answers: ['all', 'half', 'few'], right: 'c', because: 'Writes collide.' } as const;
 const INCIDENT = { id: 'outage', number: 1, title: 'Outage' };
 const SIGNAL = new AbortController().signal;

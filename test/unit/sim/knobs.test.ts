@@ -33,6 +33,11 @@ const TURNED: Knobs = {
   rememberDead: 30,
   rejoinEvery: 10,
   zones: 3,
+  server: 20,
+  versions: 'hybrid',
+  fastClock: [1, 60],
+  sendField: [2, 3],
+  readField: [1, 0],
 };
 
 test.each(KNOB_NAMES)('%s: its default and another value can be written in a flag, and read back', (name) => {

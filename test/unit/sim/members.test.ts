@@ -69,9 +69,9 @@ describe('flags', () => {
 });
 
 test('newcomers take the zones of the members that they replace, and seeds are marked only if a node joins', () => {
-  const { zones, seeds } = placementOf(scenarioOf('8 --nodes 6 --zones 3 --join 6-8@3 --seed-nodes 0,4'));
-  expect([zones.join(''), seeds]).toEqual(['AABBCCAAB', [0, 4]]);
-  expect(placementOf(scenarioOf('8 --nodes 6 --kill 3@5'))).toEqual({ zones: [], seeds: [] });
+  const { zones, marks } = placementOf(scenarioOf('8 --nodes 6 --zones 3 --join 6-8@3 --seed-nodes 0,4'), 1);
+  expect([zones.join(''), marks]).toEqual(['AABBCCAAB', [{ word: 'seed', symbol: '*', nodes: [0, 4] }]]);
+  expect(placementOf(scenarioOf('8 --nodes 6 --kill 3@5'), 1)).toEqual({ zones: [], marks: [] });
 });
 
 describe('the runtime', () => {

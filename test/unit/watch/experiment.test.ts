@@ -10,6 +10,7 @@ import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { takeawaysOf } from '../../../src/course/content/takeaways.ts';
+import { isRequired } from '../../../src/learner/model/flow.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
@@ -29,7 +30,7 @@ function passingStep(number: number, setup: Setup = {}) {
     ...noteFinished(
       NO_ACTIVITY,
       step,
-      lesson.experiments.filter(isDecision).map(({ id }) => id),
+      lesson.experiments.filter(isRequired).map(({ id }) => id),
     ),
     ...setup.activity,
   };
@@ -62,12 +63,16 @@ function passingStep(number: number, setup: Setup = {}) {
     }
     watch.session.play('experiment', milliseconds);
   };
-  return { ...watch, finish, experiments: lesson.experiments.flatMap((each) => (isDecision(each) ? [] : each)) };
+  return {
+    ...watch,
+    finish,
+    experiments: lesson.experiments.flatMap((each) => (isDecision(each) || each.isRequired ? [] : each)),
+  };
 }
 
-test.each([2, 3, 4, 5, 6, 7])('step %i points to its experiments, and every page fits 81x10', async (number) => {
+test.each([2, 3, 4, 5, 6, 7, 8])('step %i points to its experiments, and every page fits 81x10', async (number) => {
   const watch = passingStep(number);
-  expect(watch.experiments).toHaveLength({ 4: 2, 7: 4 }[number] ?? 1);
+  expect(watch.experiments).toHaveLength({ 4: 2, 7: 4, 8: 3 }[number] ?? 1);
   expect(watch.screen()).toContain('? break it');
   for (const { title, question } of watch.experiments) {
     watch.after(entry(`Break it: ${title}`));
@@ -82,8 +87,23 @@ test.each([2, 3, 4, 5, 6, 7])('step %i points to its experiments, and every page
   }
   expect(watch.after('q').screen()).toContain('This step is done');
   expect(finishedExperiments(watch.session.state.activity, stepOf(watch.session.state))).toEqual(
-    watch.session.state.flow.experiments.map(({ id }) => id),
+    expect.arrayContaining(watch.session.state.flow.experiments.map(({ id }) => id)),
   );
+});
+
+test('the comparison with one server follows the decision, fits 81x10, and leads to the takeaway', async () => {
+  const activity = { finished: { 'push/decide-the-fanout': { time: 1 } } };
+  const watch = passingStep(2, { activity, lesson: { takeaways: takeawaysOf(ROOT) } });
+  expect(watch.screen()).toContain('Press enter to compare with one server');
+  watch.after('return', 'b');
+  await watch.finish();
+  expect(watch.words()).toContain(
+    'Your gossip One server rounds messages busiest rounds messages busiest 30 nodes 4 102 12 3 68 36 ' +
+      '300 nodes 7 2,130 21 19 680 356 300, source crashes 7 1,869 18 never n/a n/a',
+  );
+  expect(watch.resize(60, 24).words()).toContain('One server, 300 nodes: rounds 19, messages 680, busiest 356.');
+  expect(watch.resize(81, 10).after('return').screen()).not.toContain('more line');
+  expect(watch.after('return').words()).toContain('Push gossip: a rumor reaches');
 });
 
 test('a passing screen has the next action, the run and its sentence, and nothing to scroll to', () => {
@@ -170,7 +190,10 @@ describe('an experiment', () => {
 
 describe('a decision', () => {
   function openDecision(step: number, setup?: Setup) {
-    const watch = passingStep(step, { ...setup, activity: { finished: {} } });
+    const watch = passingStep(step, {
+      ...setup,
+      activity: { finished: { 'push/compare-with-one-server': { time: 1 } } },
+    });
     watch.after('return');
     return watch;
   }
@@ -182,6 +205,7 @@ describe('a decision', () => {
     for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
     for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
     expect(watch.screen()).not.toContain('more line');
+    expect(watch.after('pagedown', 'pagedown').words()).toContain(decision.setup);
     expect(watch.after(entry(ENTRIES.bypass)).words()).toMatch(/Price .*7,758 to 7,758.* In use/);
     expect(watch.screen()).not.toContain('more line');
   });
@@ -194,7 +218,7 @@ describe('a decision', () => {
     const live = watch.host.measure.mock.calls.filter(([, , signal]) => !signal.aborted);
     expect(live.map(([requests]) => requests[0]!.scenario.k)).toEqual([1, 4, 2, 3, 5]);
     expect(watch.words()).toMatch(/meets the goals.*k = 1 ✘{20} 35 .*> k = 4 [◉✘]{20}.*k = 5 ◉{20} [\d.]+ ✘{20}/);
-    expect(Object.keys(watch.session.state.activity.finished)).toEqual(['rumor-decay/decide-when-to-stop']);
+    expect(Object.keys(watch.session.state.activity.finished)).toContain('rumor-decay/decide-when-to-stop');
     watch.after('v');
     await settled();
     expect(watch.host.view.mock.lastCall![0].request.scenario).toMatchObject({ nodes: 200, k: 4 });

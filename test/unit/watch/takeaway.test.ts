@@ -3,6 +3,7 @@ import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { parseTakeaway, takeawaysOf } from '../../../src/course/content/takeaways.ts';
+import { isRequired } from '../../../src/learner/model/flow.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { initialState, reduce } from '../../../src/watch/session/reduce.ts';
 import type { WatchState } from '../../../src/watch/session/state.ts';
@@ -31,8 +32,15 @@ function justPassed(number: number, setup: Setup = {}) {
   const step = ALL_STEPS[number - 1]!;
   const files = ALL_STEPS.map((each) => (each.number <= number ? 'own' : 'starter'));
   const lesson = { takeaways, experiments: experimentsOf(ROOT, step) };
-  const watch = openSession({ step: number, files, lesson, ...setup }).resize(81, 10);
+  const activity = { finished: { 'push/compare-with-one-server': { time: 1 } } };
+  const watch = openSession({ step: number, files, lesson, activity, ...setup }).resize(81, 10);
   return watch.save(solutionOf(ROOT, step)).after(tested({ ...GREEN, step: number }), simulated);
+}
+
+/** The same for a step that has only optional experiments. */
+function passedWithoutDecision(setup: Setup = {}) {
+  const experiments = experimentsOf(ROOT, ALL_STEPS[2]!).filter((each) => !isRequired(each));
+  return justPassed(3, { lesson: { takeaways, experiments }, ...setup });
 }
 
 /** Skips the run, and whatever else comes before the takeaway. */
@@ -55,7 +63,7 @@ describe('a takeaway', () => {
   });
 
   test('follows the first run by itself, and nothing is offered before it', () => {
-    const watch = justPassed(3);
+    const watch = passedWithoutDecision();
     watch.session.play('standard', 60_000);
     watch.session.play('standard', 1000);
     expect(watch.screen()).toContain('each node was picked');
@@ -66,7 +74,7 @@ describe('a takeaway', () => {
   });
 
   test('is not skipped by Enter', () => {
-    const watch = justPassed(3).after('return');
+    const watch = passedWithoutDecision().after('return');
     expect(watch.screen()).toContain('Eventual consistency');
     expect(watch.after('return').host.goTo.mock.calls).toEqual([[ALL_STEPS[3]]]);
   });
@@ -74,13 +82,13 @@ describe('a takeaway', () => {
   test('is still due after a restart during the first run, and only then', () => {
     const isFirstRunAfter = ({ progress, lesson, saved }: WatchState) =>
       reduce(initialState(progress, 'steps'), { type: 'entered', step: 3, lesson, saved }).flow.isFirstRun;
-    const watch = justPassed(3);
+    const watch = passedWithoutDecision();
     expect(isFirstRunAfter(watch.session.state)).toBe(true);
     expect(isFirstRunAfter(watch.after('return').session.state)).toBe(false);
   });
 
   test('stays through a save that passes, and gives way to a failure and to a replay', () => {
-    const watch = justPassed(3).after('return');
+    const watch = passedWithoutDecision().after('return');
     const pass = tested({ ...GREEN, step: 3 });
     expect(watch.save().after(pass, simulated).screen()).toContain('Eventual consistency');
     expect(watch.after('space').screen()).not.toContain('Eventual consistency');
@@ -90,7 +98,7 @@ describe('a takeaway', () => {
   });
 
   test('is printed after the run in plain mode', () => {
-    const printed = describeChanges(undefined, justPassed(3, { plain: true }).session.view).map(textOf);
+    const printed = describeChanges(undefined, passedWithoutDecision({ plain: true }).session.view).map(textOf);
     expect(printed.join('\n')).toMatch(/\nend: [^]*Eventual consistency[^]*Press enter[^]*Break it/);
   });
 
@@ -119,7 +127,8 @@ test('an experiment that was finished before a restart is not offered again', ()
   const progress = {
     tested: { 2: { of: '', passed: true } },
   };
-  const activity = { finished: { 'push/drop-packets': { time: 1 }, 'push/decide-the-fanout': { time: 1 } } };
+  const ids = ['drop-packets', 'decide-the-fanout', 'compare-with-one-server'];
+  const activity = { finished: Object.fromEntries(ids.map((id) => [`push/${id}`, { time: 1 }])) };
   expect(justPassed(2, { progress, activity }).screen()).toContain('This step is done');
 });
 

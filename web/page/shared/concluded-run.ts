@@ -2,12 +2,13 @@
 import { button, el } from '../../../src/browser-viewer/controls.ts';
 import type { RunBlock } from '../../../src/learner/pages/page.ts';
 import { addFigure, type Figure } from '../lesson/figure.ts';
+import { renderComparison } from './comparison-table.ts';
 import { describeError } from '../syntax-error.ts';
 
 /** While it is held, it shows a still picture of the network. */
 export class ConcludedRun {
   readonly figure: Figure;
-  readonly conclusion = el('p', { class: 'conclusion', role: 'status', tabindex: '-1' });
+  readonly conclusion = el('div', { class: 'conclusion', role: 'status', tabindex: '-1' });
   #block: RunBlock;
   #hasStarted = false;
 
@@ -54,14 +55,18 @@ export class ConcludedRun {
     if (recording.fault !== undefined) return;
     const isCurrent = (): boolean => figure.stage.recording === recording && !figure.isChanged;
     try {
-      const { result, verdict, explanation } = await this.#block.conclude(recording, new AbortController().signal);
+      const { result, table, verdict, explanation } = await this.#block.conclude(
+        recording,
+        new AbortController().signal,
+      );
       this.#block.onConcluded?.();
       if (!isCurrent()) return;
       figure.showResult(this.#block.round ?? Infinity);
       this.#followFigure();
       // The question is about the run as it is, so changes wait for its answer.
       figure.openToChanges();
-      conclusion.replaceChildren(el('strong', {}, result), ['', verdict, explanation].join(' ').trimEnd());
+      const figures = table === undefined ? [] : [renderComparison(table)];
+      conclusion.replaceChildren(el('strong', {}, result), ...figures, ['', verdict, explanation].join(' ').trimEnd());
       if (conclusion.closest('#guide')) conclusion.scrollIntoView({ block: 'nearest' });
     } catch (error) {
       const message = await describeError(error);

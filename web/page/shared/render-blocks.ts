@@ -39,6 +39,8 @@ function render(block: Block): HTMLElement[] {
       return [
         el('p', { class: block.tone ?? '' }, block.tone === 'warning' ? el('strong', {}, block.text) : block.text),
       ];
+    case 'footnote':
+      return [el('p', { class: 'dim' }, block.text)];
     case 'list':
       return [el('ul', {}, ...block.items.map((item) => el('li', {}, item)))];
     case 'points': {

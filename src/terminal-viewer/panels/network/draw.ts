@@ -7,7 +7,7 @@ import type { Size } from '../../../platform/text/line.ts';
 import type { Pen, Point, Sketch } from '../../../terminal/sketch.ts';
 import { badgeOf, lostSymbol, narrow, nodeSymbol, symbolOf, type Tag } from '../../../view/glyphs.ts';
 import type { Placement } from '../../../recording/views/placement.ts';
-import { labelsOf } from './placement.ts';
+import { isMarked, labelsOf } from './placement.ts';
 import type { Geometry } from './geometry.ts';
 import type { MovingMessage } from '../../../recording/story/spotlight.ts';
 
@@ -108,7 +108,7 @@ function endOf(
       points.findLastIndex(({ x, y }) => Math.abs(x - target.x) > 2 * distance || Math.abs(y - target.y) > distance),
     );
   if (loss === undefined) return clearOf(0.5);
-  if (loss === 'crash') return clearOf(1.2);
+  if (loss === 'crash' || loss === 'rejected') return clearOf(1.2);
   const atDivider = loss === 'cut' ? points.findIndex(({ x }) => Math.floor(x) === divider) : -1;
   return atDivider === -1 ? Math.floor(points.length / 2) : atDivider;
 }
@@ -167,13 +167,15 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
       const distance = Math.floor(at.x) - Math.floor(other.at.x);
       return other.at.y !== at.y || distance >= other.width + other.margin || -distance >= width + other.margin;
     });
+  const insideOf = (node: NodeId): Point => {
+    const { x, y } = places[node]!;
+    return { x, y: y < geometry.rows / 2 ? y + 1 : y - 1 };
+  };
   for (const node of pointedOut) {
     // Brackets show the selection without color.
     const name = labelsOf(placement, node)[0]!;
     const text = node === selected ? `[${name}]` : name;
-    const { x, y } = places[node]!;
-    const inside = { x, y: y < geometry.rows / 2 ? y + 1 : y - 1 };
-    const at = [geometry.label(node, text.length), inside]
+    const at = [geometry.label(node, text.length), insideOf(node)]
       .flatMap((start) =>
         start === undefined ? [] : LABEL_SHIFTS.map((shift) => ({ x: start.x + shift, y: start.y })),
       )
@@ -190,13 +192,13 @@ export function drawNodes(sketch: Sketch, geometry: Geometry, roles: readonly Ro
     });
     const isMilestone = node % LABEL_EVERY === 0 && !marks.isReordered;
     if (pointedOut.includes(node)) return;
-    const isSeed = placement.seeds.includes(node);
     const hasNumber = named.length === 0 && (labelsAll || isMilestone);
     for (const label of labelsOf(placement, node).slice(hasNumber ? 0 : 1)) {
-      const at = geometry.label(node, label.length);
+      const needsPlace = isMarked(placement, node) && !label.includes(String(node));
+      const at = geometry.label(node, label.length) ?? (needsPlace ? insideOf(node) : undefined);
       if (at === undefined || !isFree(at, label.length)) continue;
       taken.push({ at, width: label.length, margin: Math.sign(placement.zones.length) });
-      return sketch.text(at, label, { style: isSeed ? 'bold' : 'dim', rank: RANKS.label });
+      return sketch.text(at, label, { style: isMarked(placement, node) ? 'bold' : 'dim', rank: RANKS.label });
     }
   });
   const { divider = -1 } = geometry;

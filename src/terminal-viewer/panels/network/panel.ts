@@ -58,13 +58,13 @@ export function drawNetwork(context: FrameContext, area: Area): NetworkPanel {
   drawNodes(sketch, geometry, roles, {
     ...marks,
     isReordered: false,
-    placement: placementOf(film.scenario),
+    placement: placementOf(film.scenario, frame.round),
     values: film.cluster && valueTags(film, frame.round, at),
   });
   return {
     lines: sketch.lines(),
     nodes: legendOf(round.categories, roles, options.unicode),
-    marks: placementLegend(placementOf(film.scenario)),
+    marks: placementLegend(placementOf(film.scenario, frame.round)),
     messages: spotlight === undefined ? messageLegend(routine, options.unicode) : [],
   };
 }
@@ -100,12 +100,12 @@ function drawResult(context: FrameContext, round: RoundScene, area: Area): Netwo
     selected: undefined,
     subject: round.context.subject,
     isReordered: upright !== undefined,
-    placement: placementOf(film.scenario),
+    placement: placementOf(film.scenario, frame.round),
   });
   return {
     lines: sketch.lines(),
     nodes: legendOf(round.categories, roles, options.unicode),
-    marks: placementLegend(placementOf(film.scenario)),
+    marks: placementLegend(placementOf(film.scenario, frame.round)),
     messages: [],
     title: isCrossing || upright !== undefined ? outcome?.title : undefined,
   };
