@@ -1,8 +1,8 @@
 /**
  * Forwards a new rumor at once, instead of waiting for step 04's next round.
  *
- * Each member forwards it one time: to `fanout` random peers, which spreads it in O(log n) hops, and to its successor in ID
- * order, so that chance leaves nobody out. Step 04 and anti-entropy make up for lost packets.
+ * Each member forwards it one time: to `fanout` random peers, which spreads it in O(log n) hops, and to its successor
+ * in ID order, so that chance leaves nobody out. Step 04 and anti-entropy make up for lost packets.
  */
 import type { NodeId } from '../src/gossip/types.ts';
 import type { Context } from './context.ts';

@@ -63,7 +63,8 @@ class ServerNode implements GossipNode<ServerMessage> {
   #store(update: Update, source: NodeId): boolean {
     if (this.known.has(update.key)) return false;
     this.known.set(update.key, update);
-    for (const node of this.id === SERVER ? this.#members : [SERVER]) {
+    const recipients = this.id === SERVER ? this.#members : [SERVER];
+    for (const node of recipients) {
       if (node === this.id || node === source) continue;
       this.unacknowledged.set(node, (this.unacknowledged.get(node) ?? new Set<string>()).add(update.key));
     }

@@ -184,7 +184,8 @@ export class Trials {
       const count = marks.filter(Boolean).length;
       const isComplete = runs.length === SEEDS.length;
       const average = this.#average(value, index);
-      const tally = `${counted(count, 'run')} met it${isGoal(goal) ? `; ${goal.needed} must` : ', which is not a goal'}`;
+      const demand = isGoal(goal) ? `; ${goal.needed} must` : ', which is not a goal';
+      const tally = `${counted(count, 'run')} met it${demand}`;
       return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
   }

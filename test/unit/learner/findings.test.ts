@@ -59,7 +59,7 @@ test('a finding has a gain and a cost in different figures, after a reload', asy
   });
 });
 
-test('where the lower values are worse in every figure, the gain is over them and the cost is that of more', async () => {
+test('if lower values are worse in every figure, the gain is over them, and the cost is that of more', async () => {
   const page = new DecisionPage(decisionsOf(ROOT)[5]!);
   for (const index of [0, 3]) page.select(index);
   await page.run(runnerOf({ 0: [38, 9000], 3: [1, 3000], 8: [0, 4300] }), new AbortController().signal, () => {});
