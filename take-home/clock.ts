@@ -18,6 +18,8 @@ const PANEL = 8;
 const PROBES_PER_REQUEST = 10;
 /** A joining member asks this often for its first sample. A peer from an earlier release never answers. */
 const FIRST_REQUESTS = 3;
+/** A request or its answer may be lost, so the end of a join repeats it. */
+const JOIN_ATTEMPTS = 4;
 /** After a jump, the earlier time carries on for this many rounds, while the peers are asked. */
 const GRACE_ROUNDS = 2;
 
@@ -69,13 +71,18 @@ export class Clock {
     if (isWanted || ++this.#probes % PROBES_PER_REQUEST === 0) this.#ask(peer);
   }
 
-  /** Ends a join. If a peer's clock is far from this one, it waits up to a round to learn which of them is wrong. */
+  /** Ends a join. It waits up to a round for a peer's time, and if that is far off, to learn which clock is wrong. */
   async settle(): Promise<void> {
-    if ([...this.#samples.values()].every((lead) => Math.abs(lead) <= TOLERANCE)) return;
-    this.#askPanel();
-    const isSettled = (): boolean => this.#vote() !== undefined || this.#samples.size >= this.#panelSize();
-    await waitUntil(isSettled, this.#context.config.round);
-    this.#decide();
+    const isSettled = (): boolean => {
+      if (this.#samples.size >= this.#panelSize()) return true;
+      return this.#samples.size > 0 && (this.largestDifference() <= TOLERANCE || this.#vote() !== undefined);
+    };
+    for (let attempt = 0; attempt < JOIN_ATTEMPTS && !isSettled(); attempt++) {
+      this.#asked.clear();
+      this.#askPanel();
+      if (this.#asked.size === 0) return;
+      await waitUntil(isSettled, this.#context.config.round / JOIN_ATTEMPTS);
+    }
   }
 
   receive(from: NodeId, { asked, time }: ClockPacket): void {

@@ -47,7 +47,7 @@ const COUNTS = {
   fanout: { fallback: 2, min: 1, max: 100 },
   k: { fallback: 3, min: 1, max: 100 },
   proxies: { fallback: 3, min: 0, max: 100 },
-  repairEvery: { fallback: 5, min: 1, max: 1_000_000 },
+  repairEvery: { fallback: 5, min: 1, max: 1000 },
   rememberDead: { fallback: 3_600, min: 1, max: 1_000_000 },
 };
 const OPTION_NAMES = [

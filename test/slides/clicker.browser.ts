@@ -68,9 +68,15 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
 
   test('PageDown alone shows every caption and answer of the talk, however fast it is pressed', async () => {
     const page = await open(undefined, { viewport: SIZES[1] });
-    const expected = await page.$$eval('gossip-sim[stops]', (sims) =>
-      sims.flatMap((sim) => (sim as GossipSim).beats.map(({ words }) => words)),
+    const written = await page.$$eval('section', (slides) =>
+      slides.flatMap((slide) => {
+        const sims = [...slide.querySelectorAll<GossipSim>('gossip-sim[stops]')];
+        // Runs that are side by side advance together.
+        const beats = sims.flatMap((sim) => [...sim.beats.entries()]);
+        return beats.toSorted(([a], [b]) => a - b).map(([, { words }]) => words);
+      }),
     );
+    const expected = [...new Set(written)];
     // Look at the moment of each press. A short run could end between an earlier look and the press.
     const seen = await page.evaluateHandle(() => {
       const texts = { captions: [] as string[], answers: [] as string[] };

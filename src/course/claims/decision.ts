@@ -259,7 +259,7 @@ export class Trials {
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
   const needed = [...new Set(goals.filter(isGoal).map((goal) => goal.needed))].join(' and ');
-  return `Each mark is one run, and each figure an average. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+  return `Each figure is an average, and any mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
 }
 
 export function describeRow({ goal, tally, average }: GoalRow): string {

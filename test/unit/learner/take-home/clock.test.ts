@@ -36,6 +36,14 @@ test("a fast member stamps its very first write with its peers' time, and says s
   expect(anna.stats().gauges.clockDifference).toBeLessThan(10);
 });
 
+test.each([2, 12])('so does one whose first clock sample is lost, on seed %i', async (seed) => {
+  net = new VirtualNetwork(bundle, seed);
+  const [anna] = await net.group(4);
+  net.drop = () => net.random.next() < 0.1;
+  const fast = await net.join('fast', { skew: 10 * MINUTE });
+  expect(await race(fast, anna)).toEqual(['later', 'later']);
+});
+
 test('a slow member is corrected too, so its later write wins', async () => {
   const all = await net.group(12);
   const slow = await net.join('slow', { skew: -10 * MINUTE });
