@@ -30,19 +30,21 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
   await replaceCode(page, SOURCE);
   await press('Skip to the decision');
   await page.waitForSelector('#guide .decision tr:nth-child(2) b.missed');
-  await page.click('#guide .decision tr:has-text("30 rounds")');
+  await page.click('#guide .decision tr:has-text("10, retry")');
   await expectText(page, '#guide .decision', 'This meets the goals');
   await page.reload();
   await replaceCode(page, `${SOURCE}// Edited.\n`);
   await press('See your decision');
   await expectText(page, '#guide .decision', 'This meets the goals');
+  await press('Add a field');
+  await press('Deploy in two stages');
   await press('Break it: lose a zone');
   await press('Decide where the seeds go');
   await press('Skip this decision');
-  await expectText(page, '#tests .takeaway', 'From forever to 30 rounds, your bytes went from');
+  await expectText(page, '#tests .takeaway', 'From forever to 10, retry, your bytes went from');
   await page.click('[data-panel=lesson]');
   const table = page.locator('#lesson .decision').first();
-  expect(await table.locator('tr[aria-current]').innerText()).toMatch(/^30 rounds\s+20\s+348/);
+  expect(await table.locator('tr[aria-current]').innerText()).toMatch(/^10, retry\s+20\s/);
 });
 
 test('the findings size a cluster, outlast a reload, and can be saved', async () => {
@@ -51,7 +53,7 @@ test('the findings size a cluster, outlast a reload, and can be saved', async ()
     await choose(page, '#steps :text("Your findings")');
   }
   await openFindings();
-  await expectText(page, '#dialog .findings', 'How long to remember the dead: 30 rounds');
+  await expectText(page, '#dialog .findings', 'How long to remember the dead: 10, retry');
   await page.fill('.cluster-size input >> nth=0', '500');
   await page.click('.cluster-size button');
   await expectText(page, '.cluster-size', 'With 500 nodes and 5 writes per second');
@@ -62,5 +64,5 @@ test('the findings size a cluster, outlast a reload, and can be saved', async ()
 
   await openFindings();
   const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Save as a file')]);
-  expect(readFileSync(await download.path(), 'utf8')).toMatch(/--remember-dead 30[^]*With 500 nodes/);
+  expect(readFileSync(await download.path(), 'utf8')).toMatch(/--remember-dead 10 --rejoin-every 10[^]*With 500 nodes/);
 });

@@ -259,7 +259,7 @@ export class Trials {
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
   const needed = [...new Set(goals.filter(isGoal).map((goal) => goal.needed))].join(' and ');
-  return `Each figure is an average, and any mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+  return `Figures are averages, and any mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
 }
 
 export function describeRow({ goal, tally, average }: GoalRow): string {

@@ -64,7 +64,7 @@ async function decide(page: Page, url: string, source: string): Promise<void> {
   await page.click('#tests button:text("Skip to the decision")');
   await page.waitForSelector('#guide .decision tr:nth-child(2) b.missed');
   await page.click('#guide .decision tr:has-text("30 rounds")');
-  await page.waitForSelector('#guide .decision >> text=This meets the goals');
+  await page.waitForSelector('#guide .decision tr[aria-current]:has-text("30 rounds") b');
   await page.reload();
   await choose(page, '#steps :text("Your findings")');
   await page.fill('.cluster-size input >> nth=0', String(CLUSTER_NODES));
