@@ -1,10 +1,8 @@
-import { join } from 'node:path';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
-import { runJob } from '../../runner/jobs/run-job.ts';
-import type { LabJob } from './child.ts';
 import { tableOf, type LabTable } from './comparison.ts';
 import { stepsOf } from './experiments/experiment.ts';
+import { runInParallel } from './in-parallel.ts';
 import { experimentOf, type LabRequest } from './request.ts';
 import { isComplete, sheetsOf, type Column, type Sheet } from './result-sheets.ts';
 import type { LabProgress } from './trials.ts';
@@ -20,7 +18,7 @@ export interface LabResult {
   readonly printed: string;
 }
 
-/** Runs an experiment in a child process. `onSheet` receives each block as soon as it is complete. */
+/** Runs an experiment in child processes. `onSheet` receives each block as soon as it is complete. */
 export async function runLab(
   request: LabRequest,
   onSheet?: (sheet: Sheet) => void,
@@ -38,8 +36,7 @@ export async function runLab(
     if (isComplete(sheet)) onSheet?.(sheet);
   };
   const step = ALL_STEPS[stepsOf(experiment).at(-1)! - 1]!;
-  const child = join(import.meta.dirname, 'child.ts');
-  const job = await runJob<LabJob>(child, request, { step, code: request.code, onProgress, onBusy, signal });
+  const job = await runInParallel(request, { step, code: request.code, onProgress, onBusy, signal });
   const sheets = sheetsOf(experiment, columns).filter(isComplete);
   const { printed } = job;
   if (request.experiment !== undefined) return { sheets, tables: [], printed, fault: job.ok ? job.result : job.fault };

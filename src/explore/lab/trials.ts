@@ -13,7 +13,14 @@ import type { Runtime } from '../../runner/jobs/runtime.ts';
 /** `share` is the fraction of the work that is done. Columns arrive in the order of the experiment's series. */
 export type LabProgress =
   | (RoundProgress & { readonly share: number })
-  | { readonly type: 'column'; readonly column: Column };
+  | { readonly type: 'column'; readonly column: Column; readonly outcomes?: Outcomes };
+
+/** For each trial, a value for each row. */
+export type Outcomes = readonly (readonly number[])[];
+
+export function columnOf(label: string, outcomes: Outcomes): Column {
+  return { label, estimates: outcomes[0]!.map((_, row) => meanOf(outcomes.map((outcome) => outcome[row]!))) };
+}
 
 const REPORT_INTERVAL_MS = 200;
 
@@ -59,9 +66,13 @@ class Trials {
       const { label } = series;
       const why = skipped.get(series);
       const hasResults = this.#spentCost > 0;
-      const result = why === undefined ? await this.#measure(series) : { label, why };
-      if ('label' in result) {
-        this.#report({ type: 'column', column: result });
+      if (why !== undefined) {
+        this.#report({ type: 'column', column: { label, why } });
+        continue;
+      }
+      const result = await this.#measure(series);
+      if (!('sentence' in result)) {
+        this.#report({ type: 'column', column: columnOf(label, result), outcomes: result });
         continue;
       }
       const sentence = `${nameOf(series)}, ${result.sentence}`;
@@ -90,7 +101,7 @@ class Trials {
     return !hasDecay(this.#runtime, createNode, series.decay);
   }
 
-  async #measure(series: Series): Promise<Column | RunFault> {
+  async #measure(series: Series): Promise<Outcomes | RunFault> {
     const { code, trials, seed } = this.#request;
     const outcomes: (readonly number[])[] = [];
     try {
@@ -104,8 +115,7 @@ class Trials {
     } catch (error) {
       return faultOutside(this.#runtime, error, code);
     }
-    const estimates = outcomes[0]!.map((_, row) => meanOf(outcomes.map((outcome) => outcome[row]!)));
-    return { label: series.label, estimates };
+    return outcomes;
   }
 
   #runTrial(series: Series, createNode: CreateNode, seed: number): readonly number[] | RunFault {

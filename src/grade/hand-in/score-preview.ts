@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { runsTest } from '../../course/content/declared-tests.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
@@ -10,8 +11,12 @@ import { describePoints, explainTests, listTests, POINTS_RULE } from '../report/
 import { countedRun, isDoneHere, isLowerBound, POINTS, pointsOf, sum } from '../result.ts';
 import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
+import { inLanes } from '../scoring/lanes.ts';
 import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';
+
+/** Each sandbox takes up to 150 MB. */
+const MAX_SANDBOXES = 3;
 
 /** The grader needs either the solutions or a student edition's manifest. */
 export function canPreviewScore(step?: Step): boolean {
@@ -94,12 +99,18 @@ function whyUnscored(step: Step, result: StepResult | undefined): string | undef
 /** Leaves out the steps whose tests the grader cannot run. */
 async function gradeSteps(submission: Submission, wanted: readonly Step[], store: Store): Promise<SubmissionResult> {
   const steps = wanted.filter((step) => testProblems(ROOT, step).length === 0);
-  const bench = await setUp(steps, store);
+  const bench = { ...(await setUp(steps, store)), keepsRuns: true };
   const isStarter = (step: Step): boolean => submission.files.has(fileOf(step)) && !isBegun(submission, step);
-  await addBaselines(
-    bench,
-    steps.filter((step) => !isStarter(step)),
-  );
+  const length = Math.min(MAX_SANDBOXES, availableParallelism());
+  // Each sandbox runs some of the steps. Judging all of them together then finds those runs.
+  const groups = Array.from({ length }, (_, group) => steps.filter((_step, index) => index % length === group));
+  await inLanes(length, groups, async (group) => {
+    await addBaselines(
+      bench,
+      group.filter((step) => !isStarter(step)),
+    );
+    await judge({ ...bench, steps: group }, submission);
+  });
   return judge(bench, submission);
 }
 

@@ -55,6 +55,8 @@ export interface Bench {
   readonly store: Store;
   /** What is being run: the same code is waited for, and not run beside itself. */
   readonly running: Map<string, Promise<CellResult>>;
+  /** Finished runs stay in `running`, so that even one that was cut short is not repeated. */
+  readonly keepsRuns?: boolean;
   /** What a test may take of the processor, in milliseconds, where it is not the usual. */
   readonly patience?: number;
   /** Aborting kills the sandbox, and grading rejects. */
@@ -376,6 +378,6 @@ async function runUnit(bench: Bench, cell: Cell, step: Step, modules: Modules, o
     if (result.cutShort === undefined) bench.store.set(key, result);
     return result;
   } finally {
-    bench.running.delete(key);
+    if (bench.keepsRuns !== true) bench.running.delete(key);
   }
 }

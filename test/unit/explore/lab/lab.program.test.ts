@@ -26,6 +26,16 @@ test.each(['solutions', 'unusual'])('--code %s agrees with both tables', async (
   expect(tables[1]!.rows[0]!.figures.t_last).toBeUndefined();
 });
 
+test('trials that several processes share have the mean of their seeds', async () => {
+  async function trafficOf(seed: number, trials: number) {
+    const flags = ['--decay', 'feedback-counter', '--seed', String(seed), '--trials', String(trials), '--json'];
+    const { stdout } = await rumorHere(['lab', '--code', 'solutions', ...flags]);
+    return (JSON.parse(stdout) as { tables: LabTable[] }).tables[0]!.rows[0]!.figures.m!.measured;
+  }
+  const [first, rest, all] = [await trafficOf(1, 4), await trafficOf(5, 17), await trafficOf(1, 21)];
+  expect(all).toBeCloseTo((4 * first + 17 * rest) / 21, 10);
+});
+
 test('an untouched step answers with its own TODO sentence', async () => {
   const solution = readFileSync(join(ROOT, 'solutions', FILE), 'utf8');
   const { code, stdout, stderr } = await rumorHere(['lab', '--code', solutionsWith(FILE, () => starterOf(solution, 4))]);
