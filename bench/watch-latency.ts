@@ -69,7 +69,7 @@ interface Memory {
 /** Long enough for all background work to finish. */
 const PAUSE_MS = 3000;
 /** About the pace of an editor's auto-save. */
-const QUICK_PAUSE_MS = 1500;
+const QUICK_PAUSE_MS = 1000;
 /** Long enough for V8 to return the memory of a save. */
 const SETTLE_MS = 20_000;
 /** Vitest does nothing between saves. */

@@ -197,6 +197,8 @@ export type Reply =
   | { kind: 'heartbeat' }
   /** The rest of the call runs only reference code, so it needs no time limit. */
   | { kind: 'trusted' }
+  /** Earlier code has left something in this worker, so the call needs a new one. */
+  | { kind: 'spent' }
   | { kind: 'progress'; value: unknown }
   | { kind: 'result'; value: unknown }
   | { kind: 'error'; message: string; uncompiled?: string | undefined };

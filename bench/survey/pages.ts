@@ -8,7 +8,7 @@ import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 /** `opener` is a key, or the start of an entry in the menu. */
 type Page = readonly [name: string, opener: string, isShown: RegExp];
 
-/** Long enough for the spare processes to load. */
+/** Long enough for the background work to end. */
 const PAUSE_MS = 3000;
 const CLOSE_MS = 700;
 const ESCAPE = '\x1b';

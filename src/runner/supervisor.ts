@@ -6,11 +6,11 @@ import { hearChild, reporting } from '../host/watchdog/hear-child.ts';
 import { StallTimer } from '../host/watchdog/stall-timer.ts';
 import { enforceExit } from '../host/watchdog/stalled-exit.ts';
 import { lowerPriority } from '../platform/process/priority.ts';
-import { SPARE } from './jobs/job.ts';
+import { END_OF_OUTPUT } from './jobs/job.ts';
 
 const MAX_PRINTED = 20_000;
 /** A step's tests need a tenth of this. Code that leaks memory should fail early. */
-const DEFAULT_HEAP_MEGABYTES = 256;
+export const TEST_HEAP_MEGABYTES = 256;
 
 export interface Program {
   readonly entry: string;
@@ -47,6 +47,8 @@ export class Child {
   #stopWatchdog: (() => void) | undefined;
   #stallTimer: StallTimer | undefined;
   #mayPause: boolean;
+  #endedStreams = 0;
+  #onEndOfOutput: (() => void) | undefined;
 
   /** @param mayPause whether a long time without progress can be normal for this child */
   constructor(child: ChildProcess, mayPause = false) {
@@ -56,7 +58,8 @@ export class Child {
     this.drained = new Promise((resolve) => child.on('close', resolve));
     for (const stream of [child.stdout, child.stderr]) {
       stream?.setEncoding('utf8').on('data', (text: string) => {
-        this.printed += text.slice(0, MAX_PRINTED - this.printed.length);
+        this.printed += text.replace(END_OF_OUTPUT, '').slice(0, MAX_PRINTED - this.printed.length);
+        if (text.includes(END_OF_OUTPUT) && ++this.#endedStreams === 2) this.#onEndOfOutput?.();
       });
     }
     child.on('message', (message) => {
@@ -74,6 +77,13 @@ export class Child {
 
   get isAlive(): boolean {
     return this.#process.connected && !this.#process.killed;
+  }
+
+  /** Call this before each job of a reused process. Resolves when the child has marked the end of that job's output. */
+  collectOutput(): Promise<void> {
+    this.printed = '';
+    this.#endedStreams = 0;
+    return new Promise((resolve) => (this.#onEndOfOutput = resolve));
   }
 
   /** Starts the watchdog, and replaces any earlier listener. */
@@ -121,56 +131,44 @@ export class Child {
   }
 }
 
-/** Hands out the processes of one program. A spare has loaded the program, but no step code. */
+/** Starts the processes of one program. */
 export class Supervisor {
   readonly #program: Program;
-  #spares: Child[] = [];
+  #prepared: Child | undefined;
   #isClosed = false;
 
   constructor(program: Program) {
     this.#program = program;
   }
 
-  /** Background work gets a new process with a low priority, and leaves the spare for the next save. */
+  /** A process that has done no work. Background work gets one with a low priority. */
   take(isBackground = false): Child {
-    this.#dropDeadSpares();
-    if (!isBackground) return this.#spares.pop() ?? this.#start();
-    const child = this.#start();
-    child.lowerPriority();
+    const child = this.#prepared?.isAlive === true ? this.#prepared : this.#start();
+    this.#prepared = undefined;
+    if (isBackground) child.lowerPriority();
     return child;
   }
 
-  /** Starts a spare, unless there is one. */
+  /** Starts the process for the next run of a series, so that it loads while the current run works. */
   prepare(): void {
-    this.#dropDeadSpares();
-    if (!this.#isClosed && this.#spares.length === 0) this.#spares.push(this.#start(SPARE));
-  }
-
-  /** Keeps a used process as a spare. Never use this for a learner's code, whose state could carry over. */
-  reuse(child: Child): void {
-    child.stopWatchdog();
-    if (this.#isClosed) child.kill();
-    else this.#spares.push(child);
+    if (!this.#isClosed) this.#prepared ??= this.#start();
   }
 
   close(): void {
     this.#isClosed = true;
-    this.discardSpares();
+    this.discardPrepared();
   }
 
-  /** Call this when files that a spare may have loaded have changed. */
-  discardSpares(): void {
-    for (const spare of this.#spares.splice(0)) spare.kill();
+  /** Call this when files that the prepared process may have loaded have changed. */
+  discardPrepared(): void {
+    this.#prepared?.kill();
+    this.#prepared = undefined;
   }
 
-  #dropDeadSpares(): void {
-    this.#spares = this.#spares.filter((spare) => spare.isAlive);
-  }
-
-  #start(...extraArgs: string[]): Child {
+  #start(): Child {
     const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes, isUnwatched } = this.#program;
-    const child = fork(entry, [...args, ...extraArgs], {
-      execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? DEFAULT_HEAP_MEGABYTES}`],
+    const child = fork(entry, args, {
+      execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? TEST_HEAP_MEGABYTES}`],
       // No child uses TLS, and Node 20 would spend a tenth of a second on the extra certificates of a company's proxy.
       env: { ...process.env, ...env, ...reporting.env, NODE_EXTRA_CA_CERTS: undefined },
       stdio: reporting.stdio('ignore', stdout, 'pipe'),

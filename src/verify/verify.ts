@@ -4,7 +4,7 @@ import type { Document } from '../course/content/markdown.ts';
 import { readDocument } from '../course/content/read-document.ts';
 import { filesIn } from '../course/content/material.ts';
 import { ALL_STEPS, labelOf, type Step } from '../course/content/steps.ts';
-import { reuseRecorder } from '../runner/recording/spare-recorder.ts';
+import { reuseRecorder } from '../runner/recording/recorder-process.ts';
 import type { Commands } from '../terminal/usage.ts';
 import { checkClaims, keptSolutions } from './claims/check-claims.ts';
 import { checkArchive, archiveSolution } from './solution-archive.ts';

@@ -4,7 +4,7 @@ import type { Investigation } from '../course/incidents/investigation.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { record } from '../runner/recording/record.ts';
 import { showRun } from '../runner/recording/show-run.ts';
-import { keepSpareRecorder } from '../runner/recording/spare-recorder.ts';
+import { keepRecorderWarm } from '../runner/recording/recorder-process.ts';
 import { wantsMotion } from '../terminal/colour.ts';
 import { processIo } from '../terminal/io.ts';
 import { neverTellBusy } from '../terminal/progress.ts';
@@ -56,7 +56,7 @@ export function runIncidentViewer(all: readonly Incident[], code: string, first?
     onTick: () => Infinity,
   });
   neverTellBusy();
-  keepSpareRecorder(lifetime.signal);
+  keepRecorderWarm(lifetime.signal);
   const list = new IncidentList(session, all, () => host.quit());
   if (first === undefined) list.show();
   else list.resume(first);

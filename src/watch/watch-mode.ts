@@ -37,6 +37,7 @@ import { followNews } from './room/banner.ts';
 import { followRoom } from './room/ask-instructor.ts';
 import { MembershipKeeper, type Membership } from './room/membership.ts';
 import { BackgroundWork } from './work/background-work.ts';
+import { startWarmProcess } from './work/warm-process.ts';
 import { catchUpTo, resetStep, updateSteps, type FileReport } from './files/file-changes.ts';
 import { followCourse } from './files/follow-course.ts';
 import { followLearner } from './session/follow-learner.ts';
@@ -81,10 +82,11 @@ const FIRST_STEP_NEEDING_UPDATE = 6;
 /** Runs until the learner quits, which ends the process. */
 export async function runWatchMode(options: WatchOptions): Promise<never> {
   const { code } = options;
+  startWarmProcess();
   const runner = await TestRunner.open({
     root: ROOT,
     code,
-    ahead: 'between runs',
+    isQuick: true,
     secondOpinion: createSandboxCheck(code),
   });
   void hangUpWithParents();
@@ -133,10 +135,7 @@ class WatchMode implements Host {
       io: this.#io,
       plain: options.plain,
       view: () => this.#withWayBack(session.view),
-      onKey: (key, layout, isTypedAhead) => {
-        this.#work.noteKey();
-        session.press(key, layout, isTypedAhead);
-      },
+      onKey: (key, layout, isTypedAhead) => session.press(key, layout, isTypedAhead),
       notify: (text) => session.notify(text),
       onTick: (run, milliseconds) => session.play(run, milliseconds),
     });

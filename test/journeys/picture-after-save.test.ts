@@ -5,7 +5,7 @@ import { solutionOf } from '../../src/course/content/material.ts';
 import { fileOf, STEPS } from '../../src/course/content/steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT, rumor } from '../unit/support/cli.ts';
-import { drive, HAS_TERMINAL, WITH_WARM_UP, workshopCopy } from '../unit/support/terminal.ts';
+import { drive, HAS_TERMINAL, workshopCopy } from '../unit/support/terminal.ts';
 import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 
 const [SELECTION, PUSH] = [STEPS[0]!, STEPS[1]!];
@@ -19,7 +19,7 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
     Reflect.set(Math, 'seen', true);`;
   save(SELECTION, solutionOf(ROOT, SELECTION));
   save(PUSH, push);
-  const watch = drive(root, ['start', '2', '--no-open'], WITH_WARM_UP, { columns: 81, rows: 10 });
+  const watch = drive(root, ['start', '2', '--no-open'], '', { columns: 81, rows: 10 });
 
   /** Waits until the run has played to the round in which `play` says that it ends. */
   const finalRound = async () => {

@@ -5,7 +5,7 @@ import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
-import { drive, WITH_WARM_UP, type Drive } from '../unit/support/terminal.ts';
+import { drive, type Drive } from '../unit/support/terminal.ts';
 import { experimentsOf } from '../../src/course/content/experiments.ts';
 import { isRequired } from '../../src/learner/model/flow.ts';
 import { isDecision, type Option } from '../../src/course/claims/decision.ts';
@@ -51,7 +51,7 @@ test.runIf(HAS_TERMINAL)(
   'Enter and the choices lead through the whole course, and the work earns full points',
   async () => {
     const workshop = Workshop.fresh();
-    const watch = drive(workshop.root, ['start', '--no-open'], WITH_WARM_UP, { columns: 100, rows: 30 });
+    const watch = drive(workshop.root, ['start', '--no-open'], '', { columns: 100, rows: 30 });
     await watch.shows('Press any key to start step 1.');
     watch.press('\r');
 

@@ -85,6 +85,10 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
       const buttons = page.locator('#tests .success button', { hasText: label });
       await buttons.evaluateAll((found) => found.forEach((each) => (each as HTMLElement).click()));
     }
+    if (step.number === 2) {
+      await page.click('#guide .answers button');
+      await page.click('#tests button:text("See the takeaway")');
+    }
     await page.click(step.endsCore ? '#tests :text("Sum up the core course")' : '#tests :text("Continue to step")');
   }
   await expectText(page, '#guide .summary', 'a node that is only slow is declared dead');
@@ -125,6 +129,26 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
   await page.click('text="Close"');
   await page.click('[data-panel=simulation]');
   await expectText(page, '#simulation .round', 'of 40');
+});
+
+test.each([
+  ['a patched prototype', 'Array.prototype.filter = () => [];'],
+  ['a new global', 'Object.assign(globalThis, { isUsed: true });'],
+  ['a timer', 'setInterval(() => {}, 60_000);'],
+])('a worker serves many edits, until one leaves %s in it', async (_, leftover) => {
+  const page = await open();
+  const solution = solutionOf(ROOT, STEPS[0]!);
+  async function workerAfterPass(edit: number): Promise<string> {
+    await replaceCode(page, `console.log('edit ${edit} in', performance.timeOrigin);\n${solution}`);
+    await expectText(page, '#tests', `edit ${edit} in`);
+    await page.waitForSelector('#status.good');
+    return / in ([\d.]+)/.exec((await page.textContent('#tests'))!.split(`edit ${edit}`).at(-1)!)![1]!;
+  }
+  const first = await workerAfterPass(1);
+  expect(await workerAfterPass(2)).toBe(first);
+  await replaceCode(page, `console.log('left behind');\n${leftover}\nexport const selectPeers = () => [];`);
+  await page.waitForSelector('#status.bad');
+  expect(await workerAfterPass(3)).not.toBe(first);
 });
 
 test('the tests open read-only, and Import ignores test files', async () => {

@@ -1,8 +1,12 @@
 /** The browser part of `bench survey`. It uses the steps of the workshop in its argument, and prints each timing. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, fileOf, labelOf, REQUIRED_STEPS } from '../../src/course/content/steps.ts';
 import { buildInto, launch, replaceCode, seedStorage } from './support.ts';
+
+/** Long enough for the other steps' tests to end, as they do while a learner watches the run. */
+const PAUSE_MS = 3000;
 
 const root = process.argv[2]!;
 const pathOf = (number: number): string => `steps/${fileOf(ALL_STEPS[number - 1]!)}`;
@@ -14,7 +18,8 @@ const page = await browser.newPage({ viewport: { width: 1366, height: 650 } });
 async function time(name: string, act: () => Promise<unknown>, selector: string): Promise<void> {
   const start = performance.now();
   await act();
-  await page.waitForSelector(selector);
+  // waitForSelector looks only every half second.
+  await page.waitForFunction((wanted) => document.querySelector(wanted)?.getBoundingClientRect().width, selector);
   console.log(`${(performance.now() - start) / 1000}\t${name}`);
 }
 
@@ -33,6 +38,7 @@ try {
     await replaceCode(page, `${sourceOf(number)}(`);
     await page.waitForSelector('#status.bad');
     await time(`${step}, an edit`, () => page.keyboard.press('Backspace'), '#status.good');
+    await sleep(PAUSE_MS);
     await page.click('[data-panel=lesson]');
     const decision = page.locator('#lesson .decision').first();
     const lastMark = '#lesson .decision tr[aria-current] b';

@@ -9,6 +9,8 @@ export class CancelledError extends Error {}
 
 export class TimeoutError extends Error {}
 
+class SpentError extends Error {}
+
 export class WorkerError extends Error {
   /** The file with a syntax error, if that was the cause. */
   readonly uncompiled: string | undefined;
@@ -24,7 +26,7 @@ type PackedScript = string | (() => Promise<string>);
 
 const scriptUrls = new Map<PackedScript, Promise<string>>();
 
-/** Calls a worker, one request at a time, and replaces it if it stops responding. */
+/** Calls a worker, one request at a time, and replaces it if it stops responding or code has changed it. */
 export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => unknown>> {
   /** Receives what the current call reports before its result. */
   onProgress: ((value: unknown) => void) | undefined;
@@ -46,7 +48,12 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
 
   call<K extends keyof Api>(method: K, ...args: Parameters<Api[K]>): Promise<Awaited<ReturnType<Api[K]>>> {
     const { signal } = this.#calls;
-    const send = (): Promise<unknown> => this.#send({ kind: 'call', method: String(method), args }, signal);
+    const request = { kind: 'call', method: String(method), args } as const;
+    const send = (): Promise<unknown> =>
+      this.#send(request, signal).catch((error: unknown) => {
+        if (error instanceof SpentError) return this.#send(request, signal);
+        throw error;
+      });
     const result = this.#queue
       .then(send)
       .catch((error: unknown) => {
@@ -90,6 +97,7 @@ export class WorkerClient<Api extends Record<keyof Api, (...args: never[]) => un
       worker.onmessage = ({ data }: MessageEvent<Reply>) => {
         if (data.kind === 'result') return resolve(data.value);
         if (data.kind === 'error') return reject(new WorkerError(data.message, data.uncompiled));
+        if (data.kind === 'spent') return stop(new SpentError());
         if (signal.aborted) return;
         isTrusted ||= data.kind === 'trusted';
         if (isTrusted) clearTimeout(timer);

@@ -3,7 +3,8 @@ import { stepExports, versions } from 'generated:tests';
 import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
-import { classifyMissingName, classifyTodo } from '../../src/host/failure/failure.ts';
+import { classifyMissingName, classifyTodo, STACK_FRAMES } from '../../src/host/failure/failure.ts';
+import { watchLeftovers } from '../../src/host/watchdog/leftovers.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { tryApplication, type TryJob } from '../../src/runner/recording/try-application.ts';
 import { runTests, type Trial } from '../../src/runner/quick/run-tests.ts';
@@ -38,6 +39,8 @@ import { BROWSER } from './runtime.ts';
 
 const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
+Error.stackTraceLimit = STACK_FRAMES;
+const hasLeftovers = watchLeftovers();
 let isCancelled = false;
 
 serve<RunnerApi>(
@@ -58,7 +61,8 @@ serve<RunnerApi>(
     loadPlayground: withFiles(loadPlayground),
     playRound,
   },
-  cancel,
+  // A round continues with the code that is loaded.
+  { onCancel: cancel, isSpent: (method) => method !== 'playRound' && hasLeftovers() },
 );
 
 function cancel(): void {

@@ -10,13 +10,21 @@ export class CompileError extends Error {
   }
 }
 
-/** Answers calls from the page's WorkerClient. `onCancel` may end the current call early. */
+interface ServeOptions<Api> {
+  /** May end the current call early. */
+  readonly onCancel?: () => void;
+  /** Whether this worker must leave the call to a new one. */
+  readonly isSpent?: (method: keyof Api) => boolean;
+}
+
+/** Answers calls from the page's WorkerClient. */
 export function serve<Api extends Record<keyof Api, (...args: never[]) => unknown>>(
   api: Api,
-  onCancel?: () => void,
+  { onCancel, isSpent }: ServeOptions<Api> = {},
 ): void {
   addEventListener('message', async ({ data }: MessageEvent<Request>) => {
     if (data.kind === 'cancel') return onCancel?.();
+    if (isSpent?.(data.method as keyof Api) === true) return postMessage({ kind: 'spent' } satisfies Reply);
     // The page's time limit starts now, so that a slow start of the worker does not count.
     reportHeartbeat();
     try {

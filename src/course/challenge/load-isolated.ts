@@ -17,7 +17,8 @@ export interface CompiledModule {
   readonly name: string;
   readonly source: string;
   readonly run: ReturnType<typeof compileFunction>;
-  readonly sourceMap: string;
+  /** Parsed on first use. */
+  readonly sourceMap: () => SourceMap;
   /** The file that each import refers to. */
   readonly imports: Map<string, string>;
 }
@@ -81,12 +82,15 @@ export function compileModule(
   locate: (path: string) => string | undefined,
 ): CompiledModule {
   const { code, map } = transformSync(source, {
-    loader: 'ts',
+    loader: file.endsWith('.json') ? 'json' : 'ts',
     format: 'cjs',
     target: 'es2023',
     banner: '"use strict";',
-    define: { 'import.meta.dirname': JSON.stringify(dirname(file)) },
+    define: {
+      'import.meta': JSON.stringify({ dirname: dirname(file), filename: file, url: pathToFileURL(file).href }),
+    },
     sourcemap: 'external',
+    sourcesContent: false,
     sourcefile: file,
     logLevel: 'silent',
   });
@@ -96,20 +100,26 @@ export function compileModule(
     if (target !== undefined) imports.set(path, target);
   }
   const name = `isolated-module-${compiledCount++}`;
-  return { name, source, run: compileFunction(code, PARAMETERS, { filename: name }), sourceMap: map, imports };
+  let parsed: SourceMap | undefined;
+  const sourceMap = (): SourceMap => (parsed ??= new SourceMap(JSON.parse(map)));
+  return { name, source, run: compileFunction(code, PARAMETERS, { filename: name }), sourceMap, imports };
 }
 
 /** Rewrites a stack trace, so that it points at the TypeScript sources of these modules. */
-export function mapStack(stack: string, modules: Modules): string {
+export function mapStack(stack: string, modules: Modules, nameOf: (file: string) => string = isolatedUrl): string {
   return stack.replace(/(isolated-module-\d+):(\d+):(\d+)/g, (frame, name, line, column) => {
     const found = [...modules].find(([, module]) => module.name === name);
     if (found === undefined) return frame;
     const [file, { sourceMap }] = found;
-    const entry = new SourceMap(JSON.parse(sourceMap)).findEntry(Number(line) - 1, Number(column) - 1);
+    const entry = sourceMap().findEntry(Number(line) - 1, Number(column) - 1);
     if (!('originalLine' in entry)) return frame;
-    // The query keeps Vitest from applying its own source map on top of this one.
-    return `${pathToFileURL(file).href}?isolated:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
+    return `${nameOf(file)}:${entry.originalLine + 1}:${entry.originalColumn + 1}`;
   });
+}
+
+/** The query keeps Vitest from applying its own source map on top of ours. */
+function isolatedUrl(file: string): string {
+  return `${pathToFileURL(file).href}?isolated`;
 }
 
 function withSourceLines<T>(modules: Modules, call: () => T): T {

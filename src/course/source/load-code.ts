@@ -13,6 +13,15 @@ import { storeCode } from './store-code.ts';
 import { nodesOf } from './step-nodes.ts';
 import { WORKSHOP } from './files-on-disk.ts';
 
+let loads = 0;
+/** Node evaluates a module once for each URL. The loader's hooks pass this on to the step's imports. */
+let query = '';
+
+/** Makes `loadCode` read and evaluate the step files again. */
+export function forgetLoadedCode(): void {
+  query = `?load=${++loads}`;
+}
+
 /**
  * The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads.
  * `onCompiled` is called once the step and its imports are compiled, just before their top-level code runs.
@@ -23,7 +32,7 @@ export async function loadCode(folder: string, step: Step, onCompiled?: () => vo
   // Applications are not nodes themselves. Their store comes first, so that `onCompiled` follows all compiling.
   const source = kindOf(step).hasApplications ? storeCode(WORKSHOP, folder) : undefined;
   const store = source && (await loadCode(source.folder, source.step));
-  const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href, onCompiled).catch((error: unknown) => {
+  const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href + query, onCompiled).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);
   })) as Record<string, unknown>;

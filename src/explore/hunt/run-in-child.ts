@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { STEPS } from '../../course/content/steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
-import type { HuntJob } from './child.ts';
+import type { HuntJob } from './hunt-job.ts';
 import type { HuntReport, HuntRequest } from './run-hunt.ts';
 
 export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {
@@ -13,17 +13,15 @@ export type HuntResult = (HuntReport | { readonly fault: RunFault }) & {
 export interface HuntOptions {
   /** Called if a busy machine slows the search down. */
   readonly onBusy?: () => void;
-  /** The result is not urgent, so the search gets a low priority. */
-  readonly isBackground?: boolean;
-  /** Aborting kills the search. */
+  /** Aborting stops the search. */
   readonly signal?: AbortSignal;
 }
 
-const CHILD = join(import.meta.dirname, 'child.ts');
+export const HUNTER = join(import.meta.dirname, 'child.ts');
 
 /** Searches the code in a folder for a minimal counterexample, in a child process. */
 export async function huntInChild(request: HuntRequest, options: HuntOptions = {}): Promise<HuntResult> {
-  const job = await runJob<HuntJob>(CHILD, request, {
+  const job = await runJob<HuntJob>(HUNTER, request, {
     step: STEPS[request.step - 1]!,
     code: request.code,
     ...options,

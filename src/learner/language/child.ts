@@ -1,4 +1,4 @@
-/** Answers each request with its problems. An error ends the process, which tells the parent that the API failed. */
+/** Answers a request with its problems. An error ends the process, which tells the parent that the API failed. */
 import { isStepCode } from '../../course/language/problem.ts';
 import { inspectProject } from './inspect-project.ts';
 

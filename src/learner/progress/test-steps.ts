@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { labelOf, type Step } from '../../course/content/steps.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
+import { createTestProcess } from '../../runner/quick/run-quickly.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { standingOf, type Written } from '../model/standing.ts';
@@ -27,10 +28,12 @@ function scoreOf(outcome: StepOutcome): number {
 
 /** Runs the tests of these steps once, one step after the other. */
 export async function* testSteps(root: string, code: string, steps: readonly Step[], secondOpinion?: SecondOpinion): AsyncGenerator<readonly [Step, StepOutcome]> {
-  const runner = await TestRunner.open({ root, code, secondOpinion });
+  const warm = createTestProcess();
+  const runner = await TestRunner.open({ root, code, secondOpinion, isQuick: true, warm });
   try {
     for (const step of steps) yield [step, await runner.run(step, { onBusy: tellBusy })];
   } finally {
+    warm.close();
     await runner.close();
   }
 }

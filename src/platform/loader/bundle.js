@@ -8,6 +8,7 @@ import { createRequire } from 'node:module';
 import { dirname, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { entryFor, esbuild, readEntry, TARGET, writeEntry } from './cache.js';
+import { listSharedModules, SHARED_MODULES } from './list-shared-modules.js';
 
 const THIS_FILE = fileURLToPath(import.meta.url);
 const ROOT = join(dirname(THIS_FILE), '..', '..', '..');
@@ -89,6 +90,7 @@ async function build(program, omit) {
       const name = relative(ROOT, path);
       const text = readFileSync(path, 'utf8');
       sources.set(name, text);
+      if (path === SHARED_MODULES) return { contents: listSharedModules(ROOT, sources) };
       const meta = `globalThis[Symbol.for('${META}')](${JSON.stringify(name)})`;
       return {
         contents: text.replace(/(?<!['"`])\bimport\.meta(?=\.)/g, () => meta),

@@ -5,6 +5,9 @@ import { pathToFileURL } from 'node:url';
 import { compile } from './compile.js';
 
 const COMPILED = /\.(m?ts|json)$/;
+/** Ends the URL of step code that a warm process loads anew. The files that it imports are loaded anew with it. */
+const RELOAD = /\?load=\d+$/;
+const SOURCE_FOLDER = new URL('../../', import.meta.url).href;
 
 /** @param {string | undefined} url */
 function isProjectFile(url) {
@@ -32,17 +35,15 @@ function needsCompiling(url) {
   return isProjectFile(url) && COMPILED.test(new URL(url).pathname);
 }
 
-/**
- * @template T
- * @param {string} specifier
- * @param {{ parentURL?: string }} context
- * @param {(specifier: string) => T} nextResolve
- */
+/** @type {import('node:module').ResolveHookSync} */
 export function resolve(specifier, context, nextResolve) {
   // Vitest imports external modules by path, which Node reads as a URL, where a percent sign starts an escape.
   const isPath = specifier.startsWith('/') && specifier.includes('%') && existsSync(specifier);
   if (isPath) return nextResolve(pathToFileURL(specifier).href);
-  return nextResolve(complete(specifier, context.parentURL));
+  const resolved = nextResolve(complete(specifier, context.parentURL));
+  const query = RELOAD.exec(context.parentURL ?? '')?.[0];
+  const isReloaded = query !== undefined && isProjectFile(resolved.url) && !resolved.url.startsWith(SOURCE_FOLDER);
+  return isReloaded ? { ...resolved, url: resolved.url + query } : resolved;
 }
 
 /**
@@ -51,15 +52,5 @@ export function resolve(specifier, context, nextResolve) {
  */
 export function load(url, context, nextLoad) {
   if (!needsCompiling(url) || ![...context.conditions].includes('import')) return nextLoad(url);
-  return moduleOf(url, compile(url));
-}
-
-/**
- * Importing `file.ts?precompile` compiles the file ahead of time, and runs none of it.
- * @param {string} url
- * @param {string} source
- * @returns {{ format: 'module', source: string, shortCircuit: true }}
- */
-function moduleOf(url, source) {
-  return { format: 'module', source: url.endsWith('?precompile') ? '' : source, shortCircuit: true };
+  return { format: 'module', source: compile(url), shortCircuit: true };
 }

@@ -1,7 +1,10 @@
 import { describeRound } from '../../course/claims/claims.ts';
 import { runJob } from '../jobs/run-job.ts';
-import { RECORDER } from '../recording/spare-recorder.ts';
+import { MAX_NODES_IN_WARM_PROCESS, RECORDER } from '../recording/recorder-process.ts';
 import type { ClaimJob, Measurement, RunToMeasure } from './measure.ts';
+
+/** A decision's runs are a quarter faster in a process of their own, which has a larger heap. */
+const MANY_RUNS = 10;
 
 /** Measures each run on the code in a folder, all in one child process. `onMeasured` gets each as it finishes. */
 export async function measureRuns(
@@ -13,6 +16,7 @@ export async function measureRuns(
   const step = runs.at(-1)?.step;
   if (step === undefined) return [];
   let done = 0;
+  let reported = 0;
   const job = await runJob<ClaimJob>(
     RECORDER,
     { code, runs },
@@ -20,13 +24,14 @@ export async function measureRuns(
       step,
       code,
       signal,
-      // The learner may change the value at any time, and the next job then needs a spare.
-      wantsSpare: ({ measurement }) => measurement !== undefined,
+      isLarge: runs.length >= MANY_RUNS || runs.some(({ scenario }) => scenario.nodes > MAX_NODES_IN_WARM_PROCESS),
+      onRestart: () => (done = 0),
       describe: ({ round }) =>
         runs.length === 1 ? describeRound(round, runs[0]!.scenario) : `Simulating: ${done} of ${runs.length} runs`,
       onProgress({ measurement }) {
-        if (measurement !== undefined) done++;
-        if (measurement !== undefined && signal?.aborted !== true) onMeasured?.(measurement);
+        if (measurement === undefined || ++done <= reported) return;
+        reported = done;
+        onMeasured?.(measurement);
       },
     },
   );

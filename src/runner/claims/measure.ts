@@ -1,4 +1,5 @@
 /** Measures runs in the recorder's child process, where an infinite loop can be stopped. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { observeRun, type Condition, type Guard, type Observed, type Reading } from '../../course/claims/claims.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { filterOutput } from '../../host/node/output.ts';
@@ -33,9 +34,9 @@ export interface ClaimJob {
   readonly result: readonly Measurement[];
 }
 
-export async function measureAll({ code, runs }: ClaimJob['request']): Promise<Measurement[]> {
+export async function measureAll({ code, runs }: ClaimJob['request'], signal: AbortSignal): Promise<Measurement[]> {
   // Over many runs, a leftover log line would exceed the output limit.
-  filterOutput(() => '');
+  const stopFiltering = filterOutput(() => '');
   const measurements: Measurement[] = [];
   // A slide often repeats a lesson's claim.
   const known = new Map<string, Measurement>();
@@ -44,7 +45,10 @@ export async function measureAll({ code, runs }: ClaimJob['request']): Promise<M
     if (!known.has(key)) known.set(key, await measure(code, run));
     measurements.push(known.get(key)!);
     reportProgress<ClaimJob>({ type: 'playing', round: run.scenario.rounds, measurement: known.get(key)! });
+    await nextTurn();
+    if (signal.aborted) break;
   }
+  stopFiltering();
   return measurements;
 }
 

@@ -9,6 +9,10 @@ export interface Job {
   readonly result: unknown;
 }
 
+export type JobCommand<J extends Job> =
+  | { readonly type: 'run'; readonly request: J['request'] }
+  | { readonly type: 'cancel' };
+
 export type JobMessage<J extends Job> =
   | { readonly type: 'started' }
   | { readonly type: 'progress'; readonly progress: J['progress'] }
@@ -21,13 +25,8 @@ export type JobMessage<J extends Job> =
       readonly isReady?: boolean;
     };
 
-/** The last argument of a process that is started before there is a job for it. */
-export const SPARE = '--spare';
-
-/** A spare warms up to answer sooner. Tests that do not need this save its CPU time with RUMOR_WARM_UP=off. */
-export function wantsWarmUp(): boolean {
-  return process.env['RUMOR_WARM_UP'] !== 'off';
-}
+/** Ends a job's output on both streams of a process that keeps running. It is a Unicode noncharacter. */
+export const END_OF_OUTPUT = '\uFDD0';
 
 /** An argument of a process that may serve several requests. */
 export const REUSED = '--reused';

@@ -7,14 +7,13 @@ import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 import type { ProcessFailure } from '../../host/failure/failure.ts';
 import { describeJobFailure } from '../../host/failure/describe.ts';
 import { beginActivity } from '../../terminal/activity.ts';
-import { Supervisor, type Program } from '../supervisor.ts';
-import { REUSED, type Job, type JobMessage, type RunFault } from './job.ts';
+import { Supervisor, type Child, type Program } from '../supervisor.ts';
+import { isSign, type Sign } from '../tests/heartbeat.ts';
+import { REUSED, type Job, type JobCommand, type JobMessage, type RunFault } from './job.ts';
+import { WAIT_FOR_WARM_MS, WarmProcess } from './warm-process.ts';
 
 /** With its parent, a run then fits in 2 GB. */
 const HEAP_MEGABYTES = 1400;
-/** A job that takes longer may be cut short by the next request, which must find a spare that is ready. */
-const LONG_JOB_MS = 1500;
-const URGENT_MS = 300;
 
 export interface JobOptions<J extends Job> extends Pick<
   Program,
@@ -24,19 +23,23 @@ export interface JobOptions<J extends Job> extends Pick<
   readonly step: Step;
   readonly code: string;
   readonly onProgress?: (progress: J['progress']) => void;
+  /** Receives what a step's tests report while they run. */
+  readonly onSign?: (sign: Sign) => void;
+  /** The job has outgrown a warm process, and starts over in its own. */
+  readonly onRestart?: () => void;
+  /** What the job does to the step, for a person who is waiting. The default is "Running". */
+  readonly verb?: string;
   /** What to tell a person who is waiting. The default is the step, and the `share` of the job that is done. */
   readonly describe?: (progress: J['progress']) => string | undefined;
   /** Called once if other programs leave the job little CPU time. */
   readonly onBusy?: () => void;
-  /** The result is not urgent, so the job gets a low priority. */
+  /** The result is not urgent, so the job gets a process of its own, with a low priority. */
   readonly isBackground?: boolean;
-  /** Only the job's first reports are urgent. After them, it leaves the processor to the next save's spares. */
-  readonly yieldsSoon?: boolean;
-  /** Whether only optional work follows this report. That work must not delay the next save's spare. */
-  readonly isWindingDown?: (progress: J['progress']) => boolean;
-  /** Whether to start the next spare after this report, while the job keeps its priority. */
-  readonly wantsSpare?: (progress: J['progress']) => boolean;
-  /** Aborting kills the child. */
+  /** The job needs more memory than watch mode's warm process has, or is faster with it. */
+  readonly isLarge?: boolean;
+  /** The process to use, in place of any that is kept. It has the job's `heapMegabytes`. */
+  readonly warm?: WarmProcess | undefined;
+  /** Aborting stops the job. */
   readonly signal?: AbortSignal;
 }
 
@@ -45,11 +48,13 @@ export type JobOutcome<J extends Job> = { readonly printed: string } & (
   | { readonly ok: false; readonly fault: RunFault; readonly exitCode: number | null }
 );
 
-/** The programs that get a new spare after each job. */
-const withSpares = new Map<string, Supervisor>();
+interface Kept {
+  readonly warm: WarmProcess;
+  readonly heapMegabytes: number;
+}
 
-/** The processes that serve one job after another, by program and code folder. */
-const reused = new Map<string, { readonly supervisor: Supervisor; queue: Promise<unknown> }>();
+/** By the program that a warm process serves, or by that and a code folder. */
+const kept = new Map<string, Kept>();
 
 /** Supervises a TypeScript program, which is loaded from a cached bundle. */
 export function superviseProgram(program: string, settings: Omit<Program, 'entry'> = {}): Supervisor {
@@ -58,67 +63,94 @@ export function superviseProgram(program: string, settings: Omit<Program, 'entry
   return new Supervisor({ ...settings, entry, args: [program, ...args], heapMegabytes, nodeFlags });
 }
 
-/** Keeps a process of `program` loaded and waiting, until `signal` is aborted. */
-export function keepSpare(program: string, signal: AbortSignal): void {
-  if (withSpares.has(program)) return;
-  const supervisor = superviseProgram(program);
-  withSpares.set(program, supervisor);
-  supervisor.prepare();
-  signal.addEventListener('abort', () => {
-    supervisor.close();
-    withSpares.delete(program);
+/** A process of `program` for one job after another. See {@link WarmProcess} for `waitMs`. */
+export function createWarmProcess(
+  program: string,
+  settings: Omit<Program, 'entry'> = {},
+  waitMs?: number,
+): WarmProcess {
+  return new WarmProcess(superviseProgram(program, { ...settings, args: [REUSED] }), waitMs);
+}
+
+export interface WarmOptions extends Pick<Program, 'heapMegabytes' | 'nodeFlags'> {
+  /** The programs whose jobs it runs in place of their own processes. The default is itself. */
+  readonly serves?: readonly string[];
+  /** Aborting ends the process. Otherwise, it ends with its parent. */
+  readonly signal?: AbortSignal;
+}
+
+/** Runs the following jobs in one warm process of `program`. An earlier call prevails. */
+export function keepWarm(program: string, options: WarmOptions): void {
+  const { serves = [program], heapMegabytes = HEAP_MEGABYTES, nodeFlags, signal } = options;
+  if (serves.some((each) => kept.has(each))) return;
+  const warm = createWarmProcess(program, { heapMegabytes, nodeFlags }, WAIT_FOR_WARM_MS);
+  for (const each of serves) kept.set(each, { warm, heapMegabytes });
+  warm.start();
+  signal?.addEventListener('abort', () => {
+    warm.close();
+    for (const each of serves) kept.delete(each);
   });
 }
 
-/** Undefined unless `keepSpare` has been called for `program`. */
-export function sparesOf(program: string): Pick<Supervisor, 'prepare' | 'discardSpares'> | undefined {
-  return withSpares.get(program);
+/** Call this when files that `program` keeps loaded have changed. */
+export function discardWarm(program: string): void {
+  kept.get(program)?.warm.discard();
 }
 
-/**
- * Runs the jobs of `program` on this code folder in one process, until the returned function is called. The process
- * loads the code once, so never use this for a learner's code, which changes and may keep state.
- */
+/** Runs the jobs of `program` on this code folder one after another in one process, until the result is called. */
 export function reuseProcess(program: string, code: string): () => void {
-  const supervisor = superviseProgram(program, { args: [REUSED] });
-  reused.set(`${program} ${code}`, { supervisor, queue: Promise.resolve() });
+  const warm = createWarmProcess(program);
+  kept.set(`${program} ${code}`, { warm, heapMegabytes: HEAP_MEGABYTES });
   return () => {
-    supervisor.close();
-    reused.delete(`${program} ${code}`);
+    warm.close();
+    kept.delete(`${program} ${code}`);
   };
 }
 
 /** Runs one request in a process of `program`, which calls `serveJob`. */
-export function runJob<J extends Job>(
+export async function runJob<J extends Job>(
   program: string,
   request: J['request'],
   options: JobOptions<J>,
 ): Promise<JobOutcome<J>> {
-  const { stdout, heapMegabytes, nodeFlags, code } = options;
-  const isStandard = stdout !== 'inherit' && heapMegabytes === undefined && nodeFlags === undefined;
-  const standing = isStandard ? withSpares.get(program) : undefined;
-  const shared = isStandard && standing === undefined ? reused.get(`${program} ${code}`) : undefined;
-  if (shared === undefined) return runIn(standing ?? superviseProgram(program, options), request, options, standing);
-  const outcome = shared.queue.then(() => runIn(shared.supervisor, request, { ...options, isBackground: false }));
-  shared.queue = outcome.catch(() => undefined);
-  return outcome;
+  const command: JobCommand<J> = { type: 'run', request };
+  const { warm, heapMegabytes = 0 } = keptFor(program, options) ?? {};
+  if (warm !== undefined) {
+    const child = await warm.take(options.signal);
+    if (child === undefined) return CANCELLED;
+    const outcome = await runIn(child, command, options, warm);
+    const isOutOfMemory = !outcome.ok && outcome.fault.failure?.kind === 'out-of-memory';
+    if (!isOutOfMemory || heapMegabytes >= (options.heapMegabytes ?? HEAP_MEGABYTES)) return outcome;
+    options.onRestart?.();
+  }
+  return runIn(superviseProgram(program, options).take(options.isBackground), command, options);
 }
 
-/** `standing` is the supervisor again, if it should keep a spare ready. */
+const CANCELLED = {
+  ok: false,
+  fault: { sentence: 'the run was cancelled', round: 0 },
+  exitCode: null,
+  printed: '',
+} as const;
+
+function keptFor<J extends Job>(program: string, options: JobOptions<J>): Kept | undefined {
+  const { stdout, nodeFlags, isBackground, isLarge, code, warm, heapMegabytes = HEAP_MEGABYTES } = options;
+  if (warm !== undefined) return { warm, heapMegabytes };
+  if (stdout === 'inherit' || nodeFlags !== undefined || isBackground === true) return undefined;
+  const found = kept.get(program) ?? kept.get(`${program} ${code}`);
+  return isLarge === true && found?.heapMegabytes !== HEAP_MEGABYTES ? undefined : found;
+}
+
 function runIn<J extends Job>(
-  supervisor: Supervisor,
-  request: J['request'],
+  child: Child,
+  command: JobCommand<J>,
   options: JobOptions<J>,
-  standing?: Supervisor,
+  warm?: WarmProcess,
 ): Promise<JobOutcome<J>> {
   const { signal } = options;
-  const child = supervisor.take(options.isBackground);
-  const kill = (): void => child.kill();
-  const replacing = standing && setTimeout(() => standing.prepare(), LONG_JOB_MS);
-  const yielding = standing && options.yieldsSoon ? setTimeout(() => child.lowerPriority(), URGENT_MS) : undefined;
   let last: JobMessage<J> | undefined;
   let stuck: ProcessFailure | undefined;
-  const running = `Running step ${labelOf(options.step.number)}`;
+  const running = `${options.verb ?? 'Running'} step ${labelOf(options.step.number)}`;
   // Output that is passed through would land in the status line.
   const activity = options.isBackground === true || options.stdout === 'inherit' ? undefined : beginActivity(running);
   const describe = (progress: J['progress']): string | undefined =>
@@ -140,41 +172,49 @@ function runIn<J extends Job>(
     if (last?.type !== 'result') options.onBusy?.();
   };
   return new Promise<JobOutcome<J>>((resolve) => {
+    const endOfOutput = warm && child.collectOutput();
+    let killing: NodeJS.Timeout | undefined;
+    function cancel(): void {
+      if (warm === undefined) return child.kill();
+      child.send({ type: 'cancel' } satisfies JobCommand<J>);
+      killing = setTimeout(() => child.kill(), WAIT_FOR_WARM_MS);
+      resolve(CANCELLED);
+    }
+    let isReleased = false;
+    function release(isReady: boolean): void {
+      if (isReleased) return;
+      isReleased = true;
+      clearTimeout(killing);
+      signal?.removeEventListener('abort', cancel);
+      warm?.release(child, isReady);
+    }
+    async function finish({ result, isReady = false, isSilent }: JobMessage<J> & { type: 'result' }): Promise<void> {
+      // Only its exit tells that such a process has no more output.
+      if (!isReady && (warm === undefined || !isSilent)) return;
+      if (!isSilent) await endOfOutput;
+      resolve({ ok: true, result, printed: child.printed });
+      release(isReady);
+    }
     child.watch({
       onBusy: options.onBusy && reportBusy,
       onStuck: (failure) => (stuck = failure),
-      onMessage(message: JobMessage<J>) {
+      onMessage(message: JobMessage<J> | Sign) {
+        if (isSign(message)) return signal?.aborted === true ? undefined : options.onSign?.(message);
         last = message;
-        if (message.type === 'progress') options.onProgress?.(message.progress);
-        if (activity && message.type === 'progress') activity.text = describe(message.progress) ?? activity.text;
-        if (standing && message.type === 'progress') {
-          const isWindingDown = options.isWindingDown?.(message.progress);
-          if (isWindingDown) child.lowerPriority();
-          if (isWindingDown || options.wantsSpare?.(message.progress)) setImmediate(() => standing.prepare());
-        }
-        if (message.type !== 'result') return;
-        if (message.isReady === true) {
-          signal?.removeEventListener('abort', kill);
-          supervisor.reuse(child);
-        }
-        // A spare is kept because the learner is waiting, and exiting takes the child a while.
-        if (message.isReady === true || (standing && message.isSilent)) {
-          resolve({ ok: true, result: message.result, printed: child.printed });
-        }
+        if (message.type === 'result') return void finish(message);
+        if (message.type !== 'progress' || signal?.aborted === true) return;
+        options.onProgress?.(message.progress);
+        if (activity) activity.text = describe(message.progress) ?? activity.text;
       },
       async onExit(failure, exitCode) {
-        clearTimeout(replacing);
-        clearTimeout(yielding);
-        signal?.removeEventListener('abort', kill);
+        release(false);
         await child.drained;
         resolve(outcomeOf(stuck ?? failure, exitCode));
-        // Starting a process blocks for several milliseconds, so the caller shows the result first.
-        setImmediate(() => standing?.prepare());
       },
     });
-    child.send(request);
-    signal?.addEventListener('abort', kill);
-    if (signal?.aborted === true) kill();
+    child.send(command);
+    signal?.addEventListener('abort', cancel);
+    if (signal?.aborted === true) cancel();
   }).finally(() => activity?.end());
 }
 

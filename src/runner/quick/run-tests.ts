@@ -3,7 +3,7 @@ import type { Step } from '../../course/content/steps.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { FURTHER, maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
-import { expect, runTask, type registered, type Task } from './vitest-shim.ts';
+import { expect, registered, runTask, type Task } from './vitest-shim.ts';
 import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 
 export interface Trial {
@@ -19,11 +19,17 @@ export interface Trial {
 export interface TestLoader {
   /** The folder that stack frames of the code under test point to (default `solutions`). */
   readonly codeFolder?: string;
-  /** Rewrites a stack trace to point at the sources, if it does not already. */
-  readonly mapStack?: (stack: string) => string;
   /** The line of the step's test file that a stack leads to. */
   readonly placeInTest?: (stack: string) => Place | undefined;
   load(step: Step, source: string | undefined): Promise<typeof registered>;
+}
+
+export interface TrialObserver {
+  /** Receives the names of the tests that will run. */
+  readonly onCollected?: (names: readonly string[]) => void;
+  readonly onTest?: (test: TestOutcome) => void;
+  /** Aborting ends the run after the current test. */
+  readonly signal?: AbortSignal;
 }
 
 /** Runs a step's tests in this process. Errors from loading a file propagate. */
@@ -32,21 +38,39 @@ export async function runTests(
   step: Step,
   loader: TestLoader,
   trial: Trial,
+  observer: TrialObserver = {},
 ): Promise<StepOutcome> {
   Error.stackTraceLimit = STACK_FRAMES;
+  try {
+    return await loadAndRun(files, step, loader, trial, observer);
+  } finally {
+    for (const hook of registered.afterAll.splice(0)) await hook();
+  }
+}
+
+async function loadAndRun(
+  files: WorkshopFiles,
+  step: Step,
+  loader: TestLoader,
+  trial: Trial,
+  { onCollected, onTest, signal }: TrialObserver,
+): Promise<StepOutcome> {
   const tests = await loader.load(step, trial.source);
   const outcomes: TestOutcome[] = [];
   const skippedExtras: string[] = [];
+  for (const hook of tests.beforeAll) await hook({}, tests);
+  onCollected?.(tests.tasks.filter(({ result }) => result.state !== 'skip').map(({ name }) => name));
   for (const task of tests.tasks) {
     const failures = trial.untilFailure === true ? outcomes.filter(({ passed, skipped }) => !passed && !skipped) : [];
-    if (failures.some(({ further }) => !further)) break;
+    if (signal?.aborted === true || failures.some(({ further }) => !further)) break;
     if (failures.length > 0 && task.name.startsWith(FURTHER)) continue;
     if (trial.titles?.includes(task.name) === false) outcomes.push(testOutcome(task.name, 'skip'));
-    else if (task.result.state !== 'skip') outcomes.push(outcomeOf(task, await errorOf(task, tests), files, loader));
-    else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
+    else if (task.result.state !== 'skip') {
+      outcomes.push(outcomeOf(task, await errorOf(task, tests), files, loader));
+      onTest?.(outcomes.at(-1)!);
+    } else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
     else outcomes.push(testOutcome(task.name, 'skip', task.meta));
   }
-  for (const hook of tests.afterAll) await hook();
   return { step: step.number, tests: outcomes, printed: '', ...(skippedExtras.length > 0 && { skippedExtras }) };
 }
 
@@ -74,16 +98,17 @@ function outcomeOf(
   if (errors.length === 0) return outcome;
   // Like Vitest, this takes a thrown primitive for a message.
   const error: VitestError = errors[0] instanceof Object ? errors[0] : { message: String(errors[0]) };
-  const place = [...causes(error)]
-    // Firefox leaves the message out of a stack.
-    .map(({ message = '', stack = '' }) =>
-      placeIn(
-        `${message.split('\n')[0]}\n${loader.mapStack?.(stack) ?? stack}`,
-        files.resolve(loader.codeFolder ?? 'solutions'),
-        files,
-      ),
-    )
-    .find((found) => found !== undefined);
+  const place = placeOfError(error, files, loader.codeFolder ?? 'solutions');
   const declared = (task.meta.check ?? 'paired') === 'paired' ? loader.placeInTest?.(error.stack ?? '') : undefined;
   return { ...outcome, ...classify(error, outcome), place, ...(declared && { declared }) };
+}
+
+/** The line in `codeFolder` that threw an error or its cause. */
+export function placeOfError(error: VitestError, files: WorkshopFiles, codeFolder: string): Place | undefined {
+  return [...causes(error)]
+    // Firefox leaves the message out of a stack.
+    .map(({ message = '', stack = '' }) =>
+      placeIn(`${String(message).split('\n')[0]}\n${stack}`, files.resolve(codeFolder), files),
+    )
+    .find((found) => found !== undefined);
 }

@@ -3,72 +3,140 @@
  * and step code may hold state, so they are evaluated again for each run.
  */
 import { readFileSync } from 'node:fs';
-import { dirname, join, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileModule, loadIsolated, mapStack, type CompiledModule } from '../../course/challenge/load-isolated.ts';
-import { exportsOf, fileOf, isIsolated, testFileOf } from '../../course/content/steps.ts';
+import { exportsOf, fileOf, isIsolated, testFileOf, type Step } from '../../course/content/steps.ts';
+import { SETUP_FILES } from '../../course/content/test-files.ts';
 import { resolveImport } from '../../course/source/imported-files.ts';
-import { stepTests } from '../tests/step-tests.ts';
+import { slashed } from '../../platform/fs/slashed.ts';
+import { BUNDLED_MODULES } from '../../platform/loader/shared-modules.js';
+import { whileLoading } from '../tests/heartbeat.ts';
 import type { TestLoader } from './run-tests.ts';
 import * as vitest from './vitest-shim.ts';
 
-/** Only a run in Vitest reports an early pass. */
-const SETUP_FILES = stepTests.setupFiles.filter((name) => name !== 'test/setup/early-pass.ts');
+const TEST_FRAME = /[\\/](test[\\/][^\\/]+\.test\.ts):(\d+):\d+\)?$/m;
 
-export function createTestLoader(root: string): TestLoader {
-  const [steps, solutions, tests] = [join(root, 'steps', sep), join(root, 'solutions', sep), join(root, 'test', sep)];
-  const compiled = new Map<string, CompiledModule>();
-  const shared = new Map<string, object>([['vitest', vitest]]);
+/** A file is missing, or does not compile without Vite. None of the code has run. */
+export class CompileError extends Error {}
 
-  async function compile(file: string, source: string): Promise<void> {
-    if (compiled.get(file)?.source === source) return;
-    const module = compileModule(file, source, (path) =>
-      path.startsWith('.') ? resolveImport(resolve(dirname(file), path).replace(steps, () => solutions)) : path,
-    );
-    compiled.set(file, module);
-    for (const target of module.imports.values()) {
-      if (compiled.has(target) || shared.has(target)) continue;
-      if (target.startsWith(solutions) || target.startsWith(tests)) await compile(target, readFileSync(target, 'utf8'));
-      else
-        shared.set(target, {
-          __esModule: true,
-          ...(await import(target.startsWith(root) ? pathToFileURL(target).href : target)),
-        });
-    }
+type Loaded = Map<string, { exports: object }>;
+
+/** Where the tests are, and the folder that their imports of `steps/` lead to. */
+interface Folders {
+  readonly root: string;
+  readonly code: string;
+}
+
+/** The compiled files of this process. It has only one of these, which maps the stack trace of every error. */
+export class TestFiles {
+  #loader: FolderLoader | undefined;
+
+  constructor() {
+    const format = Error.prepareStackTrace.bind(Error);
+    Error.prepareStackTrace = (error, frames) =>
+      mapStack(format(error, frames), this.#loader?.compiled ?? new Map(), (file) => file);
   }
 
-  function evaluate(file: string, loaded: Map<string, { exports: object }>): object {
-    if (!shared.has(file) && !loaded.has(file)) {
-      const { run, imports } = compiled.get(file)!;
-      const module = { exports: {} };
-      loaded.set(file, module);
-      run(module, module.exports, (path: string) => evaluate(imports.get(path)!, loaded), globalThis, globalThis);
-    }
-    return shared.get(file) ?? loaded.get(file)!.exports;
+  loaderFor({ root, code }: Folders): TestLoader {
+    if (this.#loader?.codeFolder !== resolve(root, code)) this.#loader = new FolderLoader(root, resolve(root, code));
+    return this.#loader;
+  }
+}
+
+/** The files in `test/` are read only once. */
+class FolderLoader implements TestLoader {
+  readonly codeFolder: string;
+  readonly compiled = new Map<string, CompiledModule>();
+  readonly #root: string;
+  readonly #code: string;
+  readonly #shared = new Map<string, object>([['vitest', vitest]]);
+
+  constructor(root: string, codeFolder: string) {
+    this.codeFolder = codeFolder;
+    this.#root = root;
+    this.#code = codeFolder + sep;
   }
 
-  let replaced: string[] = [];
-  return {
-    mapStack: (stack) => mapStack(stack, compiled),
-    async load(step, source) {
-      const file = join(solutions, fileOf(step));
-      const entries = [...SETUP_FILES, testFileOf(step)].map((name) => join(root, name));
-      for (const each of [...replaced, ...entries]) {
-        if (each !== file) await compile(each, readFileSync(each, 'utf8'));
-      }
-      replaced = [file];
-      await compile(file, source ?? readFileSync(file, 'utf8'));
-      const loaded = new Map<string, { exports: object }>();
-      if (isIsolated(step)) {
-        const exported = exportsOf(step).map((name) => [name, loadIsolated(file, source, name)]);
-        loaded.set(file, { exports: Object.fromEntries(exported) });
-      }
-      vitest.collectFile(
-        testFileOf(step),
-        () => evaluate(entries.at(-1)!, loaded),
-        () => entries.slice(0, -1).forEach((entry) => evaluate(entry, loaded)),
-      );
-      return vitest.registered;
-    },
+  readonly placeInTest: TestLoader['placeInTest'] = (stack) => {
+    const [, file, line] = TEST_FRAME.exec(stack) ?? [];
+    return file === undefined ? undefined : { file: slashed(file), line: Number(line) };
   };
+
+  async load(step: Step, source: string | undefined): Promise<typeof vitest.registered> {
+    const file = join(this.#code, fileOf(step));
+    const setup = SETUP_FILES.map((name) => join(this.#root, name));
+    const tests = join(this.#root, testFileOf(step));
+    const loaded: Loaded = new Map();
+    let isolated: object | undefined;
+    try {
+      await this.#compile([file, tests, ...setup], (each) => (each === file ? source : undefined));
+      if (isIsolated(step))
+        isolated = Object.fromEntries(exportsOf(step).map((name) => [name, loadIsolated(file, source, name)]));
+    } catch (cause) {
+      throw new CompileError('the tests cannot be compiled', { cause });
+    }
+    vitest.collectFile(
+      testFileOf(step),
+      () => {
+        this.#evaluate(file, loaded);
+        if (isolated !== undefined) loaded.set(file, { exports: isolated });
+        this.#evaluate(tests, loaded);
+      },
+      () => setup.forEach((each) => this.#evaluate(each, loaded)),
+    );
+    return vitest.registered;
+  }
+
+  /** Compiles what has changed among these files and their imports. */
+  async #compile(entries: readonly string[], standIn: (file: string) => string | undefined): Promise<void> {
+    const files = new Set(entries);
+    for (const file of files) {
+      if (!isAbsolute(file) || this.#isIn('src', file)) {
+        if (!this.#shared.has(file)) this.#shared.set(file, { __esModule: true, ...(await this.#import(file)) });
+        continue;
+      }
+      let module = this.compiled.get(file);
+      if (module === undefined || !this.#isIn('test', file)) {
+        const source = standIn(file) ?? readFileSync(file, 'utf8');
+        // An import may lead to another file once a helper has been created or renamed.
+        const isStale = [...(module?.imports ?? [])].some(([path, target]) => this.#resolve(file, path) !== target);
+        if (module?.source !== source || isStale) module = compileModule(file, source, (to) => this.#resolve(file, to));
+        this.compiled.set(file, module);
+      }
+      for (const target of module.imports.values()) files.add(target);
+    }
+  }
+
+  /** As in `code-plugin.ts`, the code imports as if it were in `steps/`. */
+  #resolve(importer: string, path: string): string {
+    if (!path.startsWith('.')) return path;
+    const steps = join(this.#root, 'steps', sep);
+    const from = importer.startsWith(this.#code) ? steps + importer.slice(this.#code.length) : importer;
+    const target = resolve(dirname(from), path);
+    return resolveImport(target.startsWith(steps) ? this.#code + target.slice(steps.length) : target);
+  }
+
+  #isIn(folder: string, file: string): boolean {
+    return file.startsWith(join(this.#root, folder, sep)) && !file.startsWith(this.#code);
+  }
+
+  async #import(name: string): Promise<object> {
+    if (!isAbsolute(name)) return import(name);
+    return BUNDLED_MODULES[slashed(relative(this.#root, name))] ?? import(pathToFileURL(name).href);
+  }
+
+  #evaluate(file: string, loaded: Loaded, isInStepCode = false): object {
+    const known = this.#shared.get(file) ?? loaded.get(file)?.exports;
+    if (known !== undefined) return known;
+    const { run, imports } = this.compiled.get(file)!;
+    const module = { exports: {} };
+    loaded.set(file, module);
+    const isStepCode = isInStepCode || file.startsWith(this.#code);
+    const require = (path: string): object => this.#evaluate(imports.get(path)!, loaded, isStepCode);
+    const evaluate = (): void => void run(module, module.exports, require, globalThis, globalThis);
+    if (isStepCode && !isInStepCode) whileLoading(evaluate);
+    else evaluate();
+    return module.exports;
+  }
 }

@@ -1,6 +1,7 @@
 /**
- * What a step's tests get for `vitest` in the grader, the browser edition and `verify`. Vitest's own runner needs an
- * event loop, which the grader's sandbox lacks, so this one is synchronous. `test-problems.ts` refuses what it omits.
+ * What a step's tests get for `vitest` in watch mode, the grader, the browser edition and `verify`. Vitest's own
+ * runner needs an event loop, which the grader's sandbox lacks, so this one is synchronous. `test-problems.ts` refuses
+ * what it omits.
  */
 import { chai, expect } from '../../course/content/expect.ts';
 import { refuseAsync } from '../../course/content/declared-tests.ts';
@@ -10,6 +11,8 @@ import { withModifiers, type Modifiers } from './modifiers.ts';
 export { chai, expect };
 
 type Callback = (context: { readonly task: Task; readonly expect: typeof expect }) => unknown;
+
+type FileHook = (context: object, file: Task['file']) => unknown;
 
 interface TaskOptions extends Modifiers {
   readonly handler?: Callback | undefined;
@@ -49,7 +52,12 @@ class Suite {
 }
 
 /** The tests of the current file, and the hooks of the setup files, which may be asynchronous. */
-export const registered = { tasks: [] as Task[], setup: new Suite(), afterAll: [] as (() => unknown)[] };
+export const registered = {
+  tasks: [] as Task[],
+  setup: new Suite(),
+  beforeAll: [] as FileHook[],
+  afterAll: [] as (() => unknown)[],
+};
 let current = registered.setup;
 
 export const TestRunner = { createTaskCollector: withModifiers, getCurrentSuite: (): Suite => current };
@@ -73,6 +81,11 @@ export function afterEach(hook: Callback): void {
 }
 
 /** Only for setup files. */
+export function beforeAll(hook: FileHook): void {
+  registered.beforeAll.push(hook);
+}
+
+/** Only for setup files. */
 export function afterAll(hook: () => unknown): void {
   registered.afterAll.unshift(hook);
 }
@@ -81,7 +94,7 @@ export function afterAll(hook: () => unknown): void {
 export function collectFile(testPath: string, loadTests: () => void, loadSetup?: () => void): void {
   expect.setState({ testPath });
   current = new Suite();
-  Object.assign(registered, { tasks: [], setup: current, afterAll: [] });
+  Object.assign(registered, { tasks: [], setup: current, beforeAll: [], afterAll: [] });
   loadSetup?.();
   const file = new Suite(loadTests);
   registered.tasks = collect(file);

@@ -8,11 +8,11 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { hasStatusLine, printStatus } from '../../terminal/progress.ts';
 import type { RunRecording } from './record-run.ts';
 import { fillOpenGaps } from './fill-open-gaps.ts';
-import { RECORDER } from './spare-recorder.ts';
+import { MAX_NODES_IN_WARM_PROCESS, RECORDER } from './recorder-process.ts';
 import { refuseIfTooLarge } from './too-large.ts';
 import { READER_GONE, type Outcome, type RunFault, type RoundProgress } from '../jobs/job.ts';
 import { runJob, type JobOptions } from '../jobs/run-job.ts';
-import type { RecordJob } from './child.ts';
+import type { RecordJob } from './record-job.ts';
 import { requireDemo } from '../../course/source/demos.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 
@@ -41,7 +41,7 @@ export interface RecordedRun extends Outcome {
 /** Gets the rounds so far, while a run is being recorded. */
 export type GrowthListener = (recording: RunRecording) => void;
 
-/** Plays a scenario through the code of a folder, in a process of its own. `onBusy`: the machine is so busy that it takes longer. */
+/** Plays a scenario through the code of a folder, in a child process. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
   const step = ALL_STEPS[request.step - 1]!;
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
@@ -70,19 +70,22 @@ async function recordCode(
   // Only for callers that want to hear of a wait, and have neither a picture nor a status line to show it.
   const tellProgress = onBusy && onGrowth === undefined && !hasStatusLine() ? progressTeller(request.scenario) : undefined;
   let soFar: RunRecording | undefined;
+  let shownFrames = 0;
   const job = await runJob<RecordJob>(RECORDER, { ...request, streams: onGrowth !== undefined }, {
     step: ALL_STEPS[request.step - 1]!,
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,
     signal,
-    yieldsSoon: onGrowth !== undefined,
+    isLarge: request.scenario.nodes > MAX_NODES_IN_WARM_PROCESS,
     describe: ({ round }) => `Simulating round ${round} of at most ${request.scenario.rounds}`,
-    isWindingDown: ({ isOver }) => isOver,
+    onRestart: () => (soFar = undefined),
     onProgress(progress) {
       tellProgress?.(progress);
-      if (progress.soFar === undefined || signal?.aborted === true) return;
+      if (progress.soFar === undefined) return;
       soFar = unpackRecording<RunRecording>(progress.soFar, soFar?.frames);
+      if (soFar.frames.length < shownFrames) return;
+      shownFrames = soFar.frames.length;
       onGrowth?.(soFar);
     },
   });

@@ -13,7 +13,7 @@ import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
 import { ALL_STEPS } from '../../course/content/steps.ts';
 import { record, type RecordedRun } from './record.ts';
-import { keepSpareRecorder } from './spare-recorder.ts';
+import { keepRecorderWarm } from './recorder-process.ts';
 import { classifyMissingName } from '../../host/failure/failure.ts';
 import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import { tellPrinted } from '../../platform/text/printable.ts';
@@ -94,7 +94,7 @@ export async function showRun(recording: RecordedRun, request: RunRequest, optio
   // A late notice from the finished recording would land in the picture.
   if (keys) neverTellBusy();
   if (keys && !within) void hangUpWithParents();
-  if (keys && process.stdout.isTTY && process.stdin.isTTY) keepSpareRecorder(viewing.signal);
+  if (keys && process.stdout.isTTY && process.stdin.isTTY) keepRecorderWarm(viewing.signal);
   const played = film && (await playFilm(film, processIo(), { plain, keys, within, round, mark: node, about, rerun: rerunIn, inspect, follow, followGrowth }));
   // A run that fails in its first round has no picture, but it has events.
   if (film === undefined && recording.fault?.node !== undefined && node !== undefined && round !== undefined) {

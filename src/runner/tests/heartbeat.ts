@@ -34,6 +34,7 @@ export const patienceSeconds = (): number => Number(process.env[PATIENCE_VARIABL
 const isHeard = (): boolean => process.env[HEARTBEAT_VARIABLE] !== undefined;
 
 let runningTest: string | undefined;
+let told = false;
 
 export function beat(test: string): void {
   if (isHeard()) theyRun(patienceSeconds() * 1000);
@@ -53,12 +54,24 @@ export const LOADING_ENDS = `globalThis[${LOADING}]?.(false);`;
 
 /** From now on, time counts while a file of the code under test is loaded, and not while one of ours is. */
 export function watchLoading(): void {
+  // A warm process runs one test file after another.
+  told = false;
+  runningTest = undefined;
   if (!isHeard()) return;
   weRun();
   (globalThis as Record<symbol, unknown>)[Symbol.for('rumor-has-it:loading')] = (begins: boolean) => (begins ? theyRun(patienceSeconds() * 1000) : weRun());
 }
 
-let told = false;
+/** Evaluates a file of the code under test, for a loader that does not add those calls to it. */
+export function whileLoading<T>(evaluate: () => T): T {
+  if (!isHeard()) return evaluate();
+  theyRun(patienceSeconds() * 1000);
+  try {
+    return evaluate();
+  } finally {
+    weRun();
+  }
+}
 
 /** Tells of a failure, if it is the first. What is no error is left to Vitest. */
 export function tellFailure(test: string, error: unknown, details: FailureDetails = {}): void {

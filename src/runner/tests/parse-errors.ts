@@ -19,11 +19,6 @@ function parseErrorIn(message: string, root: string): { what: string; file: stri
   return { what: esbuild[4]!, file: relative(root, resolve(root, esbuild[1]!)), line: Number(esbuild[2]), column: Number(esbuild[3]) };
 }
 
-/** Whether an error lacks the right line of the source. For a name that is declared twice, Vite reports the first. */
-export function isInGeneratedCode({ name, message = '' }: VitestError): boolean {
-  return name === 'SyntaxError' || name === 'RolldownError' || String(message).includes('already been declared');
-}
-
 /** Code that does not parse. */
 export function doesNotParse({ name, message = '' }: VitestError, root: string): Trouble | undefined {
   const error = parseErrorIn(printable(message), root);

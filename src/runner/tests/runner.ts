@@ -18,10 +18,12 @@ import {
 } from '../../course/content/declared-tests.ts';
 import { ALL_STEPS, checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, early, ended, type VitestError, classify } from './explain.ts';
-import { doesNotParse, isInGeneratedCode } from './parse-errors.ts';
+import { doesNotParse } from './parse-errors.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbeat.ts';
-import { wantsWarmUp } from '../jobs/job.ts';
+import { discardWarm } from '../jobs/run-job.ts';
+import type { WarmProcess } from '../jobs/warm-process.ts';
+import { runQuickly, TESTER } from '../quick/run-quickly.ts';
 import type { Child, Supervisor } from '../supervisor.ts';
 import { beginActivity } from '../../terminal/activity.ts';
 import { printable } from '../../platform/text/printable.ts';
@@ -39,7 +41,7 @@ import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { filledSource, judgeFile, type EarlyResults } from './verdict.ts';
 import { stepTests } from './step-tests.ts';
-import { findSyntaxError, findUnreadableStep, strayCopyProblem, unreadableTests } from './source-problems.ts';
+import { findLoadProblem, strayCopyProblem, unreadableTests } from './source-problems.ts';
 import {
   describeEditedTests,
   editedTests,
@@ -53,12 +55,12 @@ export interface RunnerOptions {
   readonly root: string;
   /** The folder the code is loaded from: `steps`, `solutions`, or another of the same shape. */
   readonly code: string;
-  /**
-   * Keep a child process in reserve, for a runner that is used more than once. `true` starts it while
-   * tests run, for runs that follow one another; `between runs` starts it only when `prepare` is
-   * called, and uses the wait to warm it up.
-   */
-  readonly ahead?: true | 'between runs';
+  /** Start Vitest's next process while the tests run, for runs that follow one another. */
+  readonly ahead?: true;
+  /** Run the step tests without Vitest where possible, and in a warm process if one is kept. */
+  readonly isQuick?: true;
+  /** The process for those runs, in place of a kept one. */
+  readonly warm?: WarmProcess;
   readonly secondOpinion?: SecondOpinion;
 }
 
@@ -82,7 +84,7 @@ export interface RunOptions extends EarlyResults {
   readonly untilFailure?: boolean;
   /** Hears that the verdict takes longer because the tests mostly stand in line for the processor. */
   readonly onBusy?: () => void;
-  /** The result is not urgent, so the run gets a low priority and leaves the spare process alone. */
+  /** The result is not urgent, so the run gets a process of its own, with a low priority. */
   readonly isBackground?: boolean;
   /** Aborting kills the tests, and the run rejects. */
   readonly signal?: AbortSignal;
@@ -102,7 +104,7 @@ interface FileResult {
 }
 
 /** From the root, because a loader caches only the files of its own copy of the workshop. */
-const WARM_START = 'src/runner/tests/warm-start.js';
+const PRELOAD = 'src/runner/tests/preload.js';
 
 /** Runs the tests of steps against the code of a folder, in child processes that can be stopped. */
 export class TestRunner {
@@ -111,7 +113,10 @@ export class TestRunner {
   readonly #secondOpinion: SecondOpinion | undefined;
   readonly #ahead: RunnerOptions['ahead'];
   readonly #standIns = new Map<string, string>();
-  #vitest!: Vitest;
+  readonly #isQuick: boolean;
+  readonly #warm: WarmProcess | undefined;
+  /** Undefined until a run has needed it. */
+  #vitest: Vitest | undefined;
   /** Undefined until the first run, when Vitest says how to start its workers. */
   #supervisor: Supervisor | undefined;
   #tests: TestSuite | undefined;
@@ -126,15 +131,22 @@ export class TestRunner {
     this.#code = options.code;
     this.#secondOpinion = options.secondOpinion;
     this.#ahead = options.ahead;
+    this.#isQuick = options.isQuick === true;
+    this.#warm = options.warm;
   }
 
   static async open(options: RunnerOptions): Promise<TestRunner> {
-    const { root, code } = options;
     const runner = new TestRunner(options);
-    if (code === 'steps') keepCourseTests(root);
+    if (options.code === 'steps') keepCourseTests(options.root);
+    if (options.isQuick !== true) runner.#vitest = await runner.#openVitest();
+    return runner;
+  }
+
+  async #openVitest(): Promise<Vitest> {
+    const [root, code] = [this.#root, this.#code];
     // Vitest takes longer to load than most commands take to run, and many never need it.
     const { createVitest } = await import('vitest/node');
-    runner.#vitest = await createVitest(
+    return createVitest(
       {
         root,
         config: false,
@@ -145,22 +157,20 @@ export class TestRunner {
         disableConsoleIntercept: true,
         maxWorkers: 1,
         env: { [HEARTBEAT_VARIABLE]: '1' },
-        pool: { name: 'rumor-has-it', createPoolWorker: (pool) => runner.#createWorker(pool) },
+        pool: { name: 'rumor-has-it', createPoolWorker: (pool) => this.#createWorker(pool) },
       },
-      { plugins: [codeFrom(root, code, runner.#standIns)], logLevel: 'silent', server: { watch: null } },
+      { plugins: [codeFrom(root, code, this.#standIns)], logLevel: 'silent', server: { watch: null } },
       // Vitest hides the cursor, among other things. The terminal is ours.
       { stdout: nowhere(), stderr: nowhere() },
     );
-    return runner;
   }
 
   #createWorker(pool: PoolOptions): GuardedWorker {
     const run = this.#current!;
-    const start = pathToFileURL(join(this.#root, WARM_START)).href + (this.#ahead === 'between runs' && wantsWarmUp() ? '?warm-up' : '');
-    this.#supervisor ??= superviseVitest(pool, ['--import', start]);
+    this.#supervisor ??= superviseVitest(pool, ['--import', pathToFileURL(join(this.#root, PRELOAD)).href]);
     const takeChild = (): Child => {
       const child = this.#supervisor!.take(run.isBackground);
-      if (this.#ahead === true && run.isCancelled !== true) this.prepare();
+      if (this.#ahead === true && run.isCancelled !== true) this.#supervisor!.prepare();
       return child;
     };
     run.worker = new GuardedWorker(takeChild, run);
@@ -186,7 +196,7 @@ export class TestRunner {
       file,
       (filled, { onPass, onFailure }) =>
         this.#runOnce(step, { ...options, source: filled ?? options.source, onPass, onFailure }),
-      { ...options, onPass: options.onPass && other?.isNeeded(step) ? undefined : options.onPass },
+      { ...options, onPass: options.onPass && ((early) => other?.isNeeded(step) === true || options.onPass!(early)) },
     );
     const editNotice = describeEditedTests(step, this.#editsOf(step));
     const outcome = { ...judged, ...(editNotice !== undefined && { editNotice }) };
@@ -209,20 +219,44 @@ export class TestRunner {
         options.onPass?.(passed(step, sign));
       } else options.onFailure?.(this.#located(step, early(sign)));
     };
+    const quick = this.#isQuick ? await this.#runQuickly(step, { ...options, onEarly }) : undefined;
+    if (quick !== undefined) return quick;
     const file = slashed(resolve(this.#root, testFileOf(step)));
     const result = await this.#runFile(step, file, { ...options, onEarly });
     const { module, ending, printed } = result;
     const cases = [...(module?.children.allTests() ?? [])];
     const extras = cases.filter((test) => isSkipped(test) && this.#maySkip(step, test));
     const tests = cases.filter((test) => !extras.includes(test)).map((test) => this.#outcomeOf(step, test, told));
+    const skippedExtras = extras.length > 0 ? extras.map(({ name }) => name) : undefined;
+    return this.#concluded(step, { step: step.number, tests, printed, trouble: this.#troubleOf(step, result), skippedExtras }, ending);
+  }
+
+  /** Undefined if the run needs Vitest. */
+  async #runQuickly(step: Step, options: RunOptions & WorkerOptions): Promise<StepOutcome | undefined> {
+    const { source, untilFailure, only } = options;
+    const titles = only === undefined ? undefined : [only, FURTHER + only];
+    const request = { root: this.#root, code: this.#code, step: step.number, source, untilFailure, titles, env: environmentOf(options) };
+    const result = await runQuickly(request, { ...options, warm: this.#warm });
+    // Only Vitest's results tell whether a skipped test is the course's or the learner's.
+    if (result === undefined || (result.skippedExtras !== undefined && this.#editsOf(step).length > 0)) return undefined;
+    const { ending, ...outcome } = result;
+    const tests = outcome.tests.map(({ declared, ...test }) => {
+      const located = this.#located(step, test);
+      return declared === undefined || test.failure?.kind === 'todo' ? located : { ...located, declared };
+    });
+    return this.#concluded(step, { ...outcome, tests }, ending);
+  }
+
+  /** Adds what does not depend on the runner. */
+  #concluded(step: Step, { skippedExtras, ...outcome }: StepOutcome, ending: Ending | undefined): StepOutcome {
+    const { tests, printed } = outcome;
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
+    const stopped = ending && { message: ended(ending, this.#nameOf(step)), ...(ending.during === undefined ? {} : { stopped: true as const }) };
     return {
-      step: step.number,
-      tests,
-      printed,
-      trouble: this.#troubleOf(step, result),
+      ...outcome,
+      trouble: stopped ?? outcome.trouble,
       warnings: tests.filter((test) => test.isUnpaired).map((test) => describeUnpaired(step, test)),
-      ...(extras.length > 0 && { skippedExtras: extras.map(({ name }) => name) }),
+      ...(skippedExtras && { skippedExtras }),
     };
   }
 
@@ -274,12 +308,14 @@ export class TestRunner {
   }
 
   async #runFile(step: Step, file: string, options: RunOptions & WorkerOptions): Promise<FileResult> {
-    const { config } = this.#vitest.getRootProject();
-    config.env = { [HEARTBEAT_VARIABLE]: '1', ...(options.patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(options.patience) }), ...options.env };
+    const vitest = (this.#vitest ??= await this.#openVitest());
+    options.signal?.throwIfAborted();
+    const { config } = vitest.getRootProject();
+    config.env = environmentOf(options);
     config.chaiConfig = file.endsWith(testFileOf(step)) ? CHAI_CONFIG : {};
     config.bail = options.untilFailure === true ? 1 : 0;
     const testNamePattern = options.only === undefined ? undefined : new RegExp(`(^| )${escapeRegExp(options.only)}$`);
-    const specification = this.#vitest.getRootProject().createSpecification(file, { testNamePattern });
+    const specification = vitest.getRootProject().createSpecification(file, { testNamePattern });
     const exitCode = process.exitCode;
     this.#readAhead(step);
     const run: FileRun = { ...options };
@@ -287,7 +323,7 @@ export class TestRunner {
     const cancel = (): void => this.cancel();
     options.signal?.addEventListener('abort', cancel);
     const activity = options.isBackground === true ? undefined : beginActivity(`Testing step ${labelOf(step.number)}`);
-    const result = await this.#vitest.runTestSpecifications([specification]).finally(() => {
+    const result = await vitest.runTestSpecifications([specification]).finally(() => {
       activity?.end();
       this.#current = undefined;
       options.signal?.removeEventListener('abort', cancel);
@@ -307,20 +343,10 @@ export class TestRunner {
     this.#current.worker?.cancel();
   }
 
-  /** Starts a spare process for the next run, unless there is one. */
-  prepare(): void {
-    this.#supervisor?.prepare();
-  }
-
-  /** Frees the memory of the spare process. */
-  discardSpare(): void {
-    this.#supervisor?.discardSpares();
-  }
-
   /** Reads the step's file while its child starts, which would have to wait for it. What is wrong with it, the child is told. */
   #readAhead(step: Step): void {
     const url = `/${slashed(relative(this.#root, resolve(this.#root, this.#code, fileOf(step))))}`;
-    this.#vitest.vite.environments.ssr.transformRequest(url).catch(() => undefined);
+    this.#vitest?.vite.environments.ssr.transformRequest(url).catch(() => undefined);
   }
 
   /** A file may have been read in the very moment in which it changed: what is run is what is there now. */
@@ -334,19 +360,21 @@ export class TestRunner {
     }
   }
 
-  /** A pull can change the tests while watch mode runs, after Vite has cached them or a spare has loaded them. */
+  /** A pull can change the tests while watch mode runs, after Vite has cached them or a process has loaded them. */
   #forgetOldTests(): void {
     const before = this.#tests;
     this.#tests = currentTests(this.#root);
     if (before === undefined || before === this.#tests) return;
     this.#edits.clear();
-    this.#supervisor?.discardSpares();
+    this.#supervisor?.discardPrepared();
+    this.#warm?.discard();
+    discardWarm(TESTER);
     for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.invalidate(file);
   }
 
   /** Forgets what was read of a file that has changed. */
   invalidate(file: string): void {
-    this.#vitest.invalidateFile(slashed(resolve(this.#root, file)));
+    this.#vitest?.invalidateFile(slashed(resolve(this.#root, file)));
   }
 
   /** Ends every child at once. Nothing can be run afterwards. */
@@ -357,7 +385,7 @@ export class TestRunner {
 
   async close(): Promise<void> {
     this.#supervisor?.close();
-    await this.#vitest.close();
+    await this.#vitest?.close();
   }
 
   /** Vitest tells results in batches, and a child that is stopped takes the last ones with it: what it has `told` by itself counts. */
@@ -394,17 +422,9 @@ export class TestRunner {
   }
 
   #troubleOf(step: Step, { module, unhandledErrors, ending }: FileResult): Trouble | undefined {
-    const file = this.#nameOf(step);
-    if (ending !== undefined) return { message: ended(ending, file), ...(ending.during === undefined ? {} : { stopped: true }) };
-    const error = errorOutsideTests(module, unhandledErrors);
+    const error = ending === undefined ? errorOutsideTests(module, unhandledErrors) : undefined;
     if (error === undefined) return undefined;
-    const unreadable = findUnreadableStep(this.#root, this.#code, step, this.#standIns);
-    const parseError = doesNotParse(error, this.#root);
-    // An unclosed bracket is noticed only in the line that our plugin appends, which has no excerpt.
-    const isMisplaced = isInGeneratedCode(error) || (parseError?.isSyntax && parseError.excerpt === undefined);
-    const inOwnFiles =
-      unreadable === undefined && isMisplaced ? findSyntaxError(this.#root, this.#code, step) : undefined;
-    const known = unreadable ?? unreadableTests(this.#root, step) ?? inOwnFiles ?? parseError;
+    const known = findLoadProblem(this.#root, this.#code, step, this.#standIns) ?? unreadableTests(this.#root, step) ?? doesNotParse(error, this.#root);
     const testFiles = [testFileOf(step), checksFileOf(step)];
     const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
     const isInTests = trouble.diagnosis === undefined && testFiles.includes(trouble.place?.file ?? '');
@@ -431,6 +451,10 @@ export class TestRunner {
     }
     return undefined;
   }
+}
+
+function environmentOf({ patience, env }: RunOptions): Record<string, string> {
+  return { [HEARTBEAT_VARIABLE]: '1', ...(patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(patience) }), ...env };
 }
 
 /** Vitest also reports the tests after a bail as skipped, but leaves their mode. */
@@ -460,7 +484,7 @@ function passed(step: Step, { tests }: EarlyPass): StepOutcome {
   return { step: step.number, tests: tests.map((title) => ({ title, further: false, passed: true })), printed: '' };
 }
 
-/** Files that no save changes. Node loads them from our cache instead of Vite, and a spare can do so in advance. */
+/** Files that no save changes. Node loads them from our cache instead of Vite. */
 function unchanging(root: string): RegExp {
   // Only Vite redirects imports of `steps/`, which a helper that an instructor has added may have.
   const folders = supportImportsSteps(root) ? 'src' : '(src|test/support)';

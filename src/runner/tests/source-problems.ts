@@ -11,6 +11,16 @@ import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
 import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
 import { describeStrayCopy } from '../../course/source/misplaced-files.ts';
 
+/** What keeps the step's own files from loading, in the same words for every runner. */
+export function findLoadProblem(
+  root: string,
+  code: string,
+  step: Step,
+  standIns: ReadonlyMap<string, string>,
+): Trouble | undefined {
+  return findUnreadableStep(root, code, step, standIns) ?? findSyntaxError(root, code, step, standIns);
+}
+
 /** Finds the first missing or unloadable file in this step or an earlier one. Skips the files in `overrides`. */
 export function findUnreadableStep(
   root: string,
@@ -55,15 +65,21 @@ export function strayCopyProblem(root: string, code: string, step: Step): Troubl
   return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
 }
 
-/** Compiles the learner's own files as the grader does, for an error that Vite or Node reports in generated code. */
-export function findSyntaxError(root: string, code: string, step: Step): Trouble | undefined {
+/** Compiles the learner's own files as the grader does. Vite may report an error in generated code. */
+function findSyntaxError(
+  root: string,
+  code: string,
+  step: Step,
+  standIns: ReadonlyMap<string, string>,
+): Trouble | undefined {
   const folder = resolve(root, code);
   const files = [step, ...prerequisitesOf(step)].flatMap((each) => [
     resolve(folder, fileOf(each)),
     ...helpersOf(folder, each),
   ]);
   for (const file of files.filter((name) => /\.[jt]s$/.test(name))) {
-    const { code: compiled, complaints } = tryTransform(readIfThere(file) ?? '');
+    const source = standIns.get(slashed(relative(folder, file))) ?? readIfThere(file) ?? '';
+    const { code: compiled, complaints } = tryTransform(source);
     const { text, location } = complaints[0] ?? {};
     if (compiled !== undefined || !location) continue;
     const place = { file: slashed(relative(root, file)), line: location.line };

@@ -1,5 +1,4 @@
 /** The work that follows a save, in the order that the learner needs it. */
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ALL_STEPS, hasFailureCard, kindOf, type Step } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
@@ -10,17 +9,14 @@ import { Refusal } from '../../platform/refusal.ts';
 import { hasState } from '../../recording/events/failing-event.ts';
 import type { GrowthListener, RecordedRun } from '../../runner/recording/record.ts';
 import { filmWorthShowing } from '../../runner/recording/show-run.ts';
-import { sparesOf } from '../../runner/jobs/run-job.ts';
-import { keepSpareRecorder, RECORDER } from '../../runner/recording/spare-recorder.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
-import { LanguageChecker } from '../../learner/language/check-language.ts';
+import { checkLanguage } from '../../learner/language/check-language.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { saveResults } from '../../learner/progress/listed-results.ts';
 import { standingsOf } from '../../learner/model/standing.ts';
 import type { Session } from '../session/page.ts';
-import { IdleTimer } from './idle-timer.ts';
 import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from '../session/reduce.ts';
@@ -31,7 +27,6 @@ import { hasOwnTests } from '../../course/source/own-test-files.ts';
 import { hasFailingEvent, recordFailingEvent } from '../actions/show-events.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
-const SPARE_DELAY_MS = 250;
 /** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
 const QUICK_SEARCH_STATES = 800;
 
@@ -47,13 +42,7 @@ export class BackgroundWork {
   readonly #session: Session;
   readonly #onOutcome: BackgroundOptions['onOutcome'];
   readonly #scheduler = new Scheduler((error) => this.#report(error));
-  readonly #lifetime = new AbortController();
   readonly #recordings = new Recordings();
-  readonly #language = new LanguageChecker(ROOT);
-  readonly #idle = new IdleTimer(
-    () => this.#discardSpares(),
-    () => sparesOf(RECORDER)?.prepare(),
-  );
   /** The step whose examples the learner has asked to run. */
   #examplesStep: Step | undefined;
   /** The runner handles one run at a time, and a cancelled run takes a moment to end. */
@@ -65,12 +54,10 @@ export class BackgroundWork {
     this.#runner = runner;
     this.#session = session;
     this.#onOutcome = onOutcome;
-    keepSpareRecorder(this.#lifetime.signal);
   }
 
   /** Cancels all work on older code, and starts on the current step. */
   restart(changed: readonly string[]): void {
-    this.#idle.touch();
     this.#scheduler.cancel();
     this.#recordings.forget();
     for (const file of changed) this.#runner.invalidate(file);
@@ -78,10 +65,9 @@ export class BackgroundWork {
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
     this.#scheduler.schedule('foreground', (signal) => this.#simulate(signal));
     this.#scheduler.schedule('foreground', (signal) => this.#recordFailingEvent(signal));
-    // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture, except that
-    // the first check starts the checker's process, which would hold up the advice on the first save.
+    // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture.
     this.#scheduler.schedule('foreground', async (signal) => {
-      if (isFailing(this.#session.state) || !this.#language.hasStarted) await this.#checkLanguage(step, signal);
+      if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
     });
     this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
     // The learner's tests need a new Vitest process, so they go after the quicker tasks unless one was just saved.
@@ -91,18 +77,6 @@ export class BackgroundWork {
     this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
     if (!isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
-  }
-
-  /** A key is a sign that a save may follow. */
-  noteKey(): void {
-    if (this.#idle.isIdle) this.#runner.prepare();
-    this.#idle.touch();
-  }
-
-  #discardSpares(): void {
-    this.#runner.discardSpare();
-    sparesOf(RECORDER)?.discardSpares();
-    this.#language.rest();
   }
 
   request(task: Task): void {
@@ -120,9 +94,7 @@ export class BackgroundWork {
     const step = stepOf(state);
     const tryCode = (source: string): Promise<StepOutcome> =>
       this.#runTests(step, { source, untilFailure: true }, signal);
-    const gap = await findFaultyGap(WORKSHOP, state.code, step, state.tests.outcome!, tryCode).catch(() => undefined);
-    this.#runner.prepare();
-    return gap;
+    return findFaultyGap(WORKSHOP, state.code, step, state.tests.outcome!, tryCode).catch(() => undefined);
   }
 
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome> {
@@ -137,16 +109,14 @@ export class BackgroundWork {
     this.#scheduler.schedule('foreground', (signal) => this.#runOwnTests(step, signal));
   }
 
-  /** Ends every child process at once. */
+  /** Stops all work, just before watch mode exits. */
   abandon(): void {
     this.#scheduler.cancel();
     this.#recordings.forget();
-    this.#lifetime.abort();
-    this.#language.close();
     this.#runner.abandon();
   }
 
-  /** Resolves with the first result on the screen. The remaining tests continue beside the simulation. */
+  /** Resolves with the first result on the screen. The remaining tests continue after that. */
   #test(step: Step, signal: AbortSignal): Promise<void> {
     return new Promise((shown, failed) => {
       const show = (event: WatchEvent): void => {
@@ -209,19 +179,14 @@ export class BackgroundWork {
     if (signal.aborted) return;
     if (!showsRun(this.#session.state)) {
       this.#dispatch({ type: 'found', findings: { simulation: { recording: undefined, fault: undefined } } }, signal);
-      await this.#testsFinished;
-      return this.#runner.prepare();
+      return;
     }
     const { state, host } = this.#session;
     const seeksHarm = phaseIn(state).kind === 'failing' && !host.plain;
     const request = { ...standardRun(state), ...(seeksHarm && { seeksHarm }) };
     const onGrowth: GrowthListener = (recording) =>
       this.#dispatch({ type: 'recorded', run: 'standard', recording }, signal);
-    const recorded = this.record(request, onGrowth, () => this.#dispatch({ type: 'busy' }, signal));
-    // The next save needs a test process. Starting it would delay a quick simulation, but must not wait for a slow one.
-    const prepare = (): void => void setImmediate(() => this.#runner.prepare());
-    Promise.race([recorded, sleep(SPARE_DELAY_MS)]).then(prepare, prepare);
-    const run = await recorded;
+    const run = await this.record(request, onGrowth, () => this.#dispatch({ type: 'busy' }, signal));
     const simulation = { recording: filmWorthShowing(run), fault: run.fault };
     this.#dispatch({ type: 'found', findings: { simulation } }, signal);
   }
@@ -238,7 +203,7 @@ export class BackgroundWork {
   async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
-    this.#dispatch({ type: 'found', findings: { problems: await this.#language.check(step, signal) } }, signal);
+    this.#dispatch({ type: 'found', findings: { problems: await checkLanguage(ROOT, step, signal) } }, signal);
   }
 
   /** Saves `hint` and `list` from repeating the tests. */
@@ -251,7 +216,7 @@ export class BackgroundWork {
   async #search(step: Step, signal: AbortSignal): Promise<void> {
     const { state } = this.#session;
     if (!isHuntable(step) || (shownFailure(state) === undefined && !isPassing(state))) return;
-    const result = await search(state, QUICK_SEARCH_STATES, { signal, isBackground: true });
+    const result = await search(state, QUICK_SEARCH_STATES, { signal });
     if ('found' in result) this.#dispatch({ type: 'found', findings: { counterexample: result.found } }, signal);
   }
 

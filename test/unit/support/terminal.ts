@@ -49,16 +49,13 @@ export interface Drive {
   readonly ended: Promise<number | null>;
 }
 
-/** A wrapper for the tests that must also hold when watch mode's spare processes have warmed up, as they do for learners. */
-export const WITH_WARM_UP = 'env RUMOR_WARM_UP=on';
-
 /** Runs `rumor` with `args` in the repository at `root`. `wrapper` is a command that starts the one after it, such as `unshare`. */
 export function drive(root: string, args: readonly string[], wrapper = '', { columns, rows } = { columns: 80, rows: 24 }): Drive {
   const command = `stty cols ${columns} rows ${rows}; exec ${wrapper} '${process.execPath}' rumor.js ${args.join(' ')}`;
   const { CI: _ci, NO_COLOR: _none, FORCE_COLOR: _forced, ACCESSIBLE: _plain, ...env } = process.env;
   const child = spawn('script', ['--quiet', '--return', '--flush', '--command', command, '/dev/null'], {
     cwd: root,
-    env: { RUMOR_WARM_UP: 'off', ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
+    env: { ...env, TERM: 'xterm-256color', LANG: 'C.UTF-8', SHELL: '/bin/sh' },
   });
   const model = new ScreenModel(columns, rows);
   const waiting = new Map<() => void, string | RegExp>();

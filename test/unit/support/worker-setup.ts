@@ -7,7 +7,7 @@ const IS_SET_UP = Symbol.for('rumor-has-it:worker-setup');
 if (!Reflect.has(globalThis, IS_SET_UP)) {
   Reflect.set(globalThis, IS_SET_UP, true);
   // These imports need the loader above. The recorder exits when this worker does.
-  const { reuseRecorder } = await import('../../../src/runner/recording/spare-recorder.ts');
+  const { reuseRecorder } = await import('../../../src/runner/recording/recorder-process.ts');
   const { ROOT } = await import('../../../src/platform/fs/root.ts');
   reuseRecorder(join(ROOT, 'solutions'));
 }

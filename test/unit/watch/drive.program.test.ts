@@ -7,7 +7,7 @@ import { activityIn } from '../../../src/learner/progress/folder-activity.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
 import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
 import { ROOT } from '../support/cli.ts';
-import { drive, HAS_TERMINAL, workshopCopy, WITH_WARM_UP } from '../support/terminal.ts';
+import { drive, HAS_TERMINAL, workshopCopy } from '../support/terminal.ts';
 
 const STEP_1 = 'steps/01-peer-selection/select-peers.ts';
 const STEP_2 = 'steps/02-push/push.ts';
@@ -32,7 +32,7 @@ describe.skipIf(!HAS_TERMINAL)('the loop on a terminal (which the program `scrip
   test('leads a learner from the first failure into step 2, over a mistake and an endless loop', async () => {
     const root = workshopCopy();
     const save = (file: string, text: string): void => writeFileSync(join(root, file), text);
-    const loop = drive(root, ['start', '--no-open'], WITH_WARM_UP);
+    const loop = drive(root, ['start', '--no-open']);
 
     await loop.shows('Press any key');
     loop.press('x');

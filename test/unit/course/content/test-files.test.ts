@@ -38,7 +38,7 @@ test('accepts everyday Vitest, types and unused imports', () => {
   expect(problemsIn(source)).toEqual([]);
 });
 
-test('saving a step is not a change of the tests, which would discard the spare process', () => {
+test('saving a step is not a change of the tests, which would discard the warm process', () => {
   const watched = [...currentTests(ROOT).stamps.keys()].map((file) => slashed(file.slice(ROOT.length)));
   expect(watched).toContain('/test/support/step-test.ts');
   expect(watched.filter((file) => file.startsWith('/steps/'))).toEqual([]);

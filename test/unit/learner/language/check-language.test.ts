@@ -1,10 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { findCompiler } from '../../../../src/course/source/compiler.ts';
 import { STEPS } from '../../../../src/course/content/steps.ts';
-import { checkLanguage, errorsIn, LanguageChecker } from '../../../../src/learner/language/check-language.ts';
+import { checkLanguage, errorsIn } from '../../../../src/learner/language/check-language.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
@@ -40,26 +40,24 @@ test('a compiler that cannot be started finds no errors, and ends nothing', asyn
   expect(await checkLanguage('\0', STEPS[0]!)).toEqual([]);
 });
 
-test('a reused checker reports on the current file, even after an aborted check', async () => {
+test('a check reports on the current file, even after an aborted check', async () => {
   const root = temporaryFolder();
   const step = STEPS[0]!;
   const save = (name: string, text: string) => replaceFile(join(root, 'steps', step.folder, name), text);
   save('../tsconfig.json', '{}');
   save('tsconfig.json', '{}');
-  const checker = new LanguageChecker(root);
-  onTestFinished(() => checker.close());
   const mistake = 'export const has = (ids: number[]) => 3 in ids;';
 
   save(step.file, mistake);
-  expect(await checker.check(step)).toMatchObject([{ line: 1, message: expect.stringContaining('includes') }]);
+  expect(await checkLanguage(root, step)).toMatchObject([{ line: 1, message: expect.stringContaining('includes') }]);
 
   const outdated = new AbortController();
-  void checker.check(step, outdated.signal);
+  void checkLanguage(root, step, outdated.signal);
   await new Promise(setImmediate);
   outdated.abort();
   save(step.file, `\n${mistake}`);
-  expect(await checker.check(step)).toMatchObject([{ line: 2 }]);
+  expect(await checkLanguage(root, step)).toMatchObject([{ line: 2 }]);
 
   save(step.file, 'export const has = (ids: number[]) => ids.includes(3);');
-  expect(await checker.check(step)).toEqual([]);
+  expect(await checkLanguage(root, step)).toEqual([]);
 });

@@ -1,8 +1,6 @@
-import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
 import { isDone, type StepOutcome } from '../../../../src/runner/tests/outcome.ts';
@@ -15,29 +13,14 @@ const STEP = STEPS[0]!;
 /** In CPU seconds, for tests that do not depend on the exact limit. */
 const SHORT_TIMEOUT = 0.7;
 
-describe('a child with preloaded modules', () => {
+describe('a child that is started ahead', () => {
   let runner: TestRunner;
 
   beforeAll(async () => {
-    runner = await TestRunner.open({ root: ROOT, code: 'solutions', ahead: 'between runs' });
+    runner = await TestRunner.open({ root: ROOT, code: 'solutions', ahead: true });
     await runner.run(STEP);
   });
   afterAll(() => runner.close());
-  beforeEach(() => runner.prepare());
-
-  test('can load them all outside a test', () => {
-    const folders = ['src/sim', 'test/support'].map((folder) => join(ROOT, folder));
-    const isCode = (name: string): boolean => name.endsWith('.ts');
-    const filesIn = (folder: string): string[] =>
-      readdirSync(folder)
-        .filter(isCode)
-        .map((name) => join(folder, name));
-    const files = folders.flatMap(filesIn).map((file) => pathToFileURL(file).href);
-    const program = `for (const file of ${JSON.stringify(files)}) await import(file);`;
-    const args = ['--import', 'tsx', '--input-type=module', '--eval', program];
-    const { status, stderr } = spawnSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' });
-    expect([status, stderr]).toEqual([0, '']);
-  });
 
   // One step is enough here. Other tests check that all the solutions pass.
   test('runs every test of a step, and prints nothing', async () => {
@@ -66,7 +49,7 @@ describe('a reused runner', () => {
 
   beforeAll(async () => {
     mkdirSync(dirname(file), { recursive: true });
-    runner = await TestRunner.open({ root: ROOT, code, ahead: 'between runs' });
+    runner = await TestRunner.open({ root: ROOT, code, ahead: true });
   });
   afterAll(async () => {
     await runner.close();
@@ -101,7 +84,7 @@ describe('a reused runner', () => {
   });
 
   test.each([
-    ['in reserve', 'between runs'],
+    ['in reserve', true],
     ['that is still starting', undefined],
   ] as const)('a run can be cancelled at any moment, with a child %s', async (_which, ahead) => {
     const another = await TestRunner.open({ root: ROOT, code, ahead });

@@ -1,0 +1,26 @@
+/** Decides whether a process that has run step code may serve another job. */
+import { hasStoppedCode } from '../../host/watchdog/cpu-limit.ts';
+import { watchLeftovers } from '../../host/watchdog/leftovers.ts';
+
+/** Half of a warm process's limit. Node never frees an imported module, so even correct code gets here eventually. */
+const MAX_HEAP_BYTES = 128 * 2 ** 20;
+/** These come and go with the process's own messages and output. */
+const OWN_RESOURCES = /Pipe|WriteWrap|MessagePort|Req/;
+
+/** Returns a function that tells whether the process is still as it is now. */
+export function watchProcess(): () => boolean {
+  const hasLeftovers = watchLeftovers([process.env]);
+  const before = describeProcess();
+  return () =>
+    !hasStoppedCode() &&
+    !hasLeftovers() &&
+    describeProcess() === before &&
+    process.memoryUsage().heapUsed < MAX_HEAP_BYTES;
+}
+
+function describeProcess(): string {
+  const listeners = process.eventNames().map((name) => `${String(name)} ${process.listenerCount(name)}`);
+  const resources = process.getActiveResourcesInfo().filter((name) => !OWN_RESOURCES.test(name));
+  const added = Object.keys(process).filter((name) => !name.startsWith('_'));
+  return [process.cwd(), ...added, ...listeners.toSorted(), ...resources.toSorted()].join('\n');
+}

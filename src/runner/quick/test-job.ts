@@ -1,0 +1,81 @@
+/** Runs a step's tests in a child process without Vitest, for watch mode and `verify`. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { testProblems } from '../../course/content/test-problems.ts';
+import { filesOnDisk } from '../../course/source/files-on-disk.ts';
+import { STACK_FRAMES } from '../../host/failure/failure.ts';
+import { reportProgress } from '../jobs/serve-job.ts';
+import { classify, type VitestError } from '../tests/explain.ts';
+import type { StepOutcome, TestOutcome, Trouble } from '../tests/outcome.ts';
+import { findLoadProblem } from '../tests/source-problems.ts';
+import { placeOfError, runTests, type Trial, type TrialObserver } from './run-tests.ts';
+import { CompileError, TestFiles } from './test-loader.ts';
+
+export interface TestRequest extends Trial {
+  readonly root: string;
+  /** The folder of the code under test, absolute or from the root. */
+  readonly code: string;
+  readonly step: number;
+  readonly env: Readonly<Record<string, string>>;
+}
+
+export interface TestJob {
+  readonly request: TestRequest;
+  /** What is known of the result if the process has to be stopped. */
+  readonly progress:
+    | { readonly type: 'collected'; readonly names: readonly string[] }
+    | { readonly type: 'tested'; readonly test: TestOutcome };
+  /** Undefined if only Vitest can run these files, or explain what went wrong. */
+  readonly result: StepOutcome | undefined;
+}
+
+Error.stackTraceLimit = STACK_FRAMES;
+const files = new TestFiles();
+/** Whether a step's tests use only what the shim has. A change of the tests replaces the process. */
+const isSupported = new Map<Step, boolean>();
+
+export async function runTestJob(request: TestRequest, signal: AbortSignal): Promise<TestJob['result']> {
+  const step = ALL_STEPS[request.step - 1]!;
+  if (!isSupported.has(step)) isSupported.set(step, testProblems(request.root, step).length === 0);
+  if (isSupported.get(step) === false) return undefined;
+  const observer: TrialObserver = {
+    onCollected: (names) => reportProgress<TestJob>({ type: 'collected', names }),
+    onTest: (test) => reportProgress<TestJob>({ type: 'tested', test }),
+    signal,
+  };
+  let hasStrayError = false;
+  const noteStrayError = (): void => void (hasStrayError = true);
+  process.on('uncaughtException', noteStrayError);
+  const restoreEnvironment = setEnvironment(request.env);
+  const outcome = await runTests(filesOnDisk(request.root), step, files.loaderFor(request), request, observer).catch(
+    (error: unknown) => {
+      const trouble = troubleOf(error, step, request);
+      return trouble && { step: step.number, tests: [], printed: '', trouble };
+    },
+  );
+  await nextTurn();
+  restoreEnvironment();
+  process.off('uncaughtException', noteStrayError);
+  return hasStrayError ? undefined : outcome;
+}
+
+/** Returns a function that undoes it. */
+function setEnvironment(variables: TestRequest['env']): () => void {
+  const before = Object.keys(variables).map((name) => [name, process.env[name]] as const);
+  Object.assign(process.env, variables);
+  return () => {
+    for (const [name, value] of before) {
+      if (value === undefined) delete process.env[name];
+      else process.env[name] = value;
+    }
+  };
+}
+
+/** Why the tests did not load, if the learner's code is the cause. */
+function troubleOf(error: unknown, step: Step, { root, code, source }: TestRequest): Trouble | undefined {
+  const standIns = new Map(source === undefined ? [] : [[fileOf(step), source]]);
+  const known = findLoadProblem(root, code, step, standIns);
+  if (known !== undefined || error instanceof CompileError || !(error instanceof Error)) return known;
+  const place = placeOfError(error as VitestError, filesOnDisk(root), code);
+  return place && { ...classify(error as VitestError), place };
+}
