@@ -27,7 +27,7 @@ const FACTS: readonly (readonly [part: string, isTrue: (moment: Moment) => boole
   ['reaches 300 nodes in', ({ knowing }) => knowing === 300],
   ['Gossip still needs only 7 rounds', ({ knowing }) => knowing === 299],
   ['The other 282 nodes never hear', ({ knowing }) => knowing === 299 - 282],
-  ['11 healthy nodes are declared dead', ({ accused }) => accused === 11],
+  ['10 healthy nodes are declared dead', ({ accused }) => accused === 10],
   ['With two deploys, no node', ({ accused }) => accused === 0],
   ['The nodes disagree', ({ holders }) => holders.every((count) => count > 10) && holders[0]! + holders[1]! === 40],
   [
