@@ -22,8 +22,8 @@ export interface Frame {
   readonly method?: string | undefined;
 }
 
-/** V8 writes `at name (file:1:2)`; Firefox writes `name@file:1:2`. */
-const FRAME = /^(?: *at (?:(.*?) \()?|([^\s@]*)@)(.+?):(\d+):\d+\)?$/gm;
+/** V8 writes `at name (file:1:2)`; Firefox writes `name@file:1:2`. A file's path may contain parentheses. */
+const FRAME = /^(?: *at (?:(.*?) \((?=.*\)$))?|([^\s@]*)@)(.+?):(\d+):\d+\)?$/gm;
 /** Firefox has its own wording. */
 const STACK_OVERFLOW = /Maximum call stack size exceeded|too much recursion/;
 

@@ -28,25 +28,16 @@ export async function runInParallel(request: LabRequest, options: JobOptions<Lab
     const reports = columns.flatMap((each) => each[index] ?? []);
     if (reports.length === parts.length) options.onProgress?.(merged(reports));
   }
-  const failed = new AbortController();
-  const signal = AbortSignal.any([failed.signal, ...(options.signal ? [options.signal] : [])]);
   const jobs = parts.map((part, index) =>
     runJob<LabJob>(PROGRAM, part, {
       ...options,
       onBusy: index === 0 ? options.onBusy : undefined,
       onProgress: (progress) => onProgress(index, progress),
-      signal,
     }),
   );
-  let printed = '';
-  for (const job of jobs) {
-    const outcome = await job;
-    printed ||= outcome.printed;
-    if (outcome.ok && outcome.result === undefined) continue;
-    failed.abort();
-    return outcome;
-  }
-  return { ok: true, result: undefined, printed };
+  const outcomes = await Promise.all(jobs);
+  const failed = outcomes.find((outcome) => !outcome.ok || outcome.result !== undefined);
+  return failed ?? outcomes.find(({ printed }) => printed !== '') ?? outcomes[0]!;
 }
 
 /** Each part has a range of consecutive seeds. */

@@ -9,13 +9,28 @@ const OWN_RESOURCES = /Pipe|WriteWrap|MessagePort|Req/;
 
 /** Returns a function that tells whether the process is still as it is now. */
 export function watchProcess(): () => boolean {
+  const hasConsoleState = watchConsole();
   const hasLeftovers = watchLeftovers([process.env]);
   const before = describeProcess();
   return () =>
     !hasStoppedCode() &&
     !hasLeftovers() &&
+    !hasConsoleState() &&
     describeProcess() === before &&
     process.memoryUsage().heapUsed < MAX_HEAP_BYTES;
+}
+
+/** These methods keep counts, timers and an indentation where no snapshot can see them. */
+function watchConsole(): () => boolean {
+  let isUsed = false;
+  for (const name of ['count', 'time', 'group', 'groupCollapsed'] as const) {
+    const method = console[name].bind(console) as (...values: unknown[]) => void;
+    console[name] = (...values: unknown[]): void => {
+      isUsed = true;
+      method(...values);
+    };
+  }
+  return () => isUsed;
 }
 
 function describeProcess(): string {

@@ -15,7 +15,7 @@ import { whileLoading } from '../tests/heartbeat.ts';
 import type { TestLoader } from './run-tests.ts';
 import * as vitest from './vitest-shim.ts';
 
-const TEST_FRAME = /[\\/](test[\\/][^\\/]+\.test\.ts):(\d+):\d+\)?$/m;
+const TEST_FRAME = /\/(test\/[^/]+\.test\.ts):(\d+):\d+\)?$/m;
 
 /** A file is missing, or does not compile without Vite. None of the code has run. */
 export class CompileError extends Error {}
@@ -35,7 +35,7 @@ export class TestFiles {
   constructor() {
     const format = Error.prepareStackTrace.bind(Error);
     Error.prepareStackTrace = (error, frames) =>
-      mapStack(format(error, frames), this.#loader?.compiled ?? new Map(), (file) => file);
+      mapStack(format(error, frames), this.#loader?.compiled ?? new Map(), (file) => pathToFileURL(file).href);
   }
 
   loaderFor({ root, code }: Folders): TestLoader {
@@ -60,7 +60,7 @@ class FolderLoader implements TestLoader {
 
   readonly placeInTest: TestLoader['placeInTest'] = (stack) => {
     const [, file, line] = TEST_FRAME.exec(stack) ?? [];
-    return file === undefined ? undefined : { file: slashed(file), line: Number(line) };
+    return file === undefined ? undefined : { file, line: Number(line) };
   };
 
   async load(step: Step, source: string | undefined): Promise<typeof vitest.registered> {
@@ -104,7 +104,11 @@ class FolderLoader implements TestLoader {
         if (module?.source !== source || isStale) module = compileModule(file, source, (to) => this.#resolve(file, to));
         this.compiled.set(file, module);
       }
-      for (const target of module.imports.values()) files.add(target);
+      for (const target of module.imports.values()) {
+        // A package could keep state from one run to the next, and our `vitest` is not the real one.
+        if (!isAbsolute(target) && !this.#isIn('test', file)) throw new Error(`${file} imports ${target}`);
+        files.add(target);
+      }
     }
   }
 

@@ -38,7 +38,7 @@ export function classify(
 
 /** A failure quotes the learner's values, which must not control the terminal. */
 function withPrintableStrings<T>(data: T): T {
-  return JSON.parse(JSON.stringify(data), (_, value) => (typeof value === 'string' ? printable(value) : value));
+  return JSON.parse(JSON.stringify(data), (_, value) => (typeof value === 'string' ? asWritten(value) : value));
 }
 
 function explain(error: VitestError): string {
@@ -47,7 +47,14 @@ function explain(error: VitestError): string {
   const { name, message } = error;
   if (typeof message !== 'string') return `the code threw ${brief(thrown)}, which is not an Error`;
   if (name === undefined) return `the code threw ${brief(message)}, which is not an Error`;
-  return describeError({ name, message: printable(message) });
+  return describeError({ name, message: asWritten(message) });
+}
+
+/** An engine quotes compiled code, in which esbuild or Vite has made each imported name a property of its module. */
+const IMPORTED_NAME = /\(0 ?, (?:import_\w+|__vite_ssr_import_\d+__)\.([\w$]+)\)|\b(?:import_\w+|__vite_ssr_import_\d+__)\.(?=[\w$])/g;
+
+function asWritten(text: string): string {
+  return printable(text).replaceAll(IMPORTED_NAME, '$1');
 }
 
 /** Why a child did not finish, in the words of who wrote the code in `file`. */

@@ -15,7 +15,8 @@ import { isDone } from '../../../../src/runner/tests/outcome.ts';
 import { TestRunner, type RunOptions } from '../../../../src/runner/tests/runner.ts';
 
 const [PEERS, PUSH] = [STEPS[0]!, STEPS[1]!];
-const code = join(ROOT, '.workshop', `warm-test-${process.pid}`);
+/** Windows names a second download like this. */
+const code = join(ROOT, '.workshop', `warm test (${process.pid})`);
 const lifetime = new AbortController();
 keepWarm(join(ROOT, 'src/watch/work/child.ts'), {
   serves: [TESTER, RECORDER],
@@ -76,6 +77,7 @@ test.each([
   ['a frozen built-in', 'Object.freeze(JSON);'],
   ['a timer', 'setTimeout(() => console.log("late"), 60_000);'],
   ['an unreferenced interval', 'setInterval(() => console.log("tick"), 5).unref();'],
+  ['a counter in the console', 'console.count();'],
   ['a listener', 'process.on("warning", () => {});'],
   ['an environment variable', 'process.env.RUMOR_OUTER_SEED = "7";'],
   ['an infinite loop', 'for (;;);'],
@@ -115,6 +117,9 @@ test('a recording that outgrows the process is repeated in a larger one', async 
 test.each([
   'cons',
   'throw 3;',
+  '[0].map(() => {\n  throw new Error("in a callback");\n});',
+  'import { selectPeer } from "../01-peer-selection/select-peers.ts"; selectPeer();',
+  'import { assert } from "vitest"; assert(true);',
   'const a = {',
   'let twice = 1; let twice = 2;',
   'import { missing } from "./missing.ts"; missing();',
@@ -125,6 +130,17 @@ test.each([
   'for (;;);',
 ])('%s gets the result that Vitest gives', async (topLevel) => {
   expect(await save(topLevel)).toEqual(await vitest.run(PUSH, { patience: 0.7 }));
+});
+
+test.each(['misspelled()', 'selectPeers.pick()', '[...selectPeers]'])('an error in %s has its name', async (use) => {
+  const source = solutionOf(ROOT, PUSH).replace(/your code starts here.*\n/, `$&  void ${use};\n`);
+  replaceFile(
+    join(code, fileOf(PUSH)),
+    `import { misspelled } from '../01-peer-selection/select-peers.ts';\n${source}`,
+  );
+  const outcome = await quick.run(PUSH);
+  expect(outcome.tests[0]!.message).toMatch(/^TypeError: (misspelled|selectPeers)\b/);
+  expect(outcome).toEqual(await vitest.run(PUSH));
 });
 
 // `verify` runs every known mistake in warm processes, and compares it with its recorded message.
