@@ -7,7 +7,7 @@ import '../../platform/loader/register.js';
 const [root, end] = /** @type {[string, string]} */ (process.argv.slice(2));
 const { runPolitely } = await import(pathToFileURL(join(root, 'src', 'cli', 'cli.ts')).href);
 const { reuseRecorder } = await import(
-  pathToFileURL(join(root, 'src', 'runner', 'recording', 'spare-recorder.ts')).href
+  pathToFileURL(join(root, 'src', 'runner', 'recording', 'recorder-process.ts')).href
 );
 reuseRecorder(join(root, 'solutions'));
 
