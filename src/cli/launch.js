@@ -40,7 +40,7 @@ Examples:
 const UNFINISHED = 'The command ended before it had finished, so its output is incomplete. Run it again.';
 
 /** These always need Vitest, which loads faster before the module hooks are registered. */
-const RUN_TESTS = ['verify'];
+const RUN_TESTS = ['check', 'verify'];
 
 /** A student edition lacks the files that these commands need. */
 const NOT_FOR_STUDENTS = /^(test.*|verify|slides|publish)$/;

@@ -18,6 +18,12 @@ test.runIf(HAS_TERMINAL)("a decision's runs and its price outlast a restart and 
   watch.press('\x1b[B');
   await watch.shows('This meets the goals');
   watch.press('\r');
+  await watch.shows('a/b/c predict');
+  watch.press('b');
+  for (const action of ['enter skip', 'enter why?', 'enter takeaway']) {
+    await watch.shows(action);
+    watch.press('\r');
+  }
   const price = /From fanout 1 to\s+fanout 3, your\s+rounds\s+went/;
   await watch.shows(price);
   watch.press('\x03');

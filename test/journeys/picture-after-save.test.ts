@@ -34,6 +34,12 @@ test.runIf(HAS_TERMINAL)('the picture is of the saved code, whatever came before
   watch.press('\r');
   await watch.shows('fanout 3');
   await watch.choose(ENTRIES.bypass);
+  await watch.shows('a/b/c predict');
+  watch.press('b');
+  for (const action of ['enter skip', 'enter why?', 'enter takeaway']) {
+    await watch.shows(action);
+    watch.press('\r');
+  }
   // The takeaway replaces only the first run's ending.
   await watch.shows('O(log n)');
   watch.press(' ');

@@ -29,7 +29,8 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   expect(await page.innerText('body')).not.toMatch(/Break it|Continue to step|replicas converge\./);
   const network = page.locator('#guide .network');
   const { height } = (await network.boundingBox())!;
-  await page.click('#tests button:text("Skip to the takeaway")');
+  await page.click('#tests button:text("Skip to the decision")');
+  await page.click('#tests button:text("Skip this decision")');
   await expectText(page, '#tests .takeaway', 'Eventual consistency: once writes stop');
   expect((await network.boundingBox())!.height).toBeGreaterThan(0.75 * height);
   await page.click('#tests button:has-text("Break it")');
@@ -38,11 +39,7 @@ test("a pass offers the lesson's experiment, which reports on the learner's code
   await page.click('#guide .experiment button:has-text("b) reads on the other side")');
   await expectText(page, '#guide .experiment .author', 'Your code');
   await page.click('text=Skip to the result');
-  await expectText(
-    page,
-    '#guide .experiment > p > strong:not(:has-text("Experiment"))',
-    '20 of 40 replicas still returned the old value',
-  );
+  await expectText(page, '#guide .conclusion > strong', '20 of 40 replicas still returned the old value');
   await expectText(page, '#guide .experiment .round', 'Round 29 of');
   await expectText(page, '#guide .experiment', 'You predicted b) reads on the other side. The answer is c) none.');
   await expectText(page, '#guide .experiment', ANSWER);
@@ -79,7 +76,7 @@ test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter mo
 test('a skip counts even before the run has been recorded', async () => {
   await page.goto(`${inject('page')}#2`);
   await page.click('[data-panel=lesson]');
-  const prediction = '.experiment:has(.conclusion)';
+  const prediction = '.experiment:has(.conclusion):has-text("drop packets")';
   await expectText(page, prediction, 'drop packets');
   await page.locator(prediction).evaluate((experiment) => {
     experiment.querySelector('button')!.click();
@@ -130,6 +127,9 @@ test('the guide goes from the walkthrough to the example, the harmed run, a pass
   expect(await page.locator('.takeaway').count()).toBe(0);
   await axeIn(page);
   expect([...(await faultsIn(page)), ...(await contrastIn(page))]).toEqual([]);
+  await page.click('#tests button:text("Compare with one server")');
+  await page.click('#guide .answers button');
+  await expectText(page, '#guide .conclusion', 'server');
   await page.click('#tests button:text("See the takeaway")');
   await expectText(page, '#tests .takeaway', 'the messages per round from 200 to 600');
 });

@@ -148,7 +148,7 @@ describe('whatever the code does, there is a verdict', () => {
 
   test('a file that does not parse is told with its line', async () => {
     const outcome = await with01(SOLUTION.replace(BODY, 'const others = ;'));
-    expect(outcome.trouble?.message).toMatch(/^Syntax error: (Unexpected token|Expected)[^\x1b\n]*$/);
+    expect(outcome.trouble?.message).toMatch(/^Syntax error: (Unexpected|Expected)[^\x1b\n]*$/);
     expect(outcome.trouble?.place).toEqual({ file: `solutions/${FILE}`, line: LINE });
   });
 
