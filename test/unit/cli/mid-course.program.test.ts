@@ -66,7 +66,7 @@ test('list does not remember a result if the step was saved during its tests', a
   moveTo(join(root, STATE_FILE), 1);
   writeFileSync(file, "export { selectPeers } from './helper.ts';");
   appendFileSync(
-    join(root, 'test/setup/loading.ts'),
+    join(root, 'src/runner/quick/child.ts'),
     `process.getBuiltinModule('fs').copyFileSync(...${JSON.stringify([saved, helper])});`,
   );
   const listWhileSaving = async (source: string) => {
