@@ -118,11 +118,12 @@ test('an experiment concludes on the code that it played', async () => {
   await replaceCode(page, solutionOf(ROOT, STEPS[1]!));
   await expectText(page, '#tests', 'Step 2 is done');
   await page.click('[data-panel=lesson]');
-  await page.locator('#lesson .experiment .stage').evaluate((stage) => stage.scrollIntoView());
-  await page.waitForSelector('#lesson .experiment .stage[aria-busy=false]');
+  const experiment = page.locator('#lesson .experiment', { hasText: 'drop packets' });
+  await experiment.locator('.stage').evaluate((stage) => stage.scrollIntoView());
+  await experiment.locator('.stage[aria-busy=false]').waitFor();
   await replaceCode(page, 'const halfTyped = (');
-  await page.click('#lesson .answers button');
-  await page.waitForSelector('#lesson .conclusion:not(:empty, :has(button))');
+  await experiment.locator('.answers button').first().click();
+  await experiment.locator('.conclusion:not(:empty, :has(button))').waitFor();
   expect(await page.locator('#lesson .concluded').count()).toBe(1);
 });
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { constants, gzipSync } from 'node:zlib';
 import { scenarioOf } from '../../playback/settings.ts';
 import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../playback/tour.ts';
 import { measureTrial } from '../../playback/trial.ts';
@@ -123,7 +123,7 @@ function cachedRecorder(): Recorder {
     const cached = solution === undefined ? undefined : readEntry(entry);
     if (cached !== undefined) return Buffer.from(cached, 'base64');
     const createNode = await loadCode(join(ROOT, 'solutions'), step);
-    const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9 });
+    const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9, strategy: constants.Z_FILTERED });
     writeEntry(entry, demo.toString('base64'));
     return demo;
   };
