@@ -40,7 +40,8 @@ import { BROWSER } from './runtime.ts';
 const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
 Error.stackTraceLimit = STACK_FRAMES;
-const hasLeftovers = watchLeftovers();
+/** Undefined until the first call, which a worker always accepts. */
+let hasLeftovers: (() => boolean) | undefined;
 let isCancelled = false;
 
 serve<RunnerApi>(
@@ -61,9 +62,15 @@ serve<RunnerApi>(
     loadPlayground: withFiles(loadPlayground),
     playRound,
   },
-  // A round continues with the code that is loaded.
-  { onCancel: cancel, isSpent: (method) => method !== 'playRound' && hasLeftovers() },
+  { onCancel: cancel, isSpent },
 );
+
+function isSpent(method: keyof RunnerApi): boolean {
+  // A round continues with the code that is loaded.
+  if (hasLeftovers !== undefined) return method !== 'playRound' && hasLeftovers();
+  hasLeftovers = watchLeftovers();
+  return false;
+}
 
 function cancel(): void {
   isCancelled = true;
