@@ -27,7 +27,7 @@ const WORKSHOP_STYLES = [
   ...pageStyles('simulation', 'editor', 'inspector', 'diagrams', 'guide', 'incident', 'room'),
 ];
 
-const SMALLEST = { level: 9, memLevel: 9 };
+const BEST_COMPRESSION = { level: 9, memLevel: 9 };
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(handout: Handout): Promise<string> {
@@ -35,7 +35,7 @@ export async function buildHtml(handout: Handout): Promise<string> {
   const reference = new Reference(handout);
   const [runner, language, intake] = await Promise.all(
     [buildRunner(handout), buildLanguageService(handout), bundle(handout, 'worker/intake.ts', {})].map(async (script) =>
-      gzipSync(await script, SMALLEST).toString('base64'),
+      gzipSync(await script, BEST_COMPRESSION).toString('base64'),
     ),
   );
   const script = await bundle(handout, 'page/main.ts', {
@@ -198,7 +198,7 @@ function dataModule(data: object): string {
 
 /** Many servers send the page uncompressed, and the lessons are a third of it. */
 function packedDataModule(data: object): string {
-  const packed = gzipSync(JSON.stringify(data), SMALLEST).toString('base64');
+  const packed = gzipSync(JSON.stringify(data), BEST_COMPRESSION).toString('base64');
   const names = Object.keys(data).join(', ');
   return `import { gunzipJson } from './web/gunzip-json.ts'; export const { ${names} } = gunzipJson('${packed}');`;
 }

@@ -39,6 +39,7 @@ import { BROWSER } from './runtime.ts';
 
 const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
+// `runTests` sets this too, which would otherwise count as a changed global.
 Error.stackTraceLimit = STACK_FRAMES;
 /** Undefined until the first call, which a worker always accepts. */
 let hasLeftovers: (() => boolean) | undefined;

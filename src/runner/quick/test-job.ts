@@ -29,6 +29,7 @@ export interface TestJob {
   readonly result: StepOutcome | undefined;
 }
 
+// `runTests` sets this too, which would otherwise count as a changed global.
 Error.stackTraceLimit = STACK_FRAMES;
 const files = new TestFiles();
 /** Whether a step's tests use only what the shim has. A change of the tests replaces the process. */

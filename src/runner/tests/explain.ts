@@ -51,7 +51,8 @@ function explain(error: VitestError): string {
 }
 
 /** An engine quotes compiled code, in which esbuild or Vite has made each imported name a property of its module. */
-const IMPORTED_NAME = /\(0 ?, (?:import_\w+|__vite_ssr_import_\d+__)\.([\w$]+)\)|\b(?:import_\w+|__vite_ssr_import_\d+__)\.(?=[\w$])/g;
+const MODULE = String.raw`(?:import_\w+|__vite_ssr_import_\d+__)`;
+const IMPORTED_NAME = new RegExp(String.raw`\(0 ?, ${MODULE}\.([\w$]+)\)|\b${MODULE}\.(?=[\w$])`, 'g');
 
 function asWritten(text: string): string {
   return printable(text).replaceAll(IMPORTED_NAME, '$1');

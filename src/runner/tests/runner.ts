@@ -192,11 +192,14 @@ export class TestRunner {
       partial: options.source === undefined ? readPartialStep(filesOnDisk(root), code, step) : undefined,
       otherCause: strayCopyProblem(root, code, step),
     };
+    const reportPass = (outcome: StepOutcome): void => {
+      if (other?.isNeeded(step) !== true) options.onPass?.(outcome);
+    };
     const judged = await judgeFile(
       file,
       (filled, { onPass, onFailure }) =>
         this.#runOnce(step, { ...options, source: filled ?? options.source, onPass, onFailure }),
-      { ...options, onPass: options.onPass && ((early) => other?.isNeeded(step) === true || options.onPass!(early)) },
+      { ...options, onPass: reportPass },
     );
     const editNotice = describeEditedTests(step, this.#editsOf(step));
     const outcome = { ...judged, ...(editNotice !== undefined && { editNotice }) };
@@ -228,17 +231,20 @@ export class TestRunner {
     const extras = cases.filter((test) => isSkipped(test) && this.#maySkip(step, test));
     const tests = cases.filter((test) => !extras.includes(test)).map((test) => this.#outcomeOf(step, test, told));
     const skippedExtras = extras.length > 0 ? extras.map(({ name }) => name) : undefined;
-    return this.#concluded(step, { step: step.number, tests, printed, trouble: this.#troubleOf(step, result), skippedExtras }, ending);
+    const trouble = this.#troubleOf(step, result);
+    return this.#concluded(step, { step: step.number, tests, printed, trouble, skippedExtras }, ending);
   }
 
   /** Undefined if the run needs Vitest. */
   async #runQuickly(step: Step, options: RunOptions & WorkerOptions): Promise<StepOutcome | undefined> {
     const { source, untilFailure, only } = options;
     const titles = only === undefined ? undefined : [only, FURTHER + only];
-    const request = { root: this.#root, code: this.#code, step: step.number, source, untilFailure, titles, env: environmentOf(options) };
+    const env = environmentOf(options);
+    const request = { root: this.#root, code: this.#code, step: step.number, source, untilFailure, titles, env };
     const result = await runQuickly(request, { ...options, warm: this.#warm });
+    if (result === undefined) return undefined;
     // Only Vitest's results tell whether a skipped test is the course's or the learner's.
-    if (result === undefined || (result.skippedExtras !== undefined && this.#editsOf(step).length > 0)) return undefined;
+    if (result.skippedExtras !== undefined && this.#editsOf(step).length > 0) return undefined;
     const { ending, ...outcome } = result;
     const tests = outcome.tests.map(({ declared, ...test }) => {
       const located = this.#located(step, test);
@@ -251,7 +257,10 @@ export class TestRunner {
   #concluded(step: Step, { skippedExtras, ...outcome }: StepOutcome, ending: Ending | undefined): StepOutcome {
     const { tests, printed } = outcome;
     if (ending !== undefined && isOfFurther(ending, tests)) return { step: step.number, tests: withEnding(tests, ending), printed };
-    const stopped = ending && { message: ended(ending, this.#nameOf(step)), ...(ending.during === undefined ? {} : { stopped: true as const }) };
+    const stopped = ending && {
+      message: ended(ending, this.#nameOf(step)),
+      ...(ending.during !== undefined && { stopped: true as const }),
+    };
     return {
       ...outcome,
       trouble: stopped ?? outcome.trouble,
@@ -424,7 +433,10 @@ export class TestRunner {
   #troubleOf(step: Step, { module, unhandledErrors, ending }: FileResult): Trouble | undefined {
     const error = ending === undefined ? errorOutsideTests(module, unhandledErrors) : undefined;
     if (error === undefined) return undefined;
-    const known = findLoadProblem(this.#root, this.#code, step, this.#standIns) ?? unreadableTests(this.#root, step) ?? doesNotParse(error, this.#root);
+    const known =
+      findLoadProblem(this.#root, this.#code, step, this.#standIns) ??
+      unreadableTests(this.#root, step) ??
+      doesNotParse(error, this.#root);
     const testFiles = [testFileOf(step), checksFileOf(step)];
     const trouble = known ?? { ...classify(error), place: this.#placeOf(error) ?? this.#placeAmong(testFiles, error) };
     const isInTests = trouble.diagnosis === undefined && testFiles.includes(trouble.place?.file ?? '');
@@ -454,7 +466,11 @@ export class TestRunner {
 }
 
 function environmentOf({ patience, env }: RunOptions): Record<string, string> {
-  return { [HEARTBEAT_VARIABLE]: '1', ...(patience === undefined ? {} : { [PATIENCE_VARIABLE]: String(patience) }), ...env };
+  return {
+    [HEARTBEAT_VARIABLE]: '1',
+    ...(patience !== undefined && { [PATIENCE_VARIABLE]: String(patience) }),
+    ...env,
+  };
 }
 
 /** Vitest also reports the tests after a bail as skipped, but leaves their mode. */
