@@ -387,6 +387,8 @@ class WatchMode implements Host {
   }
 
   #onSave(changed: readonly string[]): void {
+    // This comes first, so that the cores and the warm process are free once the files have been read.
+    this.#work.cancel();
     this.#cluster?.kill();
     const hasNewHelper = this.#stepFiles().some((file) => !this.#watched.includes(file));
     const files = hasNewHelper ? this.#watchSteps(stepOf(this.#session.state)) : changed;

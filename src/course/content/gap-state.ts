@@ -129,6 +129,7 @@ export function isUnwritten(source: string, given: string): boolean {
 
 /** The line of the TODO to replace next. */
 export function nextTodoLine(source: string): number | undefined {
+  if (findTodos(source).length === 0) return undefined;
   const open = readGaps(source, source).flatMap(({ name, todo }) =>
     todo === undefined ? [] : { name, todo: todo.message, line: todo.line },
   );

@@ -43,9 +43,17 @@ export interface TestSuite {
 }
 
 const suites = new Map<string, TestSuite>();
+const watchedRoots = new Set<string>();
 
-/** Returns the same object until a file changes, as in a pull. Checking that is cheap enough for every save. */
+/**
+ * Returns the same object until a file changes, as in a pull. While {@link watchTests} runs, only its timer checks the
+ * files, so that a save does not wait for that.
+ */
 export function currentTests(root: string): TestSuite {
+  return watchedRoots.has(root) ? suites.get(root)! : checkTests(root);
+}
+
+function checkTests(root: string): TestSuite {
   const known = suites.get(root);
   if (known !== undefined && [...known.stamps].every(([file, stamp]) => stampOf(file) === stamp)) return known;
   const stamps = new Map<string, string>();
@@ -72,11 +80,12 @@ function stampOf(file: string): string {
 
 /** Calls back within a second after the tests have changed. */
 export function watchTests(root: string, onChange: () => void): void {
-  let tests = currentTests(root);
+  let tests = checkTests(root);
+  watchedRoots.add(root);
   setInterval(() => {
     const before = tests;
     try {
-      tests = currentTests(root);
+      tests = checkTests(root);
     } catch {
       // On Windows, a file is locked while git replaces it. The next check reads it.
     }

@@ -35,7 +35,7 @@ export function findStrayCopy(folder: string, step: Step): string | undefined {
   const similarName = new RegExp(`^${basename(step.file, '.ts')}(\\.ts)?\\.(txt|[mc]?[jt]sx?)$`, 'i');
   if (!isFile(join(folder, fileOf(step)))) return undefined;
   return filesIn(folder, step.folder)
-    .filter((name) => similarName.test(name) && isFile(join(folder, step.folder, name)))
+    .filter((name) => name !== step.file && similarName.test(name) && isFile(join(folder, step.folder, name)))
     .find((name) => /^export /m.test(textOf(name)) && todosIn(name) < todosIn(step.file));
 }
 

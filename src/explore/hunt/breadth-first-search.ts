@@ -71,8 +71,8 @@ export class ReplayCache {
 
 type CheckedResult = ReplayResult & { readonly violation?: Violation };
 
-/** The search yields regularly so that the caller can check its time limit. */
-export const STATES_PER_YIELD = 50;
+/** The search yields the number of states so far this often, so that a save need not wait for it. */
+const STATES_PER_YIELD = 8;
 
 /**
  * Explores a scenario with at most the given number of deviations. The search is breadth-first, so the first failure is
@@ -83,7 +83,7 @@ export function* search(
   cache: ReplayCache,
   deviations: number,
   limit: number,
-): Generator<void, SearchResult> {
+): Generator<number, SearchResult> {
   const seen = new Set<string>();
   let states = 0;
   let frontier: ClusterState[] = [initialState(scenario, cache.initialSnapshots, deviations)];
@@ -91,7 +91,7 @@ export function* search(
     const next: ClusterState[] = [];
     for (const cluster of frontier) {
       if (states >= limit) return { states, isExhaustive: false };
-      if (++states % STATES_PER_YIELD === 0) yield;
+      if (++states % STATES_PER_YIELD === 0) yield states;
       for (const { state, failure } of successorsOf(cluster, scenario, cache)) {
         if (failure !== undefined) return { states, failure, isExhaustive: false };
         const key = stateKey(state);

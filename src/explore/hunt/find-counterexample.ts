@@ -44,15 +44,21 @@ export interface FailingRun {
 /** Runs part of the search, and throws an {@link EndlessError} if it does not return. */
 export type Guard = <T>(work: () => T) => T;
 
+export interface SearchOptions {
+  readonly maxStates?: number | undefined;
+  readonly guard?: Guard;
+  /** Awaited after every few states, with the number explored so far. Throwing ends the search. */
+  readonly onBatch?: (states: number) => Promise<void> | void;
+}
+
 /**
  * Finds the smallest scenario in which a step's nodes violate an invariant, allowing zero, one, then two deviations.
  */
-export function findCounterexample(
+export async function findCounterexample(
   createNode: CreateNode<StepMessage>,
   step: number,
-  maxStates = MAX_STATES,
-  guard: Guard = (work) => work(),
-): HuntOutcome {
+  { maxStates = MAX_STATES, guard = (work) => work(), onBatch }: SearchOptions = {},
+): Promise<HuntOutcome> {
   const scenarios = SEARCH_SCENARIOS[step]!.map((scenario) => ({
     small: scenario,
     memory: createCache(createNode, scenario, step),
@@ -60,7 +66,13 @@ export function findCounterexample(
   let states = 0;
   for (let deviations = 0; deviations <= MAX_DEVIATIONS; deviations++) {
     for (const { small, memory } of scenarios) {
-      const result = searchGuarded(small, memory, deviations, maxStates - states, guard);
+      const afterBatch = (explored: number): Promise<void> | void => onBatch?.(states + explored);
+      const result = await searchGuarded(
+        search(small, memory, deviations, maxStates - states),
+        memory,
+        guard,
+        afterBatch,
+      );
       states += result.states;
       if (result.found !== undefined) return { states, deviations: deviations - 1, failure: result.found };
       if (!result.isExhaustive) return { states, deviations: deviations - 1 };
@@ -69,17 +81,18 @@ export function findCounterexample(
   return { states, deviations: MAX_DEVIATIONS };
 }
 
-function searchGuarded(
-  scenario: SearchScenario,
+async function searchGuarded(
+  batches: Generator<number, SearchResult>,
   cache: ReplayCache,
-  deviations: number,
-  maxStates: number,
   guard: Guard,
-): Omit<SearchResult, 'failure'> & { readonly found?: FailingRun } {
-  const iterator = search(scenario, cache, deviations, maxStates);
+  onBatch: (states: number) => Promise<void> | void,
+): Promise<Omit<SearchResult, 'failure'> & { readonly found?: FailingRun }> {
   try {
-    let next = guard(() => iterator.next());
-    while (next.done !== true) next = guard(() => iterator.next());
+    let next = guard(() => batches.next());
+    while (next.done !== true) {
+      await onBatch(next.value);
+      next = guard(() => batches.next());
+    }
     const { failure, ...searched } = next.value;
     if (failure === undefined) return searched;
     const trace = tryShrink(() => guard(() => shrinkTrace(failure, cache))) ?? traceOf(failure.cluster);

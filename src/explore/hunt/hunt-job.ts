@@ -1,4 +1,5 @@
 /** Runs one search in a child process. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { RoundProgress, RunFault } from '../../runner/jobs/job.ts';
 import { NODE } from '../../runner/jobs/node-runtime.ts';
 import { reportProgress } from '../../runner/jobs/serve-job.ts';
@@ -10,6 +11,8 @@ export interface HuntJob {
   readonly result: HuntReport | { readonly fault: RunFault };
 }
 
-export function hunt(request: HuntRequest): Promise<HuntJob['result']> {
-  return runHunt(NODE, request, (share) => reportProgress<HuntJob>({ type: 'playing', round: 1, share }));
+export function hunt(request: HuntRequest, signal: AbortSignal): Promise<HuntJob['result']> {
+  const onProgress = (share: number): void => reportProgress<HuntJob>({ type: 'playing', round: 1, share });
+  // A cancellation arrives only while the event loop runs.
+  return runHunt(NODE, request, onProgress, () => nextTurn(undefined, { signal }));
 }

@@ -4,9 +4,8 @@ import type { CreateNode } from '../../gossip/types.ts';
 import { faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import type { StepMessage } from '../../host/node/notation.ts';
-import { findCounterexample } from './find-counterexample.ts';
+import { findCounterexample, type Guard } from './find-counterexample.ts';
 import { printedIn, recordEvents } from './record-events.ts';
-import { STATES_PER_YIELD } from './breadth-first-search.ts';
 import { toCounterexample, type Counterexample } from './sequence-diagram.ts';
 import type { Runtime } from '../../runner/jobs/runtime.ts';
 
@@ -30,21 +29,30 @@ export interface HuntReport {
 /** No scenario in a search is larger, so the code gets its usual time limit. */
 const SIZE = { nodes: 4 };
 
-/** `onProgress` receives an estimate of the share of `states` that has been explored. */
+/** `onProgress` receives the share of `states` that has been explored, and `onBatch` may end the search by throwing. */
 export async function runHunt(
   runtime: Runtime,
   { step, code, states }: HuntRequest,
   onProgress: (share: number) => void,
+  onBatch?: () => Promise<void>,
 ): Promise<HuntReport | { readonly fault: RunFault }> {
   try {
     const createNode = (await loadGuarded(runtime, code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<StepMessage>;
-    let batches = 0;
-    const { failure, ...covered } = findCounterexample(createNode, step, states, (work) => {
-      onProgress(Math.min(1, (STATES_PER_YIELD * batches++) / states));
-      return guarded(runtime, SIZE, work);
+    const guard: Guard = (work) => guarded(runtime, SIZE, work);
+    let percent = 0;
+    onProgress(0);
+    const { failure, ...covered } = await findCounterexample(createNode, step, {
+      maxStates: states,
+      guard,
+      onBatch(explored) {
+        const before = percent;
+        percent = Math.floor((100 * explored) / states);
+        if (percent > before) onProgress(percent / 100);
+        return onBatch?.();
+      },
     });
     if (failure === undefined) return covered;
-    const histories = recordEvents(createNode, failure, (work) => guarded(runtime, SIZE, work));
+    const histories = recordEvents(createNode, failure, guard);
     return { ...covered, found: toCounterexample(failure, histories), printed: printedIn(histories) };
   } catch (error) {
     return { fault: faultOutside(runtime, error, code) };

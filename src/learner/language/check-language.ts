@@ -13,28 +13,39 @@ const PROGRAM = join(import.meta.dirname, 'child.ts');
 /** Only for an API that hangs. A check normally takes less than a second. */
 const API_TIMEOUT_MS = 30_000;
 
+export interface LanguageOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** The result is not urgent, so the check gets a low priority. */
+  readonly isBackground?: boolean;
+}
+
 /**
  * The language mistakes and type errors in a step and the steps that it imports. If the compiler's API fails, its
  * command line still supplies the type errors. This never rejects: the tests can do without either.
  */
-export function checkLanguage(root: string, step: Step, signal?: AbortSignal): Promise<Problem[]> {
+export function checkLanguage(root: string, step: Step, options: LanguageOptions = {}): Promise<Problem[]> {
   // A check fails if it is aborted, or if security software blocks the compiler.
-  return findProblems(root, step, signal).catch(() => []);
+  return findProblems(root, step, options).catch(() => []);
 }
 
-async function findProblems(root: string, step: Step, signal: AbortSignal | undefined): Promise<Problem[]> {
+async function findProblems(root: string, step: Step, options: LanguageOptions): Promise<Problem[]> {
+  const { signal } = options;
   signal?.throwIfAborted();
   const tsconfig = join(root, 'steps', step.folder, 'tsconfig.json');
   // Without our settings, the compiler finds errors in correct code.
   if (!isFile(join(root, 'steps', 'tsconfig.json')) || !isFile(tsconfig)) return [];
-  const problems = await askApi({ root, tsconfig }, signal);
+  const problems = await askApi({ root, tsconfig }, options);
   signal?.throwIfAborted();
   return problems ?? errorsIn(await runCompiler(root, tsconfig, signal));
 }
 
 /** Resolves with undefined if the API fails. Its process ends with the check, which frees 45 MB between saves. */
-async function askApi(request: LanguageRequest, signal: AbortSignal | undefined): Promise<Problem[] | undefined> {
-  const child = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: ['--optimize-for-size'] }).take();
+async function askApi(
+  request: LanguageRequest,
+  { signal, isBackground }: LanguageOptions,
+): Promise<Problem[] | undefined> {
+  const supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: ['--optimize-for-size'] });
+  const child = supervisor.take(isBackground);
   const kill = (): void => child.kill();
   const timer = setTimeout(kill, API_TIMEOUT_MS);
   signal?.addEventListener('abort', kill);

@@ -5,7 +5,7 @@ import { solutionOf } from '../../course/content/material.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
-import { findCounterexample } from '../../explore/hunt/find-counterexample.ts';
+import { findCounterexample, type Guard } from '../../explore/hunt/find-counterexample.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { StepMessage } from '../../host/node/notation.ts';
@@ -52,6 +52,7 @@ async function searchAll({ root, sources }: Request): Promise<SearchJob['result'
 async function findViolation(folder: string, step: Step, source: string): Promise<string | undefined> {
   replaceFile(join(folder, fileOf(step)), source);
   const createNode = (await loadGuarded(NODE, folder, step, CLUSTER_SIZE.nodes)) as CreateNode<StepMessage>;
-  return findCounterexample(createNode, step.number, STATES, (piece) => guarded(NODE, CLUSTER_SIZE, piece)).failure
-    ?.violation.actual;
+  const guard: Guard = (work) => guarded(NODE, CLUSTER_SIZE, work);
+  const { failure } = await findCounterexample(createNode, step.number, { maxStates: STATES, guard });
+  return failure?.violation.actual;
 }

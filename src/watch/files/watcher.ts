@@ -7,6 +7,9 @@ export interface Watcher {
   close(): void;
 }
 
+/** The text of each file, or undefined if it cannot be read. */
+type Contents = ReadonlyMap<string, string | undefined>;
+
 /** A save may come as several events (truncate, write, rename): wait until so many milliseconds are quiet. */
 const SETTLE = 8;
 /** Once no file is truncated or missing, the save is almost certainly complete. If not, another event follows. */
@@ -28,19 +31,18 @@ export function watchFiles(
 ): Watcher {
   const contents = new Map([...files, ...tryListing(discover)].map((file) => [file, readIfThere(file)]));
   let timer: NodeJS.Timeout | undefined;
-  const look = (): void => {
-    const changed = [...new Set([...contents.keys(), ...tryListing(discover)])].filter((file) => {
-      const now = readIfThere(file);
-      if (now === contents.get(file)) return false;
-      contents.set(file, now);
-      return true;
-    });
+  const readAll = (): Contents =>
+    new Map([...contents.keys(), ...tryListing(discover)].map((file) => [file, readIfThere(file)]));
+  const look = (now = readAll()): void => {
+    const changed = [...now.keys()].filter((file) => now.get(file) !== contents.get(file));
+    for (const file of changed) contents.set(file, now.get(file));
     if (changed.length > 0) onChange(changed);
   };
   const checkAfterSave = (): void => {
-    const isSaveInProgress = [...contents].some(([file, text]) => text && !readIfThere(file));
+    const now = readAll();
+    const isSaveInProgress = [...contents].some(([file, text]) => text && !now.get(file));
     if (isSaveInProgress) timer = setTimeout(look, SETTLE);
-    else look();
+    else look(now);
   };
   const soon = (): void => {
     clearTimeout(timer);

@@ -12,7 +12,7 @@ import { filmWorthShowing } from '../../runner/recording/show-run.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
-import { checkLanguage } from '../../learner/language/check-language.ts';
+import { checkLanguage, type LanguageOptions } from '../../learner/language/check-language.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { saveResults } from '../../learner/progress/listed-results.ts';
 import { standingsOf } from '../../learner/model/standing.ts';
@@ -56,10 +56,15 @@ export class BackgroundWork {
     this.#onOutcome = onOutcome;
   }
 
-  /** Cancels all work on older code, and starts on the current step. */
-  restart(changed: readonly string[]): void {
+  /** Cancels all work on older code. */
+  cancel(): void {
     this.#scheduler.cancel();
     this.#recordings.forget();
+  }
+
+  /** Cancels, and starts on the current step. */
+  restart(changed: readonly string[]): void {
+    this.cancel();
     for (const file of changed) this.#runner.invalidate(file);
     const step = stepOf(this.#session.state);
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
@@ -67,9 +72,9 @@ export class BackgroundWork {
     this.#scheduler.schedule('foreground', (signal) => this.#recordFailingEvent(signal));
     // Advice is urgent when it may explain a failure. Otherwise, it must not delay the picture.
     this.#scheduler.schedule('foreground', async (signal) => {
-      if (isFailing(this.#session.state)) await this.#checkLanguage(step, signal);
+      if (isFailing(this.#session.state)) await this.#checkLanguage(step, { signal });
     });
-    this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, signal));
+    this.#scheduler.schedule('background', (signal) => this.#checkLanguage(step, { signal, isBackground: true }));
     // The learner's tests need a new Vitest process, so they go after the quicker tasks unless one was just saved.
     const isTestSaved = changed.some(isOwnTest);
     const runOwnTests: Task = (signal) => this.#runOwnTests(step, signal);
@@ -111,8 +116,7 @@ export class BackgroundWork {
 
   /** Stops all work, just before watch mode exits. */
   abandon(): void {
-    this.#scheduler.cancel();
-    this.#recordings.forget();
+    this.cancel();
     this.#runner.abandon();
   }
 
@@ -200,10 +204,11 @@ export class BackgroundWork {
     this.#dispatch({ type: 'found', findings: { failingEvent: hasState(event) ? event : null } }, signal);
   }
 
-  async #checkLanguage(step: Step, signal: AbortSignal): Promise<void> {
+  async #checkLanguage(step: Step, options: LanguageOptions & { signal: AbortSignal }): Promise<void> {
     const { code, findings } = this.#session.state;
     if (code !== 'steps' || findings.problems !== undefined) return;
-    this.#dispatch({ type: 'found', findings: { problems: await checkLanguage(ROOT, step, signal) } }, signal);
+    const problems = await checkLanguage(ROOT, step, options);
+    this.#dispatch({ type: 'found', findings: { problems } }, options.signal);
   }
 
   /** Saves `hint` and `list` from repeating the tests. */

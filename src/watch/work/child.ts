@@ -9,5 +9,5 @@ import { recordOrMeasure, type RecordJob } from '../../runner/recording/record-j
 keepHeapSmall();
 serveJob<TestJob | HuntJob | RecordJob | ClaimJob>((request, signal) => {
   if ('env' in request) return runTestJob(request, signal);
-  return 'states' in request ? hunt(request) : recordOrMeasure(request, signal);
+  return 'states' in request ? hunt(request, signal) : recordOrMeasure(request, signal);
 });

@@ -8,9 +8,9 @@ test.each([
   [4, 'rumor.unnecessary = 0;', 'return;'],
   [5, 'message.seq === this.probe?.seq', 'true'],
   [6, 'if (this.versionOf(peer) !== version) return [];', ''],
-])("the events of step %i's counterexample are those of its trace", (step, original, replacement) => {
+])("the events of step %i's counterexample are those of its trace", async (step, original, replacement) => {
   const createNode = solutionWith(step, original, replacement);
-  const failure = findCounterexample(createNode, step).failure!;
+  const failure = (await findCounterexample(createNode, step)).failure!;
   const histories = recordEvents(createNode, failure, (work) => work());
   expect(histories.at(-1)!.node).toBe(failure.trace.at(-1)!.transition.node);
   for (const { node, events } of histories) {

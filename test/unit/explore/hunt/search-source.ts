@@ -17,6 +17,6 @@ export async function counterexampleFor(
   const folder = temporaryFolder();
   writeSteps(ROOT, folder, step, source);
   const createNode = (await loadCode(folder, step)) as CreateNode<StepMessage>;
-  const { failure } = findCounterexample(createNode, step.number, states);
+  const { failure } = await findCounterexample(createNode, step.number, { maxStates: states });
   return failure && toCounterexample(failure);
 }

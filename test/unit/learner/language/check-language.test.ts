@@ -52,7 +52,7 @@ test('a check reports on the current file, even after an aborted check', async (
   expect(await checkLanguage(root, step)).toMatchObject([{ line: 1, message: expect.stringContaining('includes') }]);
 
   const outdated = new AbortController();
-  void checkLanguage(root, step, outdated.signal);
+  void checkLanguage(root, step, { signal: outdated.signal });
   await new Promise(setImmediate);
   outdated.abort();
   save(step.file, `\n${mistake}`);
