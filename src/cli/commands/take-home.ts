@@ -132,8 +132,9 @@ async function passingSteps(): Promise<Selection> {
   const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
   if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
   const own = new Set<number>();
-  const files = lookAt(ROOT, 'steps').slice(0, STEPS.length);
-  const known = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
+  const allFiles = lookAt(ROOT, 'steps');
+  const files = allFiles.slice(0, STEPS.length);
+  const known = reusableResults(ROOT, allFiles, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
   for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, createSandboxCheck('steps'), known)) {
     const isOwn = files[step.number - 1]!.file === 'own';
     const passes = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, createSandboxCheck)));
@@ -142,7 +143,7 @@ async function passingSteps(): Promise<Selection> {
     process.stdout.write(`${rowOf(step, passes ? 'done' : unfinished)}\n`);
   }
   const isProtocolComplete = own.size === STEPS.length;
-  const applications = await checkApplications();
+  const applications = await checkApplications(known.get(APPLICATIONS_STEP.number)?.passed === true);
   if (applications === 'own') own.add(APPLICATIONS_STEP.number);
   if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
   if (!isProtocolComplete && !hasSolutions(ROOT)) {
@@ -152,7 +153,7 @@ async function passingSteps(): Promise<Selection> {
 }
 
 /** Whose step 10 to export, if any. A class stops after the counter, so the other applications may be unwritten. */
-async function checkApplications(): Promise<'own' | 'reference' | undefined> {
+async function checkApplications(isKnownToPass: boolean): Promise<'own' | 'reference' | undefined> {
   const step = APPLICATIONS_STEP;
   const { file } = lookAt(ROOT, 'steps')[step.number - 1]!;
   if (file === 'starter' || file === 'missing') return undefined;
@@ -160,6 +161,10 @@ async function checkApplications(): Promise<'own' | 'reference' | undefined> {
   if (file === 'reference' && hasSolutions(ROOT, step.number)) {
     report('caught up: using the reference solution');
     return 'reference';
+  }
+  if (isKnownToPass) {
+    report('done');
+    return 'own';
   }
   let passing: string[] = [];
   let explanations: Line[] = [];

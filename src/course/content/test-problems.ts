@@ -30,13 +30,20 @@ export function refuseUnsupportedTests(root: string, steps: readonly Step[]): vo
   if (first !== undefined) throw new UnsupportedTestError(`${first.where}: ${first.problem}`);
 }
 
+/** The steps' tests share most of their files, so each version of a file is checked once. */
+const checked = new Map<string, { readonly source: string; readonly problems: Problem[] }>();
+
 export function testProblems(root: string, step: Step): Problem[] {
   return [...testSources(readerOf(root), step)].flatMap(([file, source]) => {
     // The learners' test module uses more of Vitest, but only in their own tests.
     if (!file.startsWith('test/') || SETUP_FILES.includes(file) || file.startsWith('test/support/simulation/'))
       return [];
+    const known = checked.get(file);
+    if (known?.source === source) return known.problems;
     const isOwn = file === testFileOf(step) || file === checksFileOf(step);
-    return [...(isOwn ? syntaxErrors(file, source) : []), ...unsupportedUses(file, source)];
+    const problems = [...(isOwn ? syntaxErrors(file, source) : []), ...unsupportedUses(file, source)];
+    checked.set(file, { source, problems });
+    return problems;
   });
 }
 

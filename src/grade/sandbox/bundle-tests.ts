@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { basename, join, relative, resolve, sep } from 'node:path';
 import { build, type BuildFailure, type Plugin } from 'esbuild';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import type { Step } from '../../course/content/steps.ts';
+import { testFileOf, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 /** Everything of ours that goes into a cell. */
@@ -24,16 +24,17 @@ const HERE = import.meta.dirname;
 
 /** Compiles the pristine tests of this repository, and the cell they run in. */
 export async function compileKit(steps: readonly Step[]): Promise<Kit> {
-  const missing = steps.map(({ folder }) => join(ROOT, 'test', `${folder}.test.ts`)).find((file) => !existsSync(file));
+  const files = steps.map((step) => join(ROOT, testFileOf(step)));
+  const missing = files.find((file) => !existsSync(file));
   if (missing !== undefined) throw new UsageError(describeMissingFile(ROOT, missing));
-  const [cell, realm, ...tests] = await Promise.all([
-    bundle(join(HERE, 'guest', 'cell.ts'), { platform: 'node' }),
+  const [[cell], realm, tests] = await Promise.all([
+    bundle([join(HERE, 'guest', 'cell.ts')], { platform: 'node' }),
     bundleRealm(),
-    ...steps.map((step) => bundle(join(ROOT, 'test', `${step.folder}.test.ts`), { platform: 'neutral', format: 'cjs', plugins: [asInRealm()], define: { ...DEFINED, ...UNNAMED, ...ABSENT } })),
+    bundle(files, { platform: 'neutral', format: 'cjs', plugins: [asInRealm()], define: { ...DEFINED, ...UNNAMED, ...ABSENT } }),
   ]);
   const byStep = Object.fromEntries(steps.map((step, i) => [step.folder, tests[i]!]));
   const fingerprints = Object.fromEntries(steps.map(({ folder }) => [folder, createHash('sha256').update(JSON.stringify([process.version, cell, realm, byStep[folder]])).digest('hex')]));
-  return { cell: cell!, realm: realm!, tests: byStep, fingerprints };
+  return { cell: cell!, realm, tests: byStep, fingerprints };
 }
 
 /**
@@ -43,9 +44,9 @@ export async function compileKit(steps: readonly Step[]): Promise<Kit> {
 const PRIVATE_SCOPE = 'const globalThis = { WeakRef }; class Event {} class URL {} class EventTarget { dispatchEvent() {} }';
 
 async function bundleRealm(): Promise<string> {
-  const [shim, realm] = await Promise.all([
-    bundle(join(ROOT, 'src/runner/quick/vitest-shim.ts'), { platform: 'neutral', globalName: 'shim' }),
-    bundle(join(HERE, 'guest', 'realm.ts'), { platform: 'neutral', globalName: 'opened' }),
+  const [[shim], [realm]] = await Promise.all([
+    bundle([join(ROOT, 'src/runner/quick/vitest-shim.ts')], { platform: 'neutral', globalName: 'shim' }),
+    bundle([join(HERE, 'guest', 'realm.ts')], { platform: 'neutral', globalName: 'opened' }),
   ]);
   return `"use strict";\nconst vitest = ((Proxy) => { ${PRIVATE_SCOPE}\n${shim}\nreturn shim; })(Proxy);\n${realm}\nreturn opened.realm;`;
 }
@@ -61,9 +62,11 @@ const UNNAMED = { 'Symbol.for': 'Symbol' };
 /** What fast-check looks for and a realm has only a part of. */
 const ABSENT = { Buffer: 'undefined' };
 
-async function bundle(entry: string, options: Parameters<typeof build>[0]): Promise<string> {
+/** Returns a complete script for each entry. A file that several of them import is parsed only once. */
+async function bundle(entries: readonly string[], options: Parameters<typeof build>[0]): Promise<string[]> {
   const { outputFiles } = await build({
-    entryPoints: [entry],
+    entryPoints: entries.map((entry, index) => ({ in: entry, out: String(index) })),
+    outdir: ROOT,
     bundle: true,
     write: false,
     target: 'es2023',
@@ -80,7 +83,7 @@ async function bundle(entry: string, options: Parameters<typeof build>[0]): Prom
       ? new UsageError(`${location.file}:${location.line}: ${text}`)
       : error;
   });
-  return outputFiles![0]!.text;
+  return entries.map((_, index) => outputFiles!.find(({ path }) => basename(path) === `${index}.js`)!.text);
 }
 
 /** What the tests import that a realm does not have, and what stands there instead. */
