@@ -12,11 +12,16 @@ export function watchLeftovers(others: readonly object[] = []): () => boolean {
   const timers = trackTimers();
   const objects = [...new Set([...builtIns(), ...others])];
   const before = stateOf(objects);
+  // WebKit creates `PerformanceObserver.supportedEntryTypes` anew at each read.
+  const isStable = stateOf(objects).map((value, index) => Object.is(value, before[index]));
   return () => {
     try {
       const now = stateOf(objects);
       if (timers.size > 0 || now.length !== before.length) return true;
-      for (let index = 0; index < now.length; index++) if (!Object.is(now[index], before[index])) return true;
+      // A plain loop, because the code may have replaced an array method.
+      for (let index = 0; index < now.length; index++) {
+        if (isStable[index] === true && !Object.is(now[index], before[index])) return true;
+      }
       return false;
     } catch {
       // The code has broken a built-in that this check needs.

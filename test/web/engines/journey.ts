@@ -41,6 +41,17 @@ await run(
 );
 await expectText('#tests', 'Step 1 is done');
 
+// This code leaves nothing behind, so one worker serves every edit.
+await run('document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: "End", ctrlKey: true }))');
+const workers = new Set<string>();
+for (const edit of [1, 2, 3]) {
+  const log = `console.log('edit ${edit} in', performance.timeOrigin);`;
+  await run('document.execCommand("insertText", false, arguments[0])', log);
+  const printed = await expectText('#tests', `edit ${edit} in`);
+  workers.add(/[\d.]+/.exec(printed.split(`edit ${edit} in`).at(-1)!)![0]);
+}
+assert.equal(workers.size, 1);
+
 // Each switch is recorded in the history entry, which WebKit allows only 100 times in a row.
 await run(`for (let i = 0; i < 60; i++) {
   for (const name of ['lesson', 'simulation']) document.querySelector('[data-panel=' + name + ']').click();
