@@ -4,11 +4,11 @@
 #
 #   test/windows/setup.sh               then: node rumor test:windows
 #   RUMOR_WINE=/some/folder             where all of it goes, instead of ~/.cache/rumor-has-it/wine
-#   RUMOR_WINE_NODE=26.0.0              another Node. Wine 8, as in Debian 12, is too old for Node 26.
+#   RUMOR_WINE_NODE=26.0.0              another Node. Wine 8, as in Debian 12, is too old for Node 26; Wine 10 works.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 home=${RUMOR_WINE:-$HOME/.cache/rumor-has-it/wine}
-node=${RUMOR_WINE_NODE:-26.15.1}
+node=${RUMOR_WINE_NODE:-26.15.0}
 export WINEPREFIX=$home/prefix WINEARCH=win64 WINEDEBUG=-all WINEDLLOVERRIDES='mscoree,mshtml='
 drive=$WINEPREFIX/drive_c
 compiler=x86_64-w64-mingw32-gcc

@@ -40,8 +40,10 @@ describe.skipIf(reason !== undefined)(`on Windows, with Node ${reason === undefi
       'the solution: all pass',
       expect.stringMatching(/^an error: .*mine/),
       'the solution with CRLF: all pass',
+      expect.stringMatching(/^an infinite loop: .*did not finish loading/),
       expect.stringMatching(/^no TypeScript: Syntax error/),
       'a stand-in: all pass',
+      'processes for two saves: 1',
     ]);
   });
 

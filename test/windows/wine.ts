@@ -39,7 +39,7 @@ export async function windows(...args: string[]): Promise<{ printed: string; cod
   const file = join(HOME, 'printed.txt');
   // Wine hands a file on as standard output, and not every pipe.
   const output = openSync(file, 'w');
-  const { CI: _ci, VITEST: _vitest, FORCE_COLOR: _forced, ...env } = process.env;
+  const { CI: _ci, VITEST: _vitest, FORCE_COLOR: _forced, NODE_EXTRA_CA_CERTS: _certificates, ...env } = process.env;
   const child = spawn('wine', [NODE, ...args], {
     cwd: CHECKOUT,
     env: { ...env, NO_COLOR: '1', WINEPREFIX: PREFIX, WINEDEBUG: '-all', WINEDLLOVERRIDES: 'mscoree,mshtml=' },

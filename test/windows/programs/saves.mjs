@@ -6,6 +6,7 @@ import { register } from 'tsx/esm/api';
 await import('vitest/node');
 register();
 const { TestRunner } = await import('../../../src/runner/tests/runner.ts');
+const { startWarmProcess } = await import('../../../src/watch/work/warm-process.ts');
 const { ROOT } = await import('../../../src/platform/fs/root.ts');
 const { STEPS, fileOf } = await import('../../../src/course/content/steps.ts');
 
@@ -17,14 +18,15 @@ const SAVES = [
   ['the solution', solution],
   ['an error', 'export const selectPeers = () => { throw new Error("mine"); };\n'],
   ['the solution with CRLF', solution.replaceAll('\n', '\r\n')],
+  ['an infinite loop', 'for (;;);\n'],
   ['no TypeScript', 'export const selectPeers = ( => ;\n'],
 ];
 
-const runner = await TestRunner.open({ root: ROOT, code: 'steps', ahead: 'between runs' });
+startWarmProcess();
+const runner = await TestRunner.open({ root: ROOT, code: 'steps', isQuick: true });
 for (const [what, text] of SAVES) {
   writeFileSync(file, text);
   runner.invalidate(file);
-  runner.prepare();
   const { tests, trouble } = await runner.run(step);
   const said = trouble?.message ?? tests.find(({ passed }) => !passed)?.message ?? 'all pass';
   console.log(`${what}: ${said.split('\n')[0]}`);
@@ -32,4 +34,8 @@ for (const [what, text] of SAVES) {
 writeFileSync(file, SAVES[0][1]);
 const { tests } = await runner.run(step, { source: solution });
 console.log(`a stand-in: ${tests.every(({ passed }) => passed) && tests.length > 0 ? 'all pass' : 'not seen'}`);
+const printsId = { source: `console.log(process.pid);\n${solution}` };
+const ids = [(await runner.run(step, printsId)).printed, (await runner.run(step, printsId)).printed];
+console.log(`processes for two saves: ${new Set(ids.filter((id) => /^\d+\s*$/.test(id))).size}`);
 await runner.close();
+process.exit();
