@@ -134,35 +134,16 @@ export class Child {
 /** Starts the processes of one program. */
 export class Supervisor {
   readonly #program: Program;
-  #prepared: Child | undefined;
-  #isClosed = false;
 
   constructor(program: Program) {
     this.#program = program;
   }
 
-  /** A process that has done no work. Background work gets one with a low priority. */
+  /** Starts a process. Background work gets one with a low priority. */
   take(isBackground = false): Child {
-    const child = this.#prepared?.isAlive === true ? this.#prepared : this.#start();
-    this.#prepared = undefined;
+    const child = this.#start();
     if (isBackground) child.lowerPriority();
     return child;
-  }
-
-  /** Starts the process for the next run of a series, so that it loads while the current run works. */
-  prepare(): void {
-    if (!this.#isClosed) this.#prepared ??= this.#start();
-  }
-
-  close(): void {
-    this.#isClosed = true;
-    this.discardPrepared();
-  }
-
-  /** Call this when files that the prepared process may have loaded have changed. */
-  discardPrepared(): void {
-    this.#prepared?.kill();
-    this.#prepared = undefined;
   }
 
   #start(): Child {

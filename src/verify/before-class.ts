@@ -36,7 +36,7 @@ export interface StepCheck {
  * lesson with hints, and the run that is shown plays to its end.
  */
 export async function checkAll(onStep: (check: StepCheck) => void): Promise<readonly StepCheck[]> {
-  const runner = await TestRunner.open({ root: ROOT, code: join(ROOT, 'solutions'), ahead: true });
+  const runner = await TestRunner.open({ root: ROOT, code: join(ROOT, 'solutions') });
   const checks: StepCheck[] = [];
   try {
     for (const step of ALL_STEPS) {

@@ -57,7 +57,7 @@ export class Runners {
   }
 
   async #runInVitest(step: Step, request: TrialRequest): Promise<StepOutcome> {
-    const runner = await (this.#vitestRunner ??= TestRunner.open({ root: this.#root, code: 'solutions', ahead: true }));
+    const runner = await (this.#vitestRunner ??= TestRunner.open({ root: this.#root, code: 'solutions' }));
     const run = this.#queue.then(() => runner.run(step, request));
     this.#queue = run.catch(() => undefined);
     return run;

@@ -61,7 +61,7 @@ export async function scoreTests(root: string, step: Step, code = 'steps'): Prom
 export function runAgainst(root: string, step: Step, sources: readonly string[], code: string): Promise<OwnTest[][]> {
   async function trial(folder: string): Promise<OwnTest[][]> {
     const copy = slashed(relative(root, folder));
-    const runner = await TestRunner.open({ root, code: copy, ahead: true });
+    const runner = await TestRunner.open({ root, code: copy });
     try {
       const runs: OwnTest[][] = [];
       for (const source of sources) {

@@ -24,7 +24,6 @@ import { HEARTBEAT_VARIABLE, PATIENCE_VARIABLE, type EarlyPass } from './heartbe
 import { discardWarm } from '../jobs/run-job.ts';
 import type { WarmProcess } from '../jobs/warm-process.ts';
 import { runQuickly, TESTER } from '../quick/run-quickly.ts';
-import type { Child, Supervisor } from '../supervisor.ts';
 import { beginActivity } from '../../terminal/activity.ts';
 import { printable } from '../../platform/text/printable.ts';
 import {
@@ -55,8 +54,6 @@ export interface RunnerOptions {
   readonly root: string;
   /** The folder the code is loaded from: `steps`, `solutions`, or another of the same shape. */
   readonly code: string;
-  /** Start Vitest's next process while the tests run, for runs that follow one another. */
-  readonly ahead?: true;
   /** Run the step tests without Vitest where possible, and in a warm process if one is kept. */
   readonly isQuick?: true;
   /** The process for those runs, in place of a kept one. */
@@ -111,14 +108,11 @@ export class TestRunner {
   readonly #root: string;
   readonly #code: string;
   readonly #secondOpinion: SecondOpinion | undefined;
-  readonly #ahead: RunnerOptions['ahead'];
   readonly #standIns = new Map<string, string>();
   readonly #isQuick: boolean;
   readonly #warm: WarmProcess | undefined;
   /** Undefined until a run has needed it. */
   #vitest: Vitest | undefined;
-  /** Undefined until the first run, when Vitest says how to start its workers. */
-  #supervisor: Supervisor | undefined;
   #tests: TestSuite | undefined;
   /** For that version of the tests. Finding an edit may take calls of git. */
   readonly #edits = new Map<Step, readonly EditedTest[]>();
@@ -130,7 +124,6 @@ export class TestRunner {
     this.#root = options.root;
     this.#code = options.code;
     this.#secondOpinion = options.secondOpinion;
-    this.#ahead = options.ahead;
     this.#isQuick = options.isQuick === true;
     this.#warm = options.warm;
   }
@@ -167,13 +160,8 @@ export class TestRunner {
 
   #createWorker(pool: PoolOptions): GuardedWorker {
     const run = this.#current!;
-    this.#supervisor ??= superviseVitest(pool, ['--import', pathToFileURL(join(this.#root, PRELOAD)).href]);
-    const takeChild = (): Child => {
-      const child = this.#supervisor!.take(run.isBackground);
-      if (this.#ahead === true && run.isCancelled !== true) this.#supervisor!.prepare();
-      return child;
-    };
-    run.worker = new GuardedWorker(takeChild, run);
+    const supervisor = superviseVitest(pool, ['--import', pathToFileURL(join(this.#root, PRELOAD)).href]);
+    run.worker = new GuardedWorker(() => supervisor.take(run.isBackground), run);
     // The run was cancelled before there was anything to stop.
     if (run.isCancelled === true) void run.worker.stop();
     return run.worker;
@@ -375,7 +363,6 @@ export class TestRunner {
     this.#tests = currentTests(this.#root);
     if (before === undefined || before === this.#tests) return;
     this.#edits.clear();
-    this.#supervisor?.discardPrepared();
     this.#warm?.discard();
     discardWarm(TESTER);
     for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.invalidate(file);
@@ -386,14 +373,7 @@ export class TestRunner {
     this.#vitest?.invalidateFile(slashed(resolve(this.#root, file)));
   }
 
-  /** Ends every child at once. Nothing can be run afterwards. */
-  abandon(): void {
-    this.cancel();
-    this.#supervisor?.close();
-  }
-
   async close(): Promise<void> {
-    this.#supervisor?.close();
     await this.#vitest?.close();
   }
 

@@ -117,7 +117,7 @@ export class BackgroundWork {
   /** Stops all work, just before watch mode exits. */
   abandon(): void {
     this.cancel();
-    this.#runner.abandon();
+    this.#runner.cancel();
   }
 
   /** Resolves with the first result on the screen. The remaining tests continue after that. */

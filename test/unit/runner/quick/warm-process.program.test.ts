@@ -26,7 +26,7 @@ keepWarm(join(ROOT, 'src/watch/work/child.ts'), {
   signal: lifetime.signal,
 });
 const quick = await TestRunner.open({ root: ROOT, code, isQuick: true });
-const vitest = await TestRunner.open({ root: ROOT, code, ahead: true });
+const vitest = await TestRunner.open({ root: ROOT, code });
 
 afterAll(async () => {
   lifetime.abort();

@@ -13,11 +13,11 @@ const STEP = STEPS[0]!;
 /** In CPU seconds, for tests that do not depend on the exact limit. */
 const SHORT_TIMEOUT = 0.7;
 
-describe('a child that is started ahead', () => {
+describe('a runner that has already run a step', () => {
   let runner: TestRunner;
 
   beforeAll(async () => {
-    runner = await TestRunner.open({ root: ROOT, code: 'solutions', ahead: true });
+    runner = await TestRunner.open({ root: ROOT, code: 'solutions' });
     await runner.run(STEP);
   });
   afterAll(() => runner.close());
@@ -49,7 +49,7 @@ describe('a reused runner', () => {
 
   beforeAll(async () => {
     mkdirSync(dirname(file), { recursive: true });
-    runner = await TestRunner.open({ root: ROOT, code, ahead: true });
+    runner = await TestRunner.open({ root: ROOT, code });
   });
   afterAll(async () => {
     await runner.close();
@@ -83,11 +83,8 @@ describe('a reused runner', () => {
     expect((await save(CORRECT)).tests[0]!.passed).toBe(true);
   });
 
-  test.each([
-    ['in reserve', true],
-    ['that is still starting', undefined],
-  ] as const)('a run can be cancelled at any moment, with a child %s', async (_which, ahead) => {
-    const another = await TestRunner.open({ root: ROOT, code, ahead });
+  test('a run can be cancelled at any moment', async () => {
+    const another = await TestRunner.open({ root: ROOT, code });
     writeFileSync(file, CORRECT);
     for (const milliseconds of [0, 2, 5, 10, 20, 40, 60]) {
       const cancelled = another.run(STEP);

@@ -33,7 +33,7 @@ describe('whatever the code does, there is a verdict', () => {
   let runner: TestRunner;
 
   beforeAll(async () => {
-    runner = await TestRunner.open({ root: ROOT, code: 'solutions', ahead: true });
+    runner = await TestRunner.open({ root: ROOT, code: 'solutions' });
   });
   afterAll(() => runner.close());
 
