@@ -3,13 +3,26 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { archivePath, commitsOf, storedFiles, storedText, unpackInto } from '../stored/archives.ts';
-import { ANSWER, ATTEMPT, FIRST_STEP, HALF_DONE, SECOND_STEP, THIRD_STEP } from '../stored/work.ts';
-import { rumorHere } from '../unit/support/cli.ts';
+import {
+  ANSWER,
+  ATTEMPT,
+  choiceIn,
+  CLUSTER_NODES,
+  FIRST_STEP,
+  HALF_DONE,
+  SECOND_STEP,
+  THIRD_STEP,
+} from '../stored/work.ts';
+import { ROOT, rumorHere } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
 import { demoFile } from '../../src/course/source/recorded-nodes.ts';
 import { ALL_STEPS, standardScenario } from '../../src/course/content/steps.ts';
 import { hintsSeen } from '../../src/learner/model/record/step-activity.ts';
+import { decisionsOf } from '../../src/course/content/experiments.ts';
+import { findingsOf } from '../../src/learner/model/findings.ts';
+import { estimateIn } from '../../src/learner/model/record/estimate-activity.ts';
+import { incidentStorage } from '../../src/learner/model/record/incident-activity.ts';
 import { activityIn } from '../../src/learner/progress/folder-activity.ts';
 
 test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progress and backups", async (commit) => {
@@ -24,15 +37,17 @@ test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progr
   // `list` has read the progress and written it again.
   const {
     current,
-    hints,
+    // Version 2 has the hints in `record.json`.
+    hints = { 2: 1 },
     hintGaps = {},
+    version,
     dueTakeaway,
   } = JSON.parse(storedText('folder', commit, '.workshop/state.json')!);
   const progress = JSON.parse(workshop.read('.workshop/state.json'));
   expect([progress, progress.dueTakeaway]).toMatchObject([{ current }, dueTakeaway]);
   const activity = activityIn(workshop.root).read();
   for (const [step, count] of Object.entries(hints)) {
-    expect(hintsSeen(activity, ALL_STEPS[Number(step) - 1]!, hintGaps[step])).toBe(count);
+    expect(hintsSeen(activity, ALL_STEPS[Number(step) - 1]!, version === 1 ? hintGaps[step] : 'push')).toBe(count);
   }
   const record = JSON.parse(workshop.read('steps/submission.json'));
   expect(record.steps['02-push/push.ts']).toEqual({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
@@ -44,6 +59,15 @@ test.each(commitsOf('folder'))("a learner's folder from %s keeps its work, progr
   const backup = /backups\/([^/]+)/.exec(names.find((name) => name.includes('/backups/'))!)![1]!;
   expect(await workshop.run('undo', backup)).toMatchObject({ code: 0 });
   expect(workshop.read(SECOND_STEP)).toContain(ATTEMPT);
+});
+
+test.each(commitsOf('findings'))('a folder from %s has its decision, estimate and incident', (commit) => {
+  const root = temporaryFolder();
+  unpackInto(root, 'findings', commit);
+  const store = activityIn(root);
+  expect(findingsOf([decisionsOf(ROOT)[8]!], store.read(), [])[0]!.choice?.label).toBe(choiceIn(commit));
+  expect(estimateIn(store.read(), [])[0]).toContain(`With ${CLUSTER_NODES} nodes`);
+  expect(incidentStorage(store).load('bad-routes')).toMatchObject({ variant: 1, hints: 1 });
 });
 
 const ZIPS = (['submission', 'download'] as const).flatMap((kind) =>

@@ -12,12 +12,18 @@ export const WRONG_ANSWER = 'return members.filter((id) => id !== self).slice(0,
 export const ATTEMPT = "return []; // Zoë's attempt, before catching up";
 export const HALF_DONE = "return true; // Zoë's unfinished answer";
 
+/** The value that meets the goals of step 08's decision about the dead. */
+export const CHOICE = '10, retry';
 export const CLUSTER_NODES = 500;
 export const LEARNER = 'Zoë';
 export const ROOM_SECRET = 'k7f3-9qmx-2wtb';
 /** Replaces the path of the learner's folder, which differs on every machine. */
 export const ROOT_PLACEHOLDER = '<root>';
 export const RUN_FLAGS = '1 --nodes 17 --seed 4';
+
+export function choiceIn(commit: string): string {
+  return commit === '805260d0' ? '30 rounds' : CHOICE;
+}
 
 export function withFirstGap(starter: string, code: string): string {
   return starter.replace(/throw new Error\('TODO step.*/, code);

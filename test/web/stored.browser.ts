@@ -6,6 +6,7 @@ import { commitsOf, storedText } from '../stored/archives.ts';
 import {
   ANSWER,
   ATTEMPT,
+  choiceIn,
   CLUSTER_NODES,
   FIRST_STEP,
   HALF_DONE,
@@ -82,7 +83,7 @@ test.each(commitsOf('browser-findings').flatMap((commit) => ['storage', 'saved-w
     await expect.poll(() => page.locator('#demo tbody tr:not(.running)').count()).toBe(2);
     await page.goto(`${url}#8`);
     await choose(page, '#steps :text("Your findings")');
-    await expectText(page, '#dialog .findings', 'How long to remember the dead: 30 rounds');
+    await expectText(page, '#dialog .findings', `How long to remember the dead: ${choiceIn(commit)}`);
     await expectText(page, '.cluster-size', `With ${CLUSTER_NODES} nodes`);
     await page.goto(`${url}#incidents/1-bad-routes`);
     await expectText(page, '#lesson tr:has-text("c) Restart all")', 'fixed');

@@ -36,11 +36,14 @@ export async function recordBrowser(copy: ReleaseCopy): Promise<{ files: Files; 
 
     const link = await linkToRun(page, url);
     const download = await downloadWith(page, /^(Download|Save the zip|Save zip)/);
-    const savedPage = copy.has('web/page/saved-page.ts') ? await downloadWith(page, /^Save for home/) : undefined;
-    const savedWork = /<script[^>]* id="saved-work">(\{.*?)<\/script>/.exec(savedPage?.toString() ?? '')?.[1];
-    const files: Files = { 'storage.json': strToU8(await page.evaluate(() => JSON.stringify(localStorage))) };
-    if (link !== undefined) files['link.txt'] = strToU8(link);
-    if (savedWork !== undefined) files['saved-work.json'] = strToU8(savedWork);
+    const savedPage = await downloadWith(page, /^Save for home/);
+    const savedWork = /<script[^>]* id="saved-work">(\{.*?)<\/script>/.exec(savedPage.toString())![1]!;
+    const storage = await page.evaluate(() => JSON.stringify(localStorage));
+    const files = {
+      'storage.json': strToU8(storage),
+      'link.txt': strToU8(link),
+      'saved-work.json': strToU8(savedWork),
+    };
     return { files, download };
   } finally {
     await browser.close();
@@ -53,7 +56,7 @@ async function clickAny(page: Page, label: RegExp): Promise<void> {
 }
 
 /** The fragment that the page shows for a run with other flags. */
-async function linkToRun(page: Page, url: string): Promise<string | undefined> {
+async function linkToRun(page: Page, url: string): Promise<string> {
   await page.goto(`${url}#1`);
   await page.evaluate((flags) => {
     const field = document.querySelector<HTMLInputElement>('#flags')!;
@@ -61,11 +64,10 @@ async function linkToRun(page: Page, url: string): Promise<string | undefined> {
     field.form!.requestSubmit();
   }, RUN_FLAGS);
   await page.waitForTimeout(SETTLE_MS);
-  await page.evaluate(() => document.querySelector<HTMLElement>('#share')?.click());
-  const field = page.locator('dialog[open] input');
-  const link = (await field.count()) > 0 ? await field.inputValue() : undefined;
+  await page.evaluate(() => document.querySelector<HTMLElement>('#share')!.click());
+  const link = await page.inputValue('dialog[open] input');
   await page.keyboard.press('Escape');
-  return link && new URL(link).hash;
+  return new URL(link).hash;
 }
 
 async function downloadWith(page: Page, label: RegExp): Promise<Buffer> {

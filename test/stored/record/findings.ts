@@ -6,18 +6,25 @@ import { strToU8 } from 'fflate';
 import type { Page } from '../../slides/driver.ts';
 import { choose, launch, replaceCode } from '../../web/support.ts';
 import type { Files } from '../archives.ts';
-import { CLUSTER_NODES, LAST_STEP } from '../work.ts';
+import { CHOICE, CLUSTER_NODES, LAST_STEP } from '../work.ts';
 import type { ReleaseCopy } from './release-copy.ts';
 
 export async function recordFindings(copy: ReleaseCopy): Promise<Files> {
   copy.run('catch-up', '8');
   copyFileSync(join(copy.root, LAST_STEP.replace('steps', 'solutions')), join(copy.root, LAST_STEP));
   const watch = copy.terminal('start 8 --no-open');
-  for (const key of ['', '\r', '\x1b[B', '\x1b[B']) await watch.press(key, 30);
-  for (const key of ['l', 'f\r', '?', '1\r', `${CLUSTER_NODES}\r`, '5\r']) await watch.press(key, 3);
-  await watch.press('100\r', 20);
+  await watch.press('', /all \d+ pass/);
+  await watch.choose('l', 'Decide how long to remember the dead', /> forever.*[◉✘ox]{20}/);
+  for (const label of ['120 rounds', '30 rounds', '10 rounds', CHOICE]) {
+    await watch.press('\x1b[B', new RegExp(`> ${label}.*[◉✘ox]{20}`));
+  }
+  await watch.choose('l', 'Your findings', new RegExp(`remember the dead: ${CHOICE}`));
+  await watch.choose('?', 'Size a cluster', /nodes.*:/i);
+  await watch.press(`${CLUSTER_NODES}\r`, /writes.*:/i);
+  await watch.press('5\r', /kB.*:/i);
+  await watch.press('100\r', new RegExp(`With ${CLUSTER_NODES} nodes`));
   await watch.close();
-  return copy.collect(LAST_STEP, '.workshop/state.json', '.workshop/incidents.json', '.workshop/record.json');
+  return copy.collect(LAST_STEP, '.workshop/state.json', '.workshop/record.json');
 }
 
 /** Call this once the page is built. */
@@ -63,8 +70,8 @@ async function decide(page: Page, url: string, source: string): Promise<void> {
   await replaceCode(page, source);
   await page.click('#tests button:text("Skip to the decision")');
   await page.waitForSelector('#guide .decision tr:nth-child(2) b.missed');
-  await page.click('#guide .decision tr:has-text("30 rounds")');
-  await page.waitForSelector('#guide .decision tr[aria-current]:has-text("30 rounds") b');
+  await page.click(`#guide .decision tr:has-text("${CHOICE}")`);
+  await page.waitForSelector('#guide .decision >> text=This meets the goals');
   await page.reload();
   await choose(page, '#steps :text("Your findings")');
   await page.fill('.cluster-size input >> nth=0', String(CLUSTER_NODES));

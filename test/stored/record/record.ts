@@ -25,19 +25,13 @@ function keep(kind: Kind, result: Files | Uint8Array): void {
 }
 
 for (const step of [FIRST_STEP, SECOND_STEP, THIRD_STEP]) copy.answer(step, '');
-if (copy.hasCommand('web')) {
-  const { files, download } = await recordBrowser(copy);
-  keep('browser', files);
-  keep('download', download);
-}
+const { files, download } = await recordBrowser(copy);
+keep('browser', files);
+keep('download', download);
 keep('folder', await recordFolder(copy));
-if (copy.hasCommand('hand-in')) {
-  keep('submission', recordSubmission(copy));
-  keep('report', recordReport(copy));
-}
-if (copy.hasCommand('room')) keep('room', await recordRoom(copy));
-if (copy.has('src/learner/model/findings.ts')) {
-  keep('browser-findings', await recordBrowserFindings(copy));
-  keep('findings', await recordFindings(copy));
-}
-if (copy.hasCommand('publish')) keep('course', recordCourse(copy));
+keep('submission', recordSubmission(copy));
+keep('report', recordReport(copy));
+keep('room', await recordRoom(copy));
+keep('browser-findings', await recordBrowserFindings(copy));
+keep('findings', await recordFindings(copy));
+keep('course', recordCourse(copy));

@@ -3,34 +3,33 @@ import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
+import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import type { Files } from '../archives.ts';
 import { withFirstGap } from '../work.ts';
 
 const COMMAND_TIMEOUT_MS = 600_000;
+const SCREEN_TIMEOUT_MS = 60_000;
+const [COLUMNS, ROWS] = [100, 50];
 
 export interface Terminal {
-  /** Screens differ between releases, so this waits for a time instead of for a text. */
-  press(keys: string, seconds: number): Promise<void>;
+  /** Waits until the screen matches `awaited`, and returns the match. */
+  press(keys: string, awaited: RegExp): Promise<RegExpExecArray>;
+  /** Opens the menu or the map with `key`, and chooses the entry with this name. */
+  choose(key: string, name: string, awaited: RegExp): Promise<void>;
   close(): Promise<void>;
 }
 
 /** An installed, unused clone of a release, which is used only through its commands. */
 export class ReleaseCopy {
   readonly root: string;
-  readonly #launcher: string;
   readonly #starters = new Map<string, string>();
 
   constructor(root: string) {
     this.root = root;
-    this.#launcher = this.has('rumor.js') ? 'rumor.js' : 'src/workshop/rumor.js';
   }
 
   has(name: string): boolean {
     return existsSync(join(this.root, name));
-  }
-
-  hasCommand(command: string): boolean {
-    return this.has(`src/cli/commands/${command}.ts`);
   }
 
   read(name: string): string {
@@ -49,25 +48,41 @@ export class ReleaseCopy {
 
   run(...args: string[]): string {
     const options = { cwd: this.root, encoding: 'utf8', timeout: COMMAND_TIMEOUT_MS } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, [this.#launcher, ...args], options);
+    const { status, stdout, stderr } = spawnSync(process.execPath, ['rumor.js', ...args], options);
     if (status !== 0 && status !== 1) throw new Error(`${args.join(' ')} failed: ${stderr}`);
     return stdout;
   }
 
   terminal(args: string): Terminal {
-    const command = `stty cols 100 rows 30; exec '${process.execPath}' ${this.#launcher} ${args}`;
+    const command = `stty cols ${COLUMNS} rows ${ROWS}; exec '${process.execPath}' rumor.js ${args}`;
     const child = spawn('script', ['--quiet', '--flush', '--command', command, '/dev/null'], {
       cwd: this.root,
       env: { ...process.env, TERM: 'xterm-256color' },
-      stdio: ['pipe', 'ignore', 'inherit'],
+      stdio: ['pipe', 'pipe', 'inherit'],
       timeout: COMMAND_TIMEOUT_MS,
     });
     const closed = new Promise((resolve) => child.on('close', resolve));
     child.stdin.on('error', () => {});
+    const model = new ScreenModel(COLUMNS, ROWS);
+    child.stdout.setEncoding('utf8').on('data', (text: string) => model.feed(text));
+    async function press(keys: string, awaited: RegExp): Promise<RegExpExecArray> {
+      child.stdin.write(keys);
+      const deadline = Date.now() + SCREEN_TIMEOUT_MS;
+      for (;;) {
+        await sleep(200);
+        const screen = model.rows().join('\n');
+        const match = awaited.exec(screen);
+        if (match !== null) return match;
+        if (Date.now() < deadline) continue;
+        child.kill();
+        throw new Error(`${args} never showed ${awaited}:\n${screen}`);
+      }
+    }
     return {
-      async press(keys, seconds) {
-        child.stdin.write(keys);
-        await sleep(seconds * 1000);
+      press,
+      async choose(key, name, awaited) {
+        const [, code] = await press(key, new RegExp(`^[> ]+(\\w+) +${name}`, 'm'));
+        await press(`${code}\r`, awaited);
       },
       async close() {
         const timer = setInterval(() => child.stdin.write('\x03'), 3000);

@@ -16,31 +16,19 @@ export async function recordFolder(copy: ReleaseCopy): Promise<Files> {
   copy.save(FIRST_STEP, ANSWER);
   copy.save(SECOND_STEP, ATTEMPT);
   const watch = copy.terminal('start');
-  await watch.press('', 4);
-  for (const key of ['\r', '\r', '\r']) await watch.press(key, 1.5);
+  await watch.press('', /Step 2\b.*failing/);
   await watch.close();
   copy.run('hint', '2');
   copy.run('catch-up', '3');
-  // Early releases replace a passing step, too.
-  copy.save(FIRST_STEP, ANSWER);
   copy.save(THIRD_STEP, HALF_DONE);
   copy.run('step', '3');
   copy.run('list');
-  if (['incidents/progress-file.ts', 'progress/folder-activity.ts'].some((name) => copy.has(`src/learner/${name}`))) {
-    const incident = copy.terminal('incident 1');
-    await incident.press('', 6);
-    await incident.press('h', 2);
-    await incident.close();
-  }
-  const stores = inWorkshop(
-    'state.json',
-    'backups',
-    'replays',
-    'list.json',
-    'incidents.json',
-    'record.json',
-    'copy-id',
-  );
+  const incident = copy.terminal('incident 1');
+  await incident.press('', /Bad routes/);
+  await incident.press('\r', /Dashboard/);
+  await incident.press('h', /Hint 1/);
+  await incident.close();
+  const stores = inWorkshop('state.json', 'backups', 'replays', 'list.json', 'record.json', 'copy-id');
   return copy.collect(FIRST_STEP, SECOND_STEP, THIRD_STEP, 'steps/submission.json', ...stores);
 }
 
@@ -52,8 +40,7 @@ export function recordSubmission(copy: ReleaseCopy): Uint8Array {
 
 /** Call this after `recordSubmission`. */
 export function recordReport(copy: ReleaseCopy): Files {
-  const flags = copy.run('grade', '--help').includes('--shard') ? ['--shard', '1/1', '--steps', '1-3'] : [];
-  const report = copy.run('grade', 'zoe.zip', '--json', ...flags);
+  const report = copy.run('grade', 'zoe.zip', '--json', '--shard', '1/1', '--steps', '1-3');
   return { 'report.json': strToU8(report.replaceAll(copy.root, ROOT_PLACEHOLDER)) };
 }
 
@@ -68,23 +55,19 @@ export function recordCourse(copy: ReleaseCopy): Files {
 /** A class with one poll, and a learner in the same folder who joins it. */
 export async function recordRoom(copy: ReleaseCopy): Promise<Files> {
   const room = copy.terminal(`room --host 127.0.0.1 --port 7946 --secret ${ROOM_SECRET}`);
-  await room.press('', 8);
-  if (copy.has('src/watch/room/membership.ts')) {
-    const watch = copy.terminal('start 3 --no-open');
-    await watch.press('', 4);
-    // "Join a class" is the last entry but one.
-    for (const key of ['?', '\x1b[6~'.repeat(5), '\x1b[A', '\r']) await watch.press(key, 1);
-    await watch.press(`127.0.0.1 ${ROOM_SECRET}\r`, 2);
-    await watch.press(`${LEARNER}\r`, 3);
-    await watch.press('\r', 5);
-    await room.press('r', 3);
-    await watch.press('2', 4);
-    await room.press('', 4);
-    await watch.close();
-  }
+  await room.press('', /Started a new class/);
+  const watch = copy.terminal('start 3 --no-open');
+  await watch.press('', /Step 3\b.*failing/);
+  await watch.choose('?', 'Join a class', /code/i);
+  await watch.press(`127.0.0.1 ${ROOM_SECRET}\r`, /name/i);
+  await watch.press(`${LEARNER}\r`, /You have joined/);
+  await room.press('g', /How often/);
+  await watch.press('', /Class poll/);
+  await watch.press('2', /You voted/);
+  await watch.close();
   await room.close();
   const files = copy.collect(...inWorkshop('room.json', 'summaries', 'class-polls.json'));
   const [joined] = inWorkshop('joined.json') as [string];
-  if (copy.has(joined)) files[joined] = strToU8(copy.read(joined).replace(copy.root, ROOT_PLACEHOLDER));
+  files[joined] = strToU8(copy.read(joined).replace(copy.root, ROOT_PLACEHOLDER));
   return files;
 }
