@@ -12,6 +12,7 @@ export function startWarmProcess(): void {
   keepWarm(join(import.meta.dirname, 'child.ts'), {
     serves: [TESTER, RECORDER, HUNTER],
     heapMegabytes: TEST_HEAP_MEGABYTES,
-    nodeFlags: ['--max-semi-space-size=8'],
+    // These bound the heap. `keepHeapSmall` would save another 25 MB there, but slow the tests down by a quarter.
+    nodeFlags: ['--max-semi-space-size=8', '--heap-growing-percent=20'],
   });
 }
