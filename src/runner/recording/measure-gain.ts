@@ -8,17 +8,24 @@ import {
   type Step,
 } from '../../course/content/steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { knownByAll } from '../../recording/reading.ts';
+import { measureByRound, type Guard } from '../../course/claims/claims.ts';
+import type { CreateNode } from '../../gossip/types.ts';
+import { filterOutput } from '../../host/node/output.ts';
 import type { Gain, Metric } from '../../recording/recording.ts';
 import { figureOf, needsBaseline } from '../../recording/story/gain.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { recordRun, type RecordOptions } from './record-run.ts';
+import { loadRun, recordRun } from './record-run.ts';
 import { median } from '../../platform/median.ts';
+import { guarded } from '../jobs/guard.ts';
+import type { RunFault } from '../jobs/job.ts';
 import type { Runtime } from '../jobs/runtime.ts';
 
 /** A plain `selectPeers` reads the whole member list, so a larger cluster would take seconds. */
 const GROWTH_SIZES = [10, 100, 1000];
 const GROWTH_SEEDS = [1, 2, 3];
+
+/** Called after each round. Returning a fault stops the run. */
+type RoundListener = () => RunFault | void | Promise<RunFault | void>;
 
 export function hasGain(request: RunRequest): boolean {
   const { inspect, hidesCauses, trace, isUnfinished } = request;
@@ -49,7 +56,7 @@ export function baselineOf(step: Step): number | undefined {
 export async function measureGain(
   runtime: Runtime,
   request: RunRequest,
-  onRound: RecordOptions['onRound'],
+  onRound: RoundListener,
 ): Promise<Gain | undefined> {
   const step = ALL_STEPS[request.step - 1]!;
   const gain = { metric: metricOf(request)!, mechanism: step.mechanism ?? step.title.toLowerCase() };
@@ -65,21 +72,47 @@ export async function measureGain(
 }
 
 /** Undefined unless every run reaches all of its nodes. */
-async function measureGrowth(
-  runtime: Runtime,
-  request: RunRequest,
-  onRound: RecordOptions['onRound'],
-): Promise<Gain['growth']> {
-  const growth = [];
-  for (const nodes of GROWTH_SIZES) {
-    const rounds: number[] = [];
-    for (const seed of GROWTH_SEEDS) {
-      const scenario = { ...request.scenario, nodes, seed };
-      const round = knownByAll(await recordRun(runtime, { ...request, scenario }, { onRound, isSilent: true }));
-      if (round === undefined) return undefined;
-      rounds.push(round);
+async function measureGrowth(runtime: Runtime, request: RunRequest, onRound: RoundListener): Promise<Gain['growth']> {
+  const step = ALL_STEPS[request.step - 1]!;
+  const stopFiltering = filterOutput(() => '');
+  try {
+    const { createNode } = await loadRun(runtime, step, request);
+    const growth = [];
+    for (const nodes of GROWTH_SIZES) {
+      const guard: Guard = (work) => guarded(runtime, { nodes, step: step.number }, work);
+      const rounds: number[] = [];
+      for (const seed of GROWTH_SEEDS) {
+        const scenario = { ...request.scenario, nodes, seed };
+        const round = await roundsToReachAll({ step, scenario }, createNode, guard, onRound);
+        if (round === undefined) return undefined;
+        rounds.push(round);
+      }
+      growth.push({ nodes, rounds: median(rounds) });
     }
-    growth.push({ nodes, rounds: median(rounds) });
+    return growth;
+  } catch {
+    // The code has failed in a larger cluster. The run that is shown stands without the comparison.
+    return undefined;
+  } finally {
+    stopFiltering();
   }
-  return growth;
+}
+
+/** Recordings of these runs would take 40 MB. */
+async function roundsToReachAll(
+  run: { readonly step: Step; readonly scenario: Scenario },
+  createNode: CreateNode,
+  guard: Guard,
+  onRound: RoundListener,
+): Promise<number | undefined> {
+  const conditions = Array.from({ length: run.scenario.rounds }, (_, index) => ({
+    measure: 'allReached' as const,
+    round: index + 1,
+  }));
+  for (const figures of measureByRound({ ...run, conditions }, createNode, guard)) {
+    const figure = figures.at(-1);
+    if (typeof figure === 'number') return figure;
+    if (await onRound()) return undefined;
+  }
+  return undefined;
 }
