@@ -6,13 +6,18 @@ import { TESTER } from '../../runner/quick/run-quickly.ts';
 import { RECORDER } from '../../runner/recording/recorder-process.ts';
 import { TEST_HEAP_MEGABYTES } from '../../runner/supervisor.ts';
 
+/**
+ * These bound the warm process's heap, and return what is unused soon after the last save. `keepHeapSmall` would save
+ * another 25 MB there, but slow the tests down by a quarter.
+ */
+const HEAP_FLAGS = ['--max-semi-space-size=8', '--heap-growing-percent=20', '--gc-memory-reducer-start-delay-ms=5000'];
+
 /** Runs the work that follows each save in one process, until watch mode exits. */
 export function startWarmProcess(): void {
   keepHeapSmall();
   keepWarm(join(import.meta.dirname, 'child.ts'), {
     serves: [TESTER, RECORDER, HUNTER],
     heapMegabytes: TEST_HEAP_MEGABYTES,
-    // These bound the heap. `keepHeapSmall` would save another 25 MB there, but slow the tests down by a quarter.
-    nodeFlags: ['--max-semi-space-size=8', '--heap-growing-percent=20'],
+    nodeFlags: HEAP_FLAGS,
   });
 }
