@@ -10,7 +10,7 @@ import { ROOT, rumor, rumorHere } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
 
-const RELEASE = '805260d0';
+const RELEASE = 'b41020be';
 /** The first library with application stores, whose keys a running cluster may still hold. */
 const FIRST_STORES = 'ee62a0a2';
 
@@ -105,7 +105,7 @@ async function exportLibrary(workshop: Workshop) {
   };
 }
 
-test.each([RELEASE, FIRST_STORES])(
+test.each([RELEASE, '805260d0', FIRST_STORES])(
   'a cluster of the library of %s is upgraded one member at a time',
   async (commit) => {
     const [startOld, startNew] = await Promise.all([Workshop.at(commit), Workshop.fresh()].map(exportLibrary));

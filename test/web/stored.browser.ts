@@ -28,11 +28,11 @@ async function newPage() {
   return page;
 }
 
-async function expectWork(page: Page) {
+async function expectWork(page: Page, { hasTheme } = { hasTheme: true }) {
   const workOn = (file: string) => page.evaluate((key) => JSON.parse(localStorage[key]).value, `rumor-has-it:${file}`);
   await expectText(page, '.cm-content', HALF_DONE);
   await page.locator('#steps a.done[href="#1"]').waitFor({ state: 'attached' });
-  expect(await page.locator('html.dark').count()).toBe(1);
+  expect(await page.locator('html.dark').count()).toBe(hasTheme ? 1 : 0);
   expect((await workOn(FIRST_STEP)).source).toContain(ANSWER);
   expect((await workOn(THIRD_STEP)).source).toContain(HALF_DONE);
   expect(await workOn(SECOND_STEP)).toMatchObject({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
@@ -65,10 +65,11 @@ function pageWith(json: string, name: string): string {
 }
 
 test.each(having('saved-work.json'))('the work in a page that %s saved is restored', async (commit) => {
-  const url = pageWith(storedText('browser', commit, 'saved-work.json')!, `saved-${commit}`);
+  const json = storedText('browser', commit, 'saved-work.json')!;
   const page = await newPage();
-  await page.goto(`${url}#3`);
-  await expectWork(page);
+  await page.goto(`${pageWith(json, `saved-${commit}`)}#3`);
+  // Since 0.7.0, a saved page leaves the theme behind.
+  await expectWork(page, { hasTheme: json.includes('"dark"') });
 });
 
 test.each(commitsOf('browser-findings').flatMap((commit) => ['storage', 'saved-work'].map((name) => [name, commit])))(
