@@ -71,7 +71,7 @@ export class ReplayCache {
 
 type CheckedResult = ReplayResult & { readonly violation?: Violation };
 
-/** The search yields the number of states so far this often, so that a save need not wait for it. */
+/** The search yields its state count after each batch. Batches are small, so that a save can cancel it quickly. */
 const STATES_PER_YIELD = 8;
 
 /**

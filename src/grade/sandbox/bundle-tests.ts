@@ -30,7 +30,12 @@ export async function compileKit(steps: readonly Step[]): Promise<Kit> {
   const [[cell], realm, tests] = await Promise.all([
     bundle([join(HERE, 'guest', 'cell.ts')], { platform: 'node' }),
     bundleRealm(),
-    bundle(files, { platform: 'neutral', format: 'cjs', plugins: [asInRealm()], define: { ...DEFINED, ...UNNAMED, ...ABSENT } }),
+    bundle(files, {
+      platform: 'neutral',
+      format: 'cjs',
+      plugins: [asInRealm()],
+      define: { ...DEFINED, ...UNNAMED, ...ABSENT },
+    }),
   ]);
   const byStep = Object.fromEntries(steps.map((step, i) => [step.folder, tests[i]!]));
   const fingerprints = Object.fromEntries(steps.map(({ folder }) => [folder, createHash('sha256').update(JSON.stringify([process.version, cell, realm, byStep[folder]])).digest('hex')]));

@@ -91,14 +91,14 @@ async function measureGrowth(runtime: Runtime, request: RunRequest, onRound: Rou
     }
     return growth;
   } catch {
-    // The code has failed in a larger cluster. The run that is shown stands without the comparison.
+    // The code has failed in a larger cluster. The run is still shown, without the comparison.
     return undefined;
   } finally {
     stopFiltering();
   }
 }
 
-/** Recordings of these runs would take 40 MB. */
+/** Measures a run without recording it, because the largest recordings would take 40 MB in all. */
 async function roundsToReachAll(
   run: { readonly step: Step; readonly scenario: Scenario },
   createNode: CreateNode,

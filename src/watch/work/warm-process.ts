@@ -7,8 +7,8 @@ import { RECORDER } from '../../runner/recording/recorder-process.ts';
 import { TEST_HEAP_MEGABYTES } from '../../runner/supervisor.ts';
 
 /**
- * These bound the warm process's heap, and return what is unused soon after the last save. `keepHeapSmall` would save
- * another 25 MB there, but slow the tests down by a quarter.
+ * These V8 flags limit the growth of the warm process's heap, and free unused memory soon after the last save.
+ * Calling `keepHeapSmall` in that process would save another 25 MB, but slow the tests down by a quarter.
  */
 const HEAP_FLAGS = ['--max-semi-space-size=8', '--heap-growing-percent=20', '--gc-memory-reducer-start-delay-ms=5000'];
 
