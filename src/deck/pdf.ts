@@ -50,13 +50,15 @@ async function print(ask: Ask, url: string): Promise<Buffer> {
   return Buffer.from(data, 'base64');
 }
 
-/** The deck marks itself when every slide has its page and every picture is drawn. */
-async function untilPrintable(ask: Ask, session: string): Promise<void> {
-  const end = performance.now() + GIVE_UP_MS;
-  while (performance.now() < end) {
+/**
+ * The deck marks itself when every slide has its page and every picture is drawn. A page that is still drawing answers
+ * late, so only the pauses between its answers count toward the limit. On a busy machine, drawing takes any time.
+ */
+export async function untilPrintable(ask: Ask, session: string): Promise<void> {
+  for (let waited = 0; waited < GIVE_UP_MS; waited += LOOK_AGAIN_MS) {
     const { result } = (await ask('Runtime.evaluate', { expression: "document.body?.dataset.printable === 'yes'" }, session)) as { result: { value?: boolean } };
     if (result.value === true) return;
     await new Promise((wait) => setTimeout(wait, LOOK_AGAIN_MS));
   }
-  throw new BrowserTrouble(`The deck was not ready to print within ${GIVE_UP_MS / 1000} seconds.`);
+  throw new BrowserTrouble(`The deck did not get ready to print, and was idle for ${GIVE_UP_MS / 1000} seconds.`);
 }
