@@ -140,13 +140,13 @@ export class Supervisor {
   }
 
   /** Starts a process. Background work gets one with a low priority. */
-  take(isBackground = false): Child {
-    const child = this.#start();
+  start(isBackground = false): Child {
+    const child = this.#fork();
     if (isBackground) child.lowerPriority();
     return child;
   }
 
-  #start(): Child {
+  #fork(): Child {
     const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes, isUnwatched } = this.#program;
     const child = fork(entry, args, {
       execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? TEST_HEAP_MEGABYTES}`],

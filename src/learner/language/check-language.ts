@@ -45,7 +45,7 @@ async function askApi(
   { signal, isBackground }: LanguageOptions,
 ): Promise<Problem[] | undefined> {
   const supervisor = superviseProgram(PROGRAM, { args: ['--no-step-code'], nodeFlags: ['--optimize-for-size'] });
-  const child = supervisor.take(isBackground);
+  const child = supervisor.start(isBackground);
   const kill = (): void => child.kill();
   const timer = setTimeout(kill, API_TIMEOUT_MS);
   signal?.addEventListener('abort', kill);

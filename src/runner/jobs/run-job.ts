@@ -123,7 +123,7 @@ export async function runJob<J extends Job>(
     if (!isOutOfMemory || heapMegabytes >= (options.heapMegabytes ?? HEAP_MEGABYTES)) return outcome;
     options.onRestart?.();
   }
-  return runIn(superviseProgram(program, options).take(options.isBackground), command, options);
+  return runIn(superviseProgram(program, options).start(options.isBackground), command, options);
 }
 
 const CANCELLED = {

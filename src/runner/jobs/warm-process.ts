@@ -21,7 +21,7 @@ export class WarmProcess {
 
   /** Starts the process before its first job. */
   start(): void {
-    this.#idle ??= this.#supervisor.take();
+    this.#idle ??= this.#supervisor.start();
   }
 
   /** Resolves to undefined if `signal` is aborted first. Pass the process to `release` when its job has ended. */
@@ -70,7 +70,7 @@ export class WarmProcess {
   }
 
   #lend(): Child {
-    const child = this.#idle?.isAlive === true ? this.#idle : this.#supervisor.take();
+    const child = this.#idle?.isAlive === true ? this.#idle : this.#supervisor.start();
     this.#idle = undefined;
     this.#lent.set(child, true);
     return child;

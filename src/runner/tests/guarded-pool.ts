@@ -22,7 +22,7 @@ class ReportingWorker extends GuardedWorker {
   readonly #folder: string;
 
   constructor(pool: PoolOptions, folder: string) {
-    super(() => superviseVitest(pool).take());
+    super(() => superviseVitest(pool).start());
     this.on('ending', (ending: Ending) => this.reply('testfileFinished', new Error(ended(ending, this.#file))));
     this.#folder = folder;
   }

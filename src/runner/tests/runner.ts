@@ -161,7 +161,7 @@ export class TestRunner {
   #createWorker(pool: PoolOptions): GuardedWorker {
     const run = this.#current!;
     const supervisor = superviseVitest(pool, ['--import', pathToFileURL(join(this.#root, PRELOAD)).href]);
-    run.worker = new GuardedWorker(() => supervisor.take(run.isBackground), run);
+    run.worker = new GuardedWorker(() => supervisor.start(run.isBackground), run);
     // The run was cancelled before there was anything to stop.
     if (run.isCancelled === true) void run.worker.stop();
     return run.worker;

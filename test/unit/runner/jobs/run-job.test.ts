@@ -11,8 +11,8 @@ test.each([
     listener.onMessage({ type });
     listener.onBusy!();
   }
-  const take = vi.spyOn(Supervisor.prototype, 'take').mockReturnValue({ watch, send() {} } as unknown as Child);
-  onTestFinished(() => take.mockRestore());
+  const start = vi.spyOn(Supervisor.prototype, 'start').mockReturnValue({ watch, send() {} } as unknown as Child);
+  onTestFinished(() => start.mockRestore());
   const onBusy = vi.fn();
   void runJob('program.ts', {}, { step: ALL_STEPS[0]!, code: 'steps', onBusy });
   expect(onBusy).toHaveBeenCalledTimes(times);

@@ -12,7 +12,7 @@ function startChild() {
 
 beforeEach(() => {
   vi.useFakeTimers();
-  warm = new WarmProcess({ take: startChild } as unknown as Supervisor, WAIT_MS);
+  warm = new WarmProcess({ start: startChild } as unknown as Supervisor, WAIT_MS);
 });
 afterEach(() => void vi.useRealTimers());
 
