@@ -7,6 +7,10 @@ declare module 'virtual:course' {
   /** Each lesson's prediction question, by step number. */
   export const questions: import('./question.ts').Questions;
   export const decisions: Readonly<Record<number, readonly import('../src/course/claims/decision.ts').Decision[]>>;
+  /** Loaders for the results of the decisions whose solution this deck has, by the decision's ID. */
+  export const trials: Readonly<
+    Record<string, () => Promise<{ default: import('../src/course/claims/decision.ts').RecordedTrials }>>
+  >;
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<
     Record<import('./slides.ts').Path, readonly import('../src/deck/timetable.ts').Row[]>

@@ -136,6 +136,7 @@ deck.on('ready', () => {
   windows.join([...countdowns.values(), ...tallies.values(), theme, room]);
   if (!isCopy && !onPaper) runPlaygrounds(deck);
   enter();
+  void loadDecisions();
 });
 deck.on('slidechanged', enter);
 deck.on('overviewhidden', updateCountdowns);
@@ -148,7 +149,7 @@ deck.on('fragmentshown', (event) => {
   if (fragments.length === 1 && !isCopy) fragments[0]!.closest<GossipWalkthrough>('gossip-walkthrough')?.play(fragments[0]!);
 });
 deck.on('pdf-ready', async () => {
-  for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.run();
+  await loadDecisions();
   await Promise.all([...document.querySelectorAll<GossipWalkthrough>('gossip-walkthrough')].map(({ ready }) => ready));
   await Promise.all([...document.querySelectorAll('gossip-sim')].map((sim) => standStill(sim as GossipSim)));
   for (const playground of playgrounds()) await playground.showPoster();
@@ -286,13 +287,18 @@ function currentSims(): GossipSim[] {
 
 /** What goes by itself does so on the wall only: the speaker's copies are told, and paper waits for nobody. */
 function enter(): void {
-  void deck.getCurrentSlide()?.querySelector<GossipDecision>('gossip-decision')?.run();
+  void deck.getCurrentSlide()?.querySelector<GossipDecision>('gossip-decision')?.load();
   if (isCopy || onPaper || deck.isOverview()) return;
   updateCountdowns();
   const still = prefersStillness();
   for (const sim of currentSims()) {
     if (sim.hasAttribute('autoplay')) void (still ? standStill(sim) : sim.ready.then(() => sim.autoplay()));
   }
+}
+
+/** One after another, so that the server takes only one core from a deck that is being presented. */
+async function loadDecisions(): Promise<void> {
+  for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.load();
 }
 
 function notePlace(): void {

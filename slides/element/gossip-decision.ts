@@ -1,10 +1,10 @@
-import { decisions } from 'virtual:course';
+import { decisions, trials as recordings } from 'virtual:course';
 import { el } from '../../src/browser-viewer/controls.ts';
 import '../../src/browser-viewer/trials.css';
-import { TrialsView } from '../../src/browser-viewer/trials.ts';
-import { measureTrial } from '../../src/playback/trial.ts';
-import { ruleOf } from '../../src/course/claims/decision.ts';
-import { loadNode } from '../model/code.ts';
+import { trialRows } from '../../src/browser-viewer/trials.ts';
+import { ruleOf, Trials } from '../../src/course/claims/decision.ts';
+import { labelOf } from '../../src/course/content/steps.ts';
+import { notReleased } from '../model/code.ts';
 
 /**
  * The debrief of a lesson's decision: the runs of every value, on the reference solution. It shows the step's first
@@ -15,13 +15,13 @@ export class GossipDecision extends HTMLElement {
   readonly #results = el('div', { class: 'results fragment custom' });
   readonly #conclusion = el('p', { class: 'conclusion fragment' });
 
-  /** Reveal counts fragments at startup, so they must exist before the runs. */
+  /** Reveal counts fragments at startup, so they must exist before the results. */
   connectedCallback(): void {
     if (this.#finished === undefined) this.replaceChildren(this.#results, this.#conclusion);
   }
 
-  /** The runs take seconds, so they start only when the slide is shown or printed. */
-  run(): Promise<void> {
+  /** A built deck has the results. The server needs seconds for them, unless they are cached. */
+  load(): Promise<void> {
     this.#finished ??= this.#render().catch((error: Error) => {
       this.replaceChildren(el('p', { class: 'source', role: 'alert' }, `No results. ${error.message}`));
     });
@@ -33,11 +33,16 @@ export class GossipDecision extends HTMLElement {
     const id = this.getAttribute('decision');
     const decision = decisions[step]?.find((each) => id === null || each.id === id);
     if (decision === undefined) throw new Error(`Lesson ${step} has no decision${id === null ? '' : ` "${id}"`}.`);
-    const createNode = await loadNode({ step, chooser: 'step', mistake: undefined }, 'solutions');
-    const view = new TrialsView(decision, (value, seed) => measureTrial(decision, value, seed, createNode));
+    const loadRecording = recordings[decision.id];
+    if (loadRecording === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
+    const trials = new Trials(decision);
+    const table = el('table', { class: 'trial-history' }, ...trialRows(trials, decision.options));
     this.prepend(el('p', { class: 'source' }, `${decision.setup} ${ruleOf(decision)}`));
-    this.#results.append(view.history);
-    for (const { value } of decision.options) await view.run(value);
+    this.#results.append(table);
+    const { default: recorded } = await loadRecording();
+    if ('fault' in recorded) throw new Error(recorded.fault);
+    decision.options.forEach(({ value }, index) => trials.replace(value, recorded.figures[index]!));
+    table.replaceChildren(...trialRows(trials, decision.options));
     this.#conclusion.append(decision.lesson);
   }
 }

@@ -86,7 +86,7 @@ async function loadMistake(step: number, title: string): Promise<CreateNode> {
   return nodeIn(await load(), step, title, 'step');
 }
 
-function notReleased(code: string): Error {
+export function notReleased(code: string): Error {
   return new Error(`This runs ${code}, which is not released yet.`);
 }
 

@@ -1,4 +1,4 @@
-/** The runs of a decision as marks, which appear as the runs finish. The tour and the deck run them here. */
+/** The runs of a decision as marks, which appear as the runs finish. */
 import { isGoal, SEEDS, Trials, unitOf, type Decision, type GoalRow, type Option } from '../course/claims/decision.ts';
 import type { Figure } from '../course/claims/measures.ts';
 import { el } from './controls.ts';

@@ -8,6 +8,7 @@ import { stampOf } from '../distribution/handout/limits.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
 import { handoutDeck, wholeDeck } from './deck-content.ts';
+import { trialsPlugin } from './trials-plugin.ts';
 import { outputFolder, ROOT, viteConfig } from './vite-config.ts';
 
 /**
@@ -26,7 +27,7 @@ export async function buildDeck(handout: Handout | undefined): Promise<string> {
   const config = viteConfig();
   const result = await build({
     ...config,
-    plugins: [coursePlugin(content)],
+    plugins: [coursePlugin(content), trialsPlugin()],
     define: { SERVED: 'false', 'process.env.NODE_ENV': '"production"' },
     build: {
       write: false,

@@ -17,6 +17,7 @@ import { withoutDriver, withProtocolListings, withReliableListings } from './pro
 import { PATHS } from './slide-format.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { readTimetable } from './timetable.ts';
+import { trialsModuleId } from './trials-plugin.ts';
 import { ROOT } from './vite-config.ts';
 
 /** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
@@ -100,6 +101,9 @@ function courseModule(content: DeckContent): string {
   );
   const timetables = PATHS.map((path) => [path, readTimetable(content.text('WORKSHOP.md') ?? '', path)]);
   const solutions = solved.map((step) => `${step.number}: () => import(${idOf(`solutions/${fileOf(step)}`)})`);
+  const trials = ALL_STEPS.filter((step) => hasSolution(content, step))
+    .flatMap((step) => experimentsOf(ROOT, step).filter(isDecision))
+    .map((decision) => `${JSON.stringify(decision.id)}: () => import(${JSON.stringify(trialsModuleId(decision))})`);
   const texts = sections.map((file, index) => `${JSON.stringify(basename(file, '.md'))}: section${index}`);
   return [
     ...sections.map((file, index) => `import section${index} from ${idOf(file, '?raw')};`),
@@ -110,6 +114,7 @@ function courseModule(content: DeckContent): string {
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
     `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
     `export const decisions = ${JSON.stringify(Object.fromEntries(decisions))};`,
+    `export const trials = {${trials.join(', ')}};`,
     `export const repository = ${JSON.stringify(cloneAddress(ROOT))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,
   ].join('\n');

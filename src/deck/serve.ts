@@ -5,6 +5,7 @@ import { addressOfOpenRoom } from '../room/session.ts';
 import { checkSections } from './check-sections.ts';
 import { coursePlugin } from './course-plugin.ts';
 import { wholeDeck } from './deck-content.ts';
+import { trialsPlugin } from './trials-plugin.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
 
 /**
@@ -37,7 +38,7 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
   await checkSections(ROOT, tellOnce);
   const server = await createServer({
     ...viteConfig(),
-    plugins: [readableSteps(ROOT), coursePlugin(wholeDeck(ROOT)), roomPlugin],
+    plugins: [readableSteps(ROOT), coursePlugin(wholeDeck(ROOT)), trialsPlugin(), roomPlugin],
     // What is wrong with a step stands on its slide; here it would only be a stack trace.
     logLevel: 'silent',
     define: { SERVED: 'true' },

@@ -1,4 +1,4 @@
-/** One of a decision's runs, for the deck and for a student edition's results. */
+/** One of a decision's runs, for the tour. */
 import { measureByRound } from '../course/claims/claims.ts';
 import { conditionsOf, trialArguments, type Decision } from '../course/claims/decision.ts';
 import type { Figure } from '../course/claims/measures.ts';

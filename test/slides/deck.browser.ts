@@ -58,6 +58,12 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     await page.close();
   });
 
+  test('has the results of every decision as soon as it opens', async () => {
+    const page = await all();
+    expect(await page.locator('gossip-decision').count()).toBeGreaterThan(5);
+    expect(await page.locator('gossip-decision:not(:has(.winner)), gossip-decision .pending').count()).toBe(0);
+  });
+
   test('scales a photo down to the slide', async () => {
     const page = await all();
     const size = await page.evaluate(async () => {

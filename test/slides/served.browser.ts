@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { goTo, openBrowser, openDeck, SKIP, slideCalled, watch } from './open.ts';
@@ -89,6 +89,33 @@ describe.skipIf(SKIP)('the served deck', () => {
     await expect.poll(() => faultInPlay(page)).toBe('');
     await use({ page, strangers, file, right });
   };
+
+  // This comes before the shared page is opened, because each of its saves reloads every page.
+  test('shows the results of a decision as its lesson and its solution are saved, or why there are none', async () => {
+    const page = await browser.newPage();
+    const [lesson, solution] = [join(folder, 'steps/04-rumor-decay/README.md'), join(folder, 'solutions/04-rumor-decay/rumor-decay.ts')];
+    const [text, code] = [await readFile(lesson, 'utf8'), await readFile(solution, 'utf8')];
+    const decision = page.locator('gossip-decision[step="4"]');
+    const winner = decision.locator('.winner th');
+    const shows = (part: Locator, hasText: string): Promise<void> => part.filter({ hasText }).waitFor({ state: 'attached' });
+    await openDeck(page, url);
+    await shows(winner, 'k = 4');
+
+    await writeFile(lesson, text.replace('4: k = 4 | 5: k = 5', '5: five | 4: four'));
+    await shows(winner, 'four');
+    await writeFile(lesson, text.replace('5: k = 5', 'many: k = many'));
+    await shows(decision.locator('[role=alert]'), '--k');
+    await writeFile(lesson, text);
+    await shows(winner, 'k = 4');
+
+    await writeFile(solution, code.replace('>= this.setup.k', '> this.setup.k'));
+    await shows(winner, 'k = 3');
+    await writeFile(solution, code.replace('this.setup = setup;', "throw new Error('half-way there');"));
+    await shows(decision.locator('[role=alert]'), 'half-way there');
+    await writeFile(solution, code);
+    await shows(winner, 'k = 4');
+    await page.close();
+  });
 
   test('runs the presenter’s own step, runs it again on save, explains what is wrong, and asks nobody else', async () => {
     await withServed(async ({ page, strangers, file, right }) => {

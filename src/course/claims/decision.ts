@@ -108,6 +108,11 @@ export interface Verdict {
   readonly text: string;
 }
 
+/** The figures of every run, by option and then by seed, or why the code failed. */
+export type RecordedTrials =
+  | { readonly figures: readonly (readonly (readonly Figure[])[])[] }
+  | { readonly fault: string };
+
 /** A decision's name in a list, such as `02 The fanout`. */
 export function settingOf({ run, title }: Decision): string {
   return `${labelOf(Number(run[0]))} ${capitalized(title.replace(/^decide /, ''))}`;

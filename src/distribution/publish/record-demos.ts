@@ -2,30 +2,25 @@ import { join } from 'node:path';
 import { constants, gzipSync } from 'node:zlib';
 import { scenarioOf } from '../../playback/settings.ts';
 import { parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../playback/tour.ts';
-import { measureTrial } from '../../playback/trial.ts';
 import { comparedRuns } from '../../course/claims/comparison.ts';
-import { isDecision, SEEDS } from '../../course/claims/decision.ts';
+import { isDecision } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
 import {
   ALL_STEPS,
   featuredScenario,
-  fileOf,
   REQUIRED_STEPS,
   standardScenario,
   type Step,
 } from '../../course/content/steps.ts';
-import { readerOf } from '../../course/content/test-files.ts';
 import { LEVEL_FLAGS, RUN_FLAGS } from '../../course/scenario/wanted-run.ts';
 import { wantedRun, runForArguments } from '../../course/scenario/command-line.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
-import { tryTransform } from '../../course/source/esbuild.ts';
-import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { demoFile, recordNodes } from '../../course/source/recorded-nodes.ts';
-import { checksum } from '../../platform/fs/checksum.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { entryFor, readEntry, writeEntry } from '../../platform/loader/cache.js';
+import { readEntry, writeEntry } from '../../platform/loader/cache.js';
+import { UsageError } from '../../platform/refusal.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { parse } from '../../terminal/usage.ts';
 import type { Grammar } from '../../platform/arguments.ts';
@@ -38,6 +33,8 @@ import { sizingQueries } from '../../course/incidents/sizing.ts';
 import { FINALE } from '../../course/content/finale.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
 import type { Handout } from '../handout/handout.ts';
+import { recordTrials } from './record-trials.ts';
+import { solutionEntries } from './solution-cache.ts';
 
 /** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
 type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
@@ -76,14 +73,13 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
   const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
   const withheld = REQUIRED_STEPS.filter(({ number }) => number > released);
-  for (const decision of withheld.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision)) {
-    const step = ALL_STEPS[Number(decision.run[0]) - 1]!;
-    for (const { value } of decision.options) {
-      const figures = await recordDemo(step, [decision, value], (createNode) =>
-        Promise.all(SEEDS.map((seed) => measureTrial(decision, value, seed, createNode))),
-      );
-      demos.set(trialsFile(decision, value), figures);
-    }
+  const decisions = withheld.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision);
+  const recorded = await Promise.all(decisions.map(async (each) => [each, await recordTrials(each)] as const));
+  for (const [decision, trials] of recorded) {
+    if ('fault' in trials) throw new UsageError(`cannot record "${decision.title}": ${trials.fault}`);
+    decision.options.forEach(({ value }, index) =>
+      demos.set(trialsFile(decision, value), compress(trials.figures[index])),
+    );
   }
   const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
     step: ALL_STEPS[settings.step - 1]!,
@@ -111,32 +107,20 @@ function incidentQueries(pages: readonly string[]): Query[] {
   ]);
 }
 
-/** Recording takes seconds, and `publish`, `kit` and the browser edition all need the same runs again and again. */
 function cachedRecorder(): Recorder {
-  const read = readerOf(ROOT);
-  const engine = checksum(Buffer.from(JSON.stringify([...importGraph([THIS_FILE], read, () => true).files])));
-  const fingerprints = new Map<Step, string | undefined>();
+  const findEntry = solutionEntries([THIS_FILE]);
   return async (step, input, record) => {
-    if (!fingerprints.has(step)) fingerprints.set(step, fingerprintOf(step, read));
-    const solution = fingerprints.get(step);
-    const entry = entryFor([engine, solution ?? '', JSON.stringify(input)], 'txt');
-    const cached = solution === undefined ? undefined : readEntry(entry);
+    const entry = findEntry(step, input);
+    const cached = entry === undefined ? undefined : readEntry(entry);
     if (cached !== undefined) return Buffer.from(cached, 'base64');
-    const createNode = await loadCode(join(ROOT, 'solutions'), step);
-    const demo = gzipSync(JSON.stringify(await record(createNode)), { level: 9, strategy: constants.Z_FILTERED });
-    writeEntry(entry, demo.toString('base64'));
+    const demo = compress(record(await loadCode(join(ROOT, 'solutions'), step)));
+    if (entry !== undefined) writeEntry(entry, demo.toString('base64'));
     return demo;
   };
 }
 
-/** Ignores comments, whose correction changes no run. Undefined if the solution's imports cannot be followed. */
-function fingerprintOf(step: Step, read: FileReader): string | undefined {
-  const { files, isComplete } = importGraph([`solutions/${fileOf(step)}`], read, () => true);
-  const code = [...files].map(([name, text = '']) => [
-    name,
-    tryTransform(text, { minifyWhitespace: true }).code ?? text,
-  ]);
-  return isComplete ? checksum(Buffer.from(JSON.stringify(code))) : undefined;
+function compress(recording: unknown): Buffer {
+  return gzipSync(JSON.stringify(recording), { level: 9, strategy: constants.Z_FILTERED });
 }
 
 function commandsIn(markdown: string): string[] {

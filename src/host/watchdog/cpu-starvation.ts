@@ -1,3 +1,5 @@
+import { performance } from 'node:perf_hooks';
+
 /** What a process has used of the processor, and for how long it had nothing to do, in milliseconds since it began. */
 export interface Used {
   readonly cpu: number;

@@ -1,10 +1,21 @@
 import { describeRound } from '../../course/claims/claims.ts';
+import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../course/claims/decision.ts';
+import { ALL_STEPS } from '../../course/content/steps.ts';
+import { runForArguments } from '../../course/scenario/command-line.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { MAX_NODES_IN_WARM_PROCESS, RECORDER } from '../recording/recorder-process.ts';
 import type { ClaimJob, Measurement, RunToMeasure } from './measure.ts';
 
 /** A decision's runs are a quarter faster in a process of their own, which has a larger heap. */
 const MANY_RUNS = 10;
+
+/** The runs of one value of a decision, in the order of their seeds. */
+export function trialRuns(decision: Decision, value: string): RunToMeasure[] {
+  return SEEDS.map((seed) => {
+    const { step, scenario, app, isObvious } = runForArguments(trialArguments(decision, value, seed)).request;
+    return { step: ALL_STEPS[step - 1]!, scenario, app, isObvious, conditions: conditionsOf(decision) };
+  });
+}
 
 /** Measures each run on the code in a folder, all in one child process. `onMeasured` gets each as it finishes. */
 export async function measureRuns(

@@ -1,9 +1,8 @@
 /** Checks that a lesson's answer to a decision meets the goals, and that the values on both sides of it do not. */
-import { conditionsOf, describeRow, isDecision, SEEDS, trialArguments, Trials } from '../../course/claims/decision.ts';
+import { describeRow, isDecision, Trials } from '../../course/claims/decision.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
 import type { Step } from '../../course/content/steps.ts';
-import { runForArguments } from '../../course/scenario/command-line.ts';
-import { measureRuns } from '../../runner/claims/measure-runs.ts';
+import { measureRuns, trialRuns } from '../../runner/claims/measure-runs.ts';
 import type { Finding } from '../finding.ts';
 
 export async function checkDecisions(root: string, step: Step, code: string): Promise<Finding[]> {
@@ -12,12 +11,7 @@ export async function checkDecisions(root: string, step: Step, code: string): Pr
     const trials = new Trials(decision);
     const winner = decision.options.findIndex(({ value }) => value === decision.answer);
     for (const { value, label } of decision.options.filter((_, index) => Math.abs(index - winner) <= 1)) {
-      const { request } = runForArguments(trialArguments(decision, value, 0), 'solutions');
-      const runs = SEEDS.map((seed) => ({
-        step,
-        scenario: { ...request.scenario, seed },
-        conditions: conditionsOf(decision),
-      }));
+      const runs = trialRuns(decision, value);
       for (const each of await measureRuns(code, runs)) if ('figures' in each) trials.add(value, each.figures);
       const shouldWin = value === decision.answer;
       if (trials.verdict(value)?.isRight === shouldWin) continue;

@@ -1,0 +1,36 @@
+/** Runs every value of a decision on the reference solution, for the deck and for a student edition. */
+import { join } from 'node:path';
+import { SEEDS, type Decision, type RecordedTrials } from '../../course/claims/decision.ts';
+import type { Figure } from '../../course/claims/measures.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { readEntry, writeEntry } from '../../platform/loader/cache.js';
+import { Refusal } from '../../platform/refusal.ts';
+import type { RunToMeasure } from '../../runner/claims/measure.ts';
+import { measureRuns, trialRuns } from '../../runner/claims/measure-runs.ts';
+import { solutionEntries } from './solution-cache.ts';
+
+const ENGINE = ['src/distribution/publish/record-trials.ts', 'src/runner/claims/measure.ts'];
+
+export async function recordTrials(decision: Decision, signal?: AbortSignal): Promise<RecordedTrials> {
+  let runs: RunToMeasure[];
+  try {
+    runs = decision.options.flatMap(({ value }) => trialRuns(decision, value));
+  } catch (error) {
+    if (error instanceof Refusal) return { fault: error.message };
+    throw error;
+  }
+  const findEntry = (): string | undefined => solutionEntries(ENGINE)(runs[0]!.step, runs);
+  const entry = findEntry();
+  const cached = entry === undefined ? undefined : readEntry(entry);
+  if (cached !== undefined) return { figures: JSON.parse(cached) as Figure[][][] };
+
+  const measured: (readonly Figure[])[] = [];
+  for (const measurement of await measureRuns(join(ROOT, 'solutions'), runs, signal)) {
+    if ('fault' in measurement) return { fault: measurement.fault };
+    measured.push(measurement.figures);
+  }
+  const figures = decision.options.map((_, index) => measured.slice(index * SEEDS.length, (index + 1) * SEEDS.length));
+  // If a file was saved in the meantime, it is unknown which version ran.
+  if (entry !== undefined && entry === findEntry()) writeEntry(entry, JSON.stringify(figures));
+  return { figures };
+}

@@ -1,0 +1,33 @@
+/** Recording a solution takes seconds, and `publish`, `kit`, the browser edition and the deck need the same runs. */
+import { fileOf, type Step } from '../../course/content/steps.ts';
+import { readerOf } from '../../course/content/test-files.ts';
+import { tryTransform } from '../../course/source/esbuild.ts';
+import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
+import { checksum } from '../../platform/fs/checksum.ts';
+import { ROOT } from '../../platform/fs/root.ts';
+import { entryFor } from '../../platform/loader/cache.js';
+
+/** Returns the cache entry for a recording of the step's solution, or undefined if it must not be cached. */
+type EntryFinder = (step: Step, input: object) => string | undefined;
+
+/** `engine` lists the files that do the recording. The finder reads each file once, and misses later changes. */
+export function solutionEntries(engine: readonly string[]): EntryFinder {
+  const read = readerOf(ROOT);
+  const version = checksum(Buffer.from(JSON.stringify([...importGraph(engine, read, () => true).files])));
+  const fingerprints = new Map<Step, string | undefined>();
+  return (step, input) => {
+    if (!fingerprints.has(step)) fingerprints.set(step, fingerprintOf(step, read));
+    const solution = fingerprints.get(step);
+    return solution === undefined ? undefined : entryFor([version, solution, JSON.stringify(input)], 'txt');
+  };
+}
+
+/** Ignores comments, whose correction changes no run. Undefined if the solution's imports cannot be followed. */
+function fingerprintOf(step: Step, read: FileReader): string | undefined {
+  const { files, isComplete } = importGraph([`solutions/${fileOf(step)}`], read, () => true);
+  const code = [...files].map(([name, text = '']) => [
+    name,
+    tryTransform(text, { minifyWhitespace: true }).code ?? text,
+  ]);
+  return isComplete ? checksum(Buffer.from(JSON.stringify(code))) : undefined;
+}
