@@ -7,9 +7,9 @@ declare module 'virtual:course' {
   /** Each lesson's prediction question, by step number. */
   export const questions: import('./question.ts').Questions;
   export const decisions: Readonly<Record<number, readonly import('../src/course/claims/decision.ts').Decision[]>>;
-  /** Loaders for the results of the decisions whose solution this deck has, by the decision's ID. */
+  /** Loaders for the results of `decisions`, for the steps whose solution this deck has. */
   export const trials: Readonly<
-    Record<string, () => Promise<{ default: import('../src/course/claims/decision.ts').RecordedTrials }>>
+    Record<number, readonly (() => Promise<{ default: import('../src/course/claims/decision.ts').RecordedTrials }>)[]>
   >;
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<

@@ -296,7 +296,7 @@ function enter(): void {
   }
 }
 
-/** One after another, so that the server takes only one core from a deck that is being presented. */
+/** Loads the decisions one at a time, so that the server uses only one core during a presentation. */
 async function loadDecisions(): Promise<void> {
   for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.load();
 }

@@ -33,7 +33,7 @@ export class GossipDecision extends HTMLElement {
     const id = this.getAttribute('decision');
     const decision = decisions[step]?.find((each) => id === null || each.id === id);
     if (decision === undefined) throw new Error(`Lesson ${step} has no decision${id === null ? '' : ` "${id}"`}.`);
-    const loadRecording = recordings[decision.id];
+    const loadRecording = recordings[step]?.[decisions[step]!.indexOf(decision)];
     if (loadRecording === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
     const trials = new Trials(decision);
     const table = el('table', { class: 'trial-history' }, ...trialRows(trials, decision.options));

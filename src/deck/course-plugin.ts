@@ -17,7 +17,7 @@ import { withoutDriver, withProtocolListings, withReliableListings } from './pro
 import { PATHS } from './slide-format.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { readTimetable } from './timetable.ts';
-import { trialsModuleId } from './trials-plugin.ts';
+import { trialsModuleIds } from './trials-plugin.ts';
 import { ROOT } from './vite-config.ts';
 
 /** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
@@ -101,9 +101,10 @@ function courseModule(content: DeckContent): string {
   );
   const timetables = PATHS.map((path) => [path, readTimetable(content.text('WORKSHOP.md') ?? '', path)]);
   const solutions = solved.map((step) => `${step.number}: () => import(${idOf(`solutions/${fileOf(step)}`)})`);
-  const trials = ALL_STEPS.filter((step) => hasSolution(content, step))
-    .flatMap((step) => experimentsOf(ROOT, step).filter(isDecision))
-    .map((decision) => `${JSON.stringify(decision.id)}: () => import(${JSON.stringify(trialsModuleId(decision))})`);
+  const trials = ALL_STEPS.filter((step) => hasSolution(content, step)).map((step) => {
+    const loaders = trialsModuleIds(step).map((id) => `() => import(${JSON.stringify(id)})`);
+    return `${step.number}: [${loaders.join(', ')}]`;
+  });
   const texts = sections.map((file, index) => `${JSON.stringify(basename(file, '.md'))}: section${index}`);
   return [
     ...sections.map((file, index) => `import section${index} from ${idOf(file, '?raw')};`),

@@ -52,7 +52,7 @@ async function print(ask: Ask, url: string): Promise<Buffer> {
 
 /**
  * The deck marks itself when every slide has its page and every picture is drawn. A page that is still drawing answers
- * late, so only the pauses between its answers count toward the limit. On a busy machine, drawing takes any time.
+ * late, so only the pauses between its answers count toward the limit. On a busy machine, drawing can take minutes.
  */
 export async function untilPrintable(ask: Ask, session: string): Promise<void> {
   for (let waited = 0; waited < GIVE_UP_MS; waited += LOOK_AGAIN_MS) {
@@ -60,5 +60,5 @@ export async function untilPrintable(ask: Ask, session: string): Promise<void> {
     if (result.value === true) return;
     await new Promise((wait) => setTimeout(wait, LOOK_AGAIN_MS));
   }
-  throw new BrowserTrouble(`The deck did not get ready to print, and was idle for ${GIVE_UP_MS / 1000} seconds.`);
+  throw new BrowserTrouble(`The deck was still not ready to print after ${GIVE_UP_MS / 1000} idle seconds.`);
 }

@@ -2,16 +2,17 @@
 import type { Plugin } from 'vite';
 import { isDecision, type Decision } from '../course/claims/decision.ts';
 import { experimentsOf } from '../course/content/experiments.ts';
-import { ALL_STEPS } from '../course/content/steps.ts';
+import { ALL_STEPS, type Step } from '../course/content/steps.ts';
 import { recordTrials } from '../distribution/publish/record-trials.ts';
 import { ROOT } from './vite-config.ts';
 
 const PREFIX = 'virtual:trials/';
 const RESOLVED_PREFIX = `\0${PREFIX}`;
 
-/** The ID of the module whose default export is the decision's `RecordedTrials`. */
-export function trialsModuleId(decision: Decision): string {
-  return PREFIX + decision.id;
+/** The IDs of the modules that export the `RecordedTrials` of a lesson's decisions, in the lesson's order. */
+export function trialsModuleIds(step: Step): string[] {
+  // A decision's own ID would be ambiguous after an author has copied the decision.
+  return decisionsIn(step).map((_, index) => `${PREFIX}${step.number}/${index}`);
 }
 
 export function trialsPlugin(): Plugin {
@@ -41,9 +42,14 @@ export function trialsPlugin(): Plugin {
   };
 }
 
-async function trialsModule(id: string, signal: AbortSignal): Promise<string | undefined> {
-  const decisions = ALL_STEPS.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision);
-  const decision = decisions.find((each) => each.id === id);
+function decisionsIn(step: Step): Decision[] {
+  return experimentsOf(ROOT, step).filter(isDecision);
+}
+
+async function trialsModule(path: string, signal: AbortSignal): Promise<string | undefined> {
+  const [number, index] = path.split('/').map(Number);
+  const step = ALL_STEPS.find((each) => each.number === number);
+  const decision = step && decisionsIn(step)[index!];
   if (decision === undefined) return undefined;
   const trials = await recordTrials(decision, signal);
   if ('fault' in trials && !signal.aborted) {

@@ -101,7 +101,9 @@ describe.skipIf(SKIP)('the served deck', () => {
     await openDeck(page, url);
     await shows(winner, 'k = 4');
 
-    await writeFile(lesson, text.replace('4: k = 4 | 5: k = 5', '5: five | 4: four'));
+    // An author who has copied a decision may not have changed its ID yet.
+    const copiedId = /<!-- id: decide-.*/.exec(await readFile(join(folder, 'steps/02-push/README.md'), 'utf8'))![0];
+    await writeFile(lesson, text.replace(/<!-- id: decide-.*/, copiedId).replace('4: k = 4 | 5: k = 5', '5: five | 4: four'));
     await shows(winner, 'four');
     await writeFile(lesson, text.replace('5: k = 5', 'many: k = many'));
     await shows(decision.locator('[role=alert]'), '--k');

@@ -24,13 +24,25 @@ export async function recordTrials(decision: Decision, signal?: AbortSignal): Pr
   const cached = entry === undefined ? undefined : readEntry(entry);
   if (cached !== undefined) return { figures: JSON.parse(cached) as Figure[][][] };
 
-  const measured: (readonly Figure[])[] = [];
-  for (const measurement of await measureRuns(join(ROOT, 'solutions'), runs, signal)) {
-    if ('fault' in measurement) return { fault: measurement.fault };
-    measured.push(measurement.figures);
-  }
+  const measured = await measureUntilFault(runs, signal);
+  if (!Array.isArray(measured)) return measured;
   const figures = decision.options.map((_, index) => measured.slice(index * SEEDS.length, (index + 1) * SEEDS.length));
   // If a file was saved in the meantime, it is unknown which version ran.
   if (entry !== undefined && entry === findEntry()) writeEntry(entry, JSON.stringify(figures));
   return { figures };
+}
+
+/** Stops at the first fault, because an infinite loop would use up the time limit of every run. */
+async function measureUntilFault(
+  runs: readonly RunToMeasure[],
+  signal: AbortSignal | undefined,
+): Promise<(readonly Figure[])[] | { readonly fault: string }> {
+  const failed = new AbortController();
+  const stop = AbortSignal.any(signal === undefined ? [failed.signal] : [failed.signal, signal]);
+  const measurements = await measureRuns(join(ROOT, 'solutions'), runs, stop, (measurement) => {
+    if ('fault' in measurement) failed.abort(measurement.fault);
+  });
+  if (failed.signal.aborted) return { fault: String(failed.signal.reason) };
+  const crash = measurements.find((each) => 'fault' in each);
+  return crash ?? measurements.flatMap((each) => ('figures' in each ? [each.figures] : []));
 }

@@ -1,5 +1,5 @@
 /** Recording a solution takes seconds, and `publish`, `kit`, the browser edition and the deck need the same runs. */
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, kindOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
 import { readerOf } from '../../course/content/test-files.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
 import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
@@ -23,8 +23,12 @@ export function solutionEntries(engine: readonly string[]): EntryFinder {
 }
 
 /** Ignores comments, whose correction changes no run. Undefined if the solution's imports cannot be followed. */
-function fingerprintOf(step: Step, read: FileReader): string | undefined {
-  const { files, isComplete } = importGraph([`solutions/${fileOf(step)}`], read, () => true);
+export function fingerprintOf(step: Step, read: FileReader): string | undefined {
+  // Applications run on a store that they do not import.
+  const entries = (kindOf(step).hasApplications ? [step, STORE_STEP] : [step]).map(
+    (each) => `solutions/${fileOf(each)}`,
+  );
+  const { files, isComplete } = importGraph(entries, read, () => true);
   const code = [...files].map(([name, text = '']) => [
     name,
     tryTransform(text, { minifyWhitespace: true }).code ?? text,

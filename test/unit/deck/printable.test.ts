@@ -16,5 +16,5 @@ test('printing waits for a page that draws for minutes on a busy machine', async
 
 test('printing gives up on a page that is idle and not ready', async () => {
   const waiting = untilPrintable(async () => ({ result: { value: false } }), 'page');
-  await expect(Promise.all([waiting, vi.runAllTimersAsync()])).rejects.toThrow('idle for 60 seconds');
+  await expect(Promise.all([waiting, vi.runAllTimersAsync()])).rejects.toThrow('after 60 idle seconds');
 });
