@@ -22,9 +22,18 @@ afterAll(() => browser.close());
 
 const answersUpTo = (last: number) => ALL_STEPS.slice(0, last).map((step) => styledSolution(ROOT, step, 'plain')!);
 
-async function openPhone(hash: string, sources: string[] = [], viewport = UPRIGHT): Promise<Page> {
+/** A decision replaces a finished run after four seconds. This stops that clock until the test calls `endRest()`. */
+const HOLD_REST = `{
+  const schedule = setTimeout;
+  const held = [];
+  window.setTimeout = (run, delay, ...rest) => (delay === 4000 ? -held.push(run) : schedule(run, delay, ...rest));
+  window.endRest = () => held.splice(0).map((run) => run()).length;
+}`;
+
+async function openPhone(hash: string, sources: string[] = [], viewport = UPRIGHT, script = ''): Promise<Page> {
   const page = await browser.newPage({ viewport, isMobile: true, hasTouch: true, reducedMotion: 'reduce' });
   onTestFinished(() => page.close());
+  if (script !== '') await page.addInitScript(script);
   await page.goto(url);
   const items = sources.map((source, index) => [
     `rumor-has-it:steps/${fileOf(ALL_STEPS[index]!)}`,
@@ -199,7 +208,7 @@ test('the page calls no method that Safari 16.4 lacks', () => {
 });
 
 test('a partition of a finished run keeps the rumor on one side, until it heals', async () => {
-  const page = await openPhone('#2', answersUpTo(2));
+  const page = await openPhone('#2', answersUpTo(2), UPRIGHT, HOLD_REST);
   await expectText(page, '#guide .sentence', 'all 40 nodes');
   await page.tap('#guide button:text("Partition")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/not reached\s+20/);
@@ -208,11 +217,13 @@ test('a partition of a finished run keeps the rumor on one side, until it heals'
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/has the rumor\s+40/);
 });
 
-test("step 07's run goes on until a late heal is repaired", async () => {
-  const page = await openPhone('#7', answersUpTo(7));
+test("step 07's run stays in another view, and goes on until a late heal is repaired", async () => {
+  const page = await openPhone('#7', answersUpTo(7), UPRIGHT, HOLD_REST);
   await expectText(page, '#guide .sentence', 'only 20 of 40 nodes');
   await page.selectOption('#guide select:has([value=beliefs])', 'beliefs');
   await expectText(page, '#guide .legend', 'seen alive');
+  await expect.poll(() => page.evaluate('endRest()')).toBeGreaterThan(0);
+  expect(await page.innerText('#guide h2')).toBe('Your code in a cluster');
   await page.tap('#guide button:text("Partition")');
   await page.tap('#guide button:text("Heal")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/seen alive\s+40/);

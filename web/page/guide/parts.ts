@@ -366,7 +366,7 @@ function renderStandardRun(args: string, opensAtResult: boolean): HTMLElement {
   function leave(): void {
     if (!figure.element.isConnected) return;
     // A learner who has begun to play with the run keeps it.
-    const isInUse = isQuick && (figure.isChanged || !figure.stage.isAtEnd);
+    const isInUse = isQuick && (figure.isChanged || figure.hasChosenView || !figure.stage.isAtEnd);
     // A takeaway that was skipped to before the run was recorded still needs its figures.
     if (!currentVisit().flow.isFirstRun) advanceFlow((now) => now);
     else advanceFlow((now) => (isInUse ? atRest(now) : afterRun(now)));

@@ -109,6 +109,8 @@ export class Figure {
   #recorded = '';
   /** The learner has changed the run, so what the lesson says about it no longer applies. */
   isChanged = false;
+  /** The learner has chosen what the nodes show. */
+  hasChosenView = false;
   /** The code of the run on screen, which the learner may have edited since. */
   files: Files = {};
 
@@ -139,6 +141,7 @@ export class Figure {
         onEnd?.();
       },
       changeView: (view) => {
+        this.hasChosenView = true;
         if (isApplication(view)) {
           this.#command = withFlag(command, 'app', view);
           const isQuoted = view === (flagValue(command, 'app') ?? this.stage.recording?.views[0]);
