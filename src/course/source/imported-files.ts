@@ -64,7 +64,7 @@ export function importGraph(
 }
 
 /** A `FileReader` for absolute paths, in whichever encoding the learner's editor saved. */
-function readSource(path: string): string | undefined {
+export function readSource(path: string): string | undefined {
   return isFile(path) ? decode(readFileSync(path)) : undefined;
 }
 

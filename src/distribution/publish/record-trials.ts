@@ -2,6 +2,11 @@
 import { join } from 'node:path';
 import { SEEDS, type Decision, type RecordedTrials } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
+import { readText } from '../../course/content/material.ts';
+import { isUtf16 } from '../../course/source/diagnose.ts';
+import { filesBelow } from '../../platform/fs/copy-folder.ts';
+import { readIfThere } from '../../platform/fs/files.ts';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { readEntry, writeEntry } from '../../platform/loader/cache.js';
 import { Refusal } from '../../platform/refusal.ts';
@@ -39,10 +44,24 @@ async function measureUntilFault(
 ): Promise<(readonly Figure[])[] | { readonly fault: string }> {
   const failed = new AbortController();
   const stop = AbortSignal.any(signal === undefined ? [failed.signal] : [failed.signal, signal]);
-  const measurements = await measureRuns(join(ROOT, 'solutions'), runs, stop, (measurement) => {
+  const measurements = await measureRuns(runnableSolutions(), runs, stop, (measurement) => {
     if ('fault' in measurement) failed.abort(measurement.fault);
   });
   if (failed.signal.aborted) return { fault: String(failed.signal.reason) };
   const crash = measurements.find((each) => 'fault' in each);
   return crash ?? measurements.flatMap((each) => ('figures' in each ? [each.figures] : []));
+}
+
+/** The deck accepts solutions in any encoding, but Node cannot run UTF-16. Those run from a decoded copy. */
+function runnableSolutions(): string {
+  const folder = join(ROOT, 'solutions');
+  const sources = filesBelow(folder).filter((name) => /\.(ts|js|json)$/.test(name));
+  if (!sources.some((name) => isUtf16(join(folder, name)))) return folder;
+  const copy = join(ROOT, '.workshop', 'solutions', 'reference');
+  for (const name of sources) {
+    const text = readText(folder, name);
+    // Another decision's process may be reading the copy.
+    if (readIfThere(join(copy, name)) !== text) replaceFile(join(copy, name), text);
+  }
+  return copy;
 }

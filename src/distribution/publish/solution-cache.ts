@@ -1,8 +1,8 @@
 /** Recording a solution takes seconds, and `publish`, `kit`, the browser edition and the deck need the same runs. */
+import { join } from 'node:path';
 import { fileOf, kindOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
-import { readerOf } from '../../course/content/test-files.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
-import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
+import { importGraph, readSource, type FileReader } from '../../course/source/imported-files.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor } from '../../platform/loader/cache.js';
@@ -10,9 +10,9 @@ import { entryFor } from '../../platform/loader/cache.js';
 /** Returns the cache entry for a recording of the step's solution, or undefined if it must not be cached. */
 type EntryFinder = (step: Step, input: object) => string | undefined;
 
-/** `engine` lists the files that do the recording. The finder reads each file once, and misses later changes. */
+/** `engine` lists the files that do the recording. The finder may miss later changes to any file. */
 export function solutionEntries(engine: readonly string[]): EntryFinder {
-  const read = readerOf(ROOT);
+  const read = (name: string): string | undefined => readSource(join(ROOT, name));
   const version = checksum(Buffer.from(JSON.stringify([...importGraph(engine, read, () => true).files])));
   const fingerprints = new Map<Step, string | undefined>();
   return (step, input) => {

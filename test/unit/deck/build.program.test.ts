@@ -9,7 +9,8 @@ test('the build names the decisions whose solution has an infinite loop, and sti
   for (const part of ['slides', 'test/mistakes']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
   const solution = join(root, 'solutions/08-cluster/cluster.ts');
   const code = readFileSync(solution, 'utf8');
-  writeFileSync(solution, code.replace(/export function createNode.*/, '$& while (true);'));
+  // No cached result fits this code, so the test also shows that a file in UTF-16 runs.
+  writeFileSync(solution, `\uFEFF${code.replace(/export function createNode.*/, '$& while (true);')}`, 'utf16le');
 
   const result = await rumor(['slides', 'build', '--private'], {}, root);
   expect(result.code).toBe(0);
