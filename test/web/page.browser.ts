@@ -539,11 +539,14 @@ test.each([PHONE.viewport, { width: 740, height: 360 }])(
     await page.locator('#stage .transport input').waitFor();
     for (const control of ['#partition', '#more', '#flags']) {
       await page.tap(control);
-      const isInView = await page.locator('#stage .network').evaluate((network) => {
-        const { left, width, top, bottom } = network.getBoundingClientRect();
-        return [top + 5, bottom - 5].every((y) => network.contains(document.elementFromPoint(left + width / 2, y)));
-      });
-      expect(isInView, control).toBe(true);
+      // While a run is being recorded, a label lies on top of the network.
+      await page.waitForSelector('#simulation[aria-busy=false]');
+      const isInView = () =>
+        page.locator('#stage .network').evaluate((network) => {
+          const { left, width, top, bottom } = network.getBoundingClientRect();
+          return [top + 5, bottom - 5].every((y) => network.contains(document.elementFromPoint(left + width / 2, y)));
+        });
+      await expect.poll(isInView, { message: control }).toBe(true);
     }
   },
 );
