@@ -219,6 +219,8 @@ test('a partition of a finished run keeps the rumor on one side, until it heals'
 
 test("step 07's run stays in another view, and goes on until a late heal is repaired", async () => {
   const page = await openPhone('#7', answersUpTo(7), UPRIGHT, HOLD_REST);
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
   await expectText(page, '#guide .sentence', 'only 20 of 40 nodes');
   await page.selectOption('#guide select:has([value=beliefs])', 'beliefs');
   await expectText(page, '#guide .legend', 'seen alive');
@@ -227,6 +229,7 @@ test("step 07's run stays in another view, and goes on until a late heal is repa
   await page.tap('#guide button:text("Partition")');
   await page.tap('#guide button:text("Heal")');
   await expect.poll(() => page.innerText('#guide .legend')).toMatch(/seen alive\s+40/);
+  expect(errors).toEqual([]);
 });
 
 test('a link to a later step shows no failure, and leads to the tour and to the gap', async () => {

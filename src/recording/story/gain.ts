@@ -215,6 +215,8 @@ function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): C
 }
 
 function repaired({ recording, mechanism, before, now }: Comparison): Conclusion | undefined {
+  // That view does not record which nodes have the rumor.
+  if (recording.view === 'beliefs') return undefined;
   const { live, reachedAllIn, stillDead } = factsOf(recording);
   if (reachedAllIn === undefined || before >= now || stillDead > 0) return undefined;
   return {

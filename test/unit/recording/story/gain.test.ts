@@ -51,6 +51,16 @@ test.each([
   expect(inset.map(textOf).join(' ').replaceAll(/\s+/g, ' ')).toContain(ending);
 });
 
+test.each([
+  ['rumor', /^Without anti-entropy, the rumor reached only 20/],
+  ['values', /^Without anti-entropy, the rumor reached only 20/],
+  ['beliefs', /^40 live nodes were wrongly declared dead/],
+] as const)("step 07's run with a write has an ending about what the %s view shows", async (view, ending) => {
+  const { film } = await record({ ...requestFor('7 --write 0=a@6'), view });
+  expect(film!.gain).toBeDefined();
+  expect(storyOf(film!).ending).toMatch(ending);
+});
+
 test('step 06 compares the figures of two real runs, and explains the deaths that are left', async () => {
   const before = await runOf(5, suspicion.scenario);
   const [was, is] = [before, suspicion].map(({ frames }) => frames.at(-1)!.everFalselyDead);
