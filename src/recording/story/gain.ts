@@ -215,7 +215,7 @@ function fewerDeaths({ recording, last, mechanism, before, now }: Comparison): C
 }
 
 function repaired({ recording, mechanism, before, now }: Comparison): Conclusion | undefined {
-  // That view does not record which nodes have the rumor.
+  // The beliefs view logs changes of belief instead of values, so it cannot tell how the rumor crossed the partition.
   if (recording.view === 'beliefs') return undefined;
   const { live, reachedAllIn, stillDead } = factsOf(recording);
   if (reachedAllIn === undefined || before >= now || stillDead > 0) return undefined;
