@@ -48,7 +48,7 @@ test('every answer is scored, and only certain scores enter the gradebook', asyn
     'user (1)': 0,
   });
   expect(workshop.read('roster.csv')).toBe('Name,Grade\nann,10\nben,\ncid,10\nuser,\n');
-  expect(stderr).toMatch(/enter these manually: ben .*; ben_final .*; user .*; user \(1\)/);
+  expect(stderr).toMatch(/not matched to a row: ben_final .*; user .*; user \(1\)[^]*Left unchanged: ben \(/);
 });
 
 test("of one learner's two computers in an LMS export, the better work counts, whatever lies beside it", async () => {

@@ -4,7 +4,7 @@ import type { Part } from './part.ts';
 import type { Person } from './person.ts';
 
 /** Words that describe a submission's contents instead of its owner. */
-export const GENERIC_WORDS = new Set([
+const GENERIC_WORDS = new Set([
   ...['step', 'steps', 'my', 'class', 'course', 'export', 'download', 'rumor', 'rumour', 'has', 'it', 'gossip'],
   ...['repo', 'repository', 'submission', 'submissions', 'hand', 'in', 'handin', 'home', 'work', 'homework'],
   ...['assignment', 'project', 'solution', 'solutions', 'workshop', 'code', 'file', 'files', 'src', 'archive'],
@@ -13,7 +13,7 @@ export const GENERIC_WORDS = new Set([
   ...['first', 'second', 'try', 'attempt', 'draft', 'versuch', 'fresh', 'clone', 'original', 'starter', 'week', 'day'],
 ]);
 /** Matches `2`, `v2` or `step2`. A longer number is probably a student ID. */
-export const COUNTER = /^(v|step|ex|hw|task|week|day|try|attempt)?\d{1,3}$/;
+const COUNTER = /^(v|step|ex|hw|task|week|day|try|attempt)?\d{1,3}$/;
 
 const STEP_NAMES = new Set(ALL_STEPS.flatMap(({ folder, file }) => [folder, folder.slice(3), file.replace('.ts', '')]));
 

@@ -100,7 +100,7 @@ test.each([
     '7.5',
   ],
 ] as const)('preserves the format of a gradebook with %s', (_, bytes, encoding, written) => {
-  const filled = fill(bytes, [person('Jürgen', 7.5, '11')], 50);
+  const filled = fill(bytes, [person('Jürgen M', 7.5, '11')], 50);
   const before = bytes.toString(encoding);
   const expected = before.replace(/(?<=Jürgen M"?[;\t,])/, written.replaceAll('"', ''));
   expect([filled.bytes.toString(encoding), expected === before]).toEqual([expected, false]);
@@ -152,9 +152,30 @@ test('an ID matches only IDs from the same system', () => {
 test.each([
   ['a classmate’s ID', 'Cid Other', '14', 'Zoe Absent'],
   ['a classmate’s name', 'Zoe Absent', '99', 'a different ID'],
+  ['a namesake’s ID', 'Zoe Other', '14', 'Zoe Absent'],
 ])('a submission with %s fills no row, and is listed with the reason', (_, name, id, reason) => {
   const filled = fill(Buffer.from(MOODLE), [from('moodle', name, id)], 50);
   expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(reason)]]);
+});
+
+test.each([
+  ['moodle', 'Red-Ann Ash', '11', 'Identifier,Full name,Group,Grade,Maximum grade\nParticipant 11,Ann Ash,Red,,50'],
+  ['canvas', 'müllerjürgen', '13', 'Student,ID,Section,Grade (7)\n"Müller, Jürgen",13,A,'],
+  ['canvas', 'mller_jrgen', '13', 'Student,ID,Section,Grade (7)\n"Müller, Jürgen",13,A,'],
+  ['blackboard', 'aash', 'aash', 'Last Name,First Name,Username,Grade\nAsh,Ann,aash,'],
+  ['blackboard', 'Ann Ash', 'aash', 'Last Name,First Name,Username,Grade\nAsh,Ann,aash,\nAsh,Ann,aash2,'],
+  ['brightspace', 'N011 - Ann Ash', '7', 'OrgDefinedId,Last Name,First Name,Grade\n#N011,Ash,Ann,\n#N012,Ash,Ann,'],
+  ['gradescope', 'Ann Ash', '555', 'Name,Email,Grade\nAnn Ash,ann@example.org,'],
+] as const)('%s fills the first row for %s', (system, name, id, csv) => {
+  const { bytes, byIdOnly } = fill(Buffer.from(csv), [from(system, name, id)], 50, 'Grade');
+  const changed = csv.split('\n').flatMap((line, row) => (bytes.toString().split('\n')[row] === line ? [] : [row]));
+  expect([changed, byIdOnly]).toEqual([[1], []]);
+});
+
+test("a name is not enough if the other uploads show that the gradebook has their system's IDs", () => {
+  const sheet = 'SID,Name,Grade\n501,Ann Ash,\n502,Bob Birch,\n';
+  const uploads = [from('gradescope', 'Ann Ash', '501'), from('gradescope', 'Bob Birch', '777')];
+  expect(filledIn(sheet, 'Grade', ...uploads)).toEqual(['501']);
 });
 
 test("a second submission does not fill a namesake's empty row", () => {
@@ -162,8 +183,8 @@ test("a second submission does not fill a namesake's empty row", () => {
   expect(filledIn(MOODLE, 'Grade', ...twice)).toEqual(['Participant 11']);
 });
 
-test('matches names that are anonymized, changed, or spelled without accents', () => {
-  const withId = ['Participant 13', 'Jürgen Married', 'mllerjrgen'].map((name) => from('moodle', name, '13'));
+test('matches names that are anonymized or spelled without accents', () => {
+  const withId = ['Participant 13', 'Jürgen Müller', 'Jurgen Muller'].map((name) => from('moodle', name, '13'));
   const byName = ['monday/Jürgen Müller', 'jurgen-muller', 'Mueller_Juergen'].map((name) => person(name, 1));
   for (const learner of [...withId, ...byName]) expect(filledIn(MOODLE, 'Grade', learner)).toEqual(['Participant 13']);
 });
@@ -185,7 +206,7 @@ test('rejects a workbook, and refuses to overwrite the name column', () => {
 test('a UTF-16 gradebook keeps its byte order', () => {
   const bigEndian = (text: string): Buffer => Buffer.from(text, 'utf16le').swap16();
   const sheet = (points: string): Buffer => bigEndian(`\ufeffID\tName\tGrade\r\n11\tJürgen M\t${points}\r\n`);
-  expect(fill(sheet(''), [person('Jürgen', 7, '11')], 50).bytes).toEqual(sheet('7'));
+  expect(fill(sheet(''), [person('Jürgen M', 7, '11')], 50).bytes).toEqual(sheet('7'));
 });
 
 test('reports the line of an unclosed quote', () => {
@@ -207,7 +228,7 @@ test('suggests UTF-8 when a name in a legacy encoding does not match', () => {
 test.each([
   { system: undefined, rows: ['Name,Email,Comment,Grade,Maximum', 'Ann Ash,a@example.org,late,$,50'] },
   { system: undefined, rows: ['First name,Last name,Section,Grade,Grade max', 'Ann,Ash,Monday,$,50'] },
-  { system: undefined, rows: ['Username,Grade,Out of', 'annash,$,50'] },
+  { system: undefined, rows: ['Username,Grade,Out of', 'ann.ash,$,50'] },
   { system: 'canvas', rows: ['Student,ID,Section,Gossip (78)', '    Points Possible,,,50', 'Ann Ash,11,A,$'] },
   { system: 'moodle', rows: ['Identifier,Status,Grade,Maximum grade', 'Participant 11,Submitted,$,50'] },
   {
@@ -404,7 +425,8 @@ test('the summary calls a learner absent only if every submission found its row'
   ]);
   expect(summaryFor('Zoe').slice(1)).toEqual([
     'a.csv is unchanged: no points could be entered.',
-    'Submitted but not matched to a row; enter these manually: Zoe',
+    'Submitted but not matched to a row: Zoe',
+    "To enter one of these, rename it to its row's ID or whole name, and grade it again.",
     'Not matched; compare with the submissions above: Ann; Bob',
   ]);
 });

@@ -19,17 +19,24 @@ test("GitHub Classroom's points are scaled to points_available", () => {
 test.each([
   'Lee, Ann(alee)',
   'Gossip/Lee, Ann(alee)/Submission attachment(s)/steps',
-  'hw2_Ann_Lee_final',
-  'week 3 alee',
-])('the upload %s is matched by whole words', (name) => {
+  'alee - Ann Lee',
+  'ann_lee (1)',
+  'leeann',
+  'monday/alee.zip',
+])('the upload %s is a name, an ID or both', (name) => {
   expect(fillIn(ROSTER, name).rows).toEqual(['alee,Lee,Ann,10', 'bstone2,Stone,Bo,']);
 });
 
 test.each([
-  ['Ann Lee and Bo Stone', 'Ann Lee and Bo Stone (2 rows match)'],
-  ['Ann Lee(bstone2)', 'Ann Lee(bstone2) (2 rows match)'],
+  ['Ann Lee and Bo Stone', 'Ann Lee and Bo Stone (closest rows: Ann Lee or Bo Stone)'],
+  ['Ann Lee(bstone2)', 'Ann Lee(bstone2) (closest row: Ann Lee)'],
+  ['hw2_Ann_Lee_final', 'hw2_Ann_Lee_final (closest row: Ann Lee)'],
+  ['Ann Lee Wong', 'Ann Lee Wong (closest row: Ann Lee)'],
+  ['Ann Lee (Wong)', 'Ann Lee (Wong) (closest row: Ann Lee)'],
+  ['ann', 'ann (closest row: Ann Lee)'],
+  ['Bo Stone/alee', 'Bo Stone/alee (2 rows match: Ann Lee or Bo Stone)'],
   ['kaleen', 'kaleen'],
-  ['Ann Stone', 'Ann Stone'],
+  ['Ann Stone', 'Ann Stone (closest rows: Ann Lee or Bo Stone)'],
 ])('the upload %s is listed instead of guessed', (name, listed) => {
   expect(fillIn(ROSTER, name)).toEqual({ rows: ['alee,Lee,Ann,', 'bstone2,Stone,Bo,'], unmatched: [listed] });
 });
@@ -45,11 +52,41 @@ test.each([
   ['cs-101-zed', undefined],
   ['Bo Stone (cwu)', undefined],
   ['Bo Stone (bst)', '104'],
-  ['will hw2 final', '102'],
+  ['will', '102'],
+  ['will hw2 final', undefined],
+  ['kim', undefined],
+  ['class/104', '104'],
   ['Lee, Ann(alee2)', '106'],
   ['Park, Kim(kpark)', '108'],
 ])('among similar names, %s is entered for ID %s', (name, id) => {
   const { rows, unmatched } = fillIn(SIMILAR, name);
   expect(rows.filter((row) => row.endsWith(',10')).map((row) => row.slice(0, 3))).toEqual(id ? [id] : []);
   expect(unmatched).toHaveLength(id ? 0 : 1);
+});
+
+/** The names in the rows that get points. */
+function enteredFor(roster: string[], ...uploads: string[]) {
+  const { rows } = fillIn(['Name,Grade', ...roster.map((name) => `"${name}",`)].join('\n'), ...uploads);
+  return roster.filter((_, index) => rows[index]!.endsWith(',10'));
+}
+
+test.each([
+  [['Marin, Rosa'], ['Rosa Marin Vidal'], []],
+  [['Marin, Rosa'], ['Rosa Marin Vidal', 'Rosa Marin'], ['Marin, Rosa']],
+  [['Marin Vidal, Rosa'], ['Rosa Marin'], []],
+  [['Marin Vidal, Rosa'], ['Rosa Vidal Marin'], []],
+  [['Marin, Rosa', 'Marin Vidal, Rosa'], ['Rosa Marin Vidal'], ['Marin Vidal, Rosa']],
+  [['Thúy Lê'], ['Thủy Lê'], []],
+  [['Thúy Lê'], ['Thuy Lê'], []],
+  [['Thúy Lê'], ['Thủy Lê', 'Thúy Lê'.normalize('NFD')], ['Thúy Lê']],
+  [['Thúy Đỗ'], ['thuy_do'], ['Thúy Đỗ']],
+  [['Thuy Le'], ['Thúy Lê'], ['Thuy Le']],
+  [['Thuy Le', 'Thúy Lê'], ['Thúy Lê'], ['Thúy Lê']],
+  [['Thủy Lê', 'Thúy Lê'], ['Thuy Le'], []],
+  [['Li Na Wang'], ['Lina Wang'], []],
+  [['Li Na', 'Lina Wang'], ['lina'], []],
+  [["Anne-Marie O'Neill"], ['Anne Marie O’Neill'], ["Anne-Marie O'Neill"]],
+  [["Anne-Marie O'Neill"], ['anne-marie-o-neill'], ["Anne-Marie O'Neill"]],
+])('in the roster %j, the uploads %j fill %j', (roster, uploads, expected) => {
+  expect(enteredFor(roster, ...uploads)).toEqual(expected);
 });
