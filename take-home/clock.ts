@@ -20,7 +20,7 @@ const PROBES_PER_REQUEST = 10;
 const FIRST_REQUESTS = 3;
 /** A request or its answer may be lost, so the end of a join repeats it. */
 const JOIN_ATTEMPTS = 4;
-/** After a jump, the earlier time carries on for this many rounds, while the peers are asked. */
+/** After a jump back, the earlier time carries on for this many rounds, while the peers are asked. */
 const GRACE_ROUNDS = 2;
 
 export class Clock {
@@ -30,7 +30,7 @@ export class Clock {
   /** The peers that have been asked in this round. */
   readonly #asked = new Set<NodeId>();
   #correction = 0;
-  #wallOffset = Date.now() - performance.now();
+  #wallOffset = readWallOffset();
   #lastJump = -Infinity;
   #graceRounds = 0;
   #firstRequests = FIRST_REQUESTS;
@@ -135,14 +135,22 @@ export class Clock {
     return Math.min(PANEL, this.#context.membership.livePeers().length);
   }
 
-  /** Either the clock was set, or the machine has slept, which stops the monotonic clock. Only peers can tell which. */
+  /**
+   * A jump back means that the clock was set. A jump ahead may just as well be a sleep, which stops only the monotonic
+   * clock, so the wall clock stays in force until the peers outvote it.
+   */
   #checkForJump(): void {
-    const wallOffset = Date.now() - performance.now();
+    const wallOffset = readWallOffset();
     const jump = Math.round(wallOffset - this.#wallOffset);
     this.#wallOffset = wallOffset;
     if (Math.abs(jump) < MIN_JUMP) return;
-    this.#correction = this.#panelSize() > 1 ? this.#correction - jump : 0;
-    this.#graceRounds = GRACE_ROUNDS;
+    if (jump < 0) {
+      this.#correction = this.#panelSize() > 1 ? this.#correction - jump : 0;
+      this.#graceRounds = GRACE_ROUNDS;
+    } else if (Math.abs(this.#correction - jump) <= TOLERANCE) {
+      // A slow clock has probably been set right.
+      this.#correction = 0;
+    }
     this.#lastJump = Math.floor(performance.now());
     this.#samples.clear();
     this.#asked.clear();
@@ -161,4 +169,11 @@ export class Clock {
     this.#asked.add(peer);
     outbox.send(peer, { type: 'clock', asked: Math.floor(performance.now()) });
   }
+}
+
+/** How far the wall clock is ahead of the monotonic one. A pause between the two readings would look like a jump. */
+function readWallOffset(): number {
+  const before = performance.now();
+  const offset = Date.now() - before;
+  return performance.now() - before < MIN_JUMP / 2 ? offset : readWallOffset();
 }

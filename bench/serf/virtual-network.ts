@@ -35,6 +35,8 @@ class VirtualProcess {
   pausedUntil = 0;
   hasCrashed = false;
   skew = 0;
+  /** How long its monotonic clock has been stopped, including the current sleep. */
+  slept = 0;
 }
 
 export interface JoinOptions extends Partial<Options> {
@@ -116,6 +118,12 @@ export class VirtualNetwork {
     this.#processes.get(member)!.pausedUntil = this.clock.now() + rounds * ROUND;
   }
 
+  /** Like a pause, but the member's monotonic clock stops, as on a laptop. Use it again only after it has woken. */
+  sleep(member: Gossip, rounds: number): void {
+    this.pause(member, rounds);
+    this.#processes.get(member)!.slept += rounds * ROUND;
+  }
+
   setSkew(member: Gossip, skew: number): void {
     this.#processes.get(member)!.skew = skew;
   }
@@ -163,7 +171,7 @@ export class VirtualNetwork {
       setImmediate: (callback: () => void) => this.#after(owner, 1, callback),
       queueMicrotask: (callback: () => void) => this.#after(owner, 0, callback),
       Date: { now: () => EPOCH + Math.floor(this.clock.now()) + owner.skew },
-      performance: { now: () => this.clock.now() },
+      performance: { now: () => this.clock.now() - owner.slept },
       Math: Object.create(Math, { random: { value: () => this.random.next() } }),
       process: { emitWarning: (warning: string) => this.warnings.push(warning) },
     });

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { beforeEach, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { bundleLibrary } from '../../../../bench/serf/load-library.ts';
 import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -59,12 +59,38 @@ test('a fast first member follows those that join it, and they do not follow it'
   expect(net.warnings.filter((warning) => warning.includes('stamps'))).toEqual([expect.stringContaining('ahead')]);
 });
 
-test('a clock that jumps is corrected at once, and again when it jumps back', async () => {
+test('a clock that jumps ahead is corrected within a round, and at once when it jumps back', async () => {
   const [anna, ben] = await net.group(3);
   net.setSkew(anna, 10 * MINUTE);
+  await net.rounds(1.2);
   expect(await race(anna, ben)).toEqual(['later', 'later']);
   net.setSkew(anna, 0);
   expect(await race(ben, anna, 'shape')).toEqual(['later', 'later']);
+});
+
+test('a slow clock that is set right loses its correction at once', async () => {
+  const [anna] = await net.group(2);
+  const slow = await net.join('slow', { skew: -10 * MINUTE });
+  net.setSkew(slow, 0);
+  expect(await race(slow, anna)).toEqual(['later', 'later']);
+});
+
+describe.each(['sleep', 'pause'] as const)('with correct clocks, after a %s', (interruption) => {
+  test.each([4, 12, 90, 600])('of %i rounds, the later of two writes wins', async (rounds) => {
+    const [anna, , cleo] = await net.group(3);
+    net[interruption](cleo, rounds);
+    net.drop = () => true;
+    await net.rounds(rounds - 1);
+    anna.set('color', 'earlier');
+    await net.rounds(1);
+    cleo.set('color', 'later');
+    cleo.set('shape', 'earlier');
+    await net.rounds(0.1);
+    anna.set('shape', 'later');
+    net.drop = () => false;
+    await net.rounds(60);
+    for (const member of [anna, cleo]) expect([member.get('color'), member.get('shape')]).toEqual(['later', 'later']);
+  });
 });
 
 test('a member keeps its correction while it is cut off', async () => {
