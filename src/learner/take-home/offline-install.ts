@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';
 import { npm } from '../../platform/process/run-npm.ts';
 import { copyTree } from '../../platform/fs/copy-tree.js';
+import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 
 /**
@@ -26,8 +27,19 @@ export async function installOffline(folder: string): Promise<boolean> {
   }
 }
 
-/** The dependency fields of a package.json. Only their keys are used. */
-type Manifest = Partial<Record<'dependencies' | 'devDependencies' | 'optionalDependencies', object>>;
+/** Makes a package of the workshop a dependency of the library in `folder`, and installs it there. */
+export function addDependency(folder: string, name: string): void {
+  const from = dirname(findPackageJSON(name, import.meta.url)!);
+  const manifest = manifestIn(folder);
+  const dependencies = { ...manifest.dependencies, [name]: `^${manifestIn(from).version}` };
+  replaceFile(join(folder, 'package.json'), `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`);
+  copyTree(from, join(folder, 'node_modules', name));
+}
+
+/** What is used of a package.json. */
+type Manifest = Partial<Record<'dependencies' | 'devDependencies' | 'optionalDependencies', object>> & {
+  readonly version: string;
+};
 
 function manifestIn(folder: string): Manifest {
   return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));

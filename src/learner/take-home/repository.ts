@@ -10,7 +10,8 @@ import { releaseOf } from '../../platform/release.js';
 import type { Finding } from '../model/findings.ts';
 import { withFindings } from './readme-findings.ts';
 import { recordAnimation } from './readme-results.ts';
-import { stepFiles } from './step-files.ts';
+import { addDependency } from './offline-install.ts';
+import { packagesFor, stepFiles } from './step-files.ts';
 import { conflictIn, hasConflict } from '../../course/source/conflict-markers.ts';
 import { listText } from '../../platform/text/list.ts';
 
@@ -107,17 +108,21 @@ export async function writeRepository(options: ExportOptions): Promise<void> {
   };
   process.once('exit', cleanUp);
   try {
-    for (const [name, content] of stepFiles(root, own, steps)) write(name, content);
+    const files = stepFiles(root, own, steps);
+    const packages = packagesFor(files);
+    for (const [name, content] of files) write(name, content);
     const shared = filesIn(root, DATAGRAM_FOLDER).map((name) => `${DATAGRAM_FOLDER}/${name}`);
     for (const name of ['LICENSE', 'src/gossip/types.ts', ...shared]) write(name, readText(root, name));
     for (const name of filesIn(root, TEMPLATE_FOLDER)) {
       if (hasApplications || !APPLICATION_FILES.includes(name)) write(name, template(name));
     }
     for (const [name, text] of Object.entries(DOTFILES)) write(name, text);
+    for (const name of packages) addDependency(folder, name);
     write('run.svg', await recordAnimation(join(folder, 'steps'), onBusy));
     write(
       'README.md',
       withFindings(template('README.md'), findings)
+        .replace(' and no runtime dependency', (claim) => (packages.length > 0 ? '' : claim))
         .replace('{{release}}', releaseOf(root))
         .replace('{{whose}}', attribution(own, steps))
         .replace('{{applications}}', hasApplications ? '' : WITHOUT_APPLICATIONS),

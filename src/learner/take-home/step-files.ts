@@ -14,6 +14,9 @@ import { importedPaths, replaceImports } from '../../course/source/imports.ts';
 /** File contents by slash-separated path in the new repository. */
 export type Contents = ReadonlyMap<string, string | Uint8Array>;
 
+/** The grader allows it for log lines, so a step that imports it can be done. */
+const ALLOWED_PACKAGE = 'chalk';
+
 class ImportError extends Refusal {}
 
 /**
@@ -65,9 +68,22 @@ function compiles(source: string): boolean {
 }
 
 function refusePackages(name: string, source: string): void {
-  const missing = importsAtRunTime(source).find((path) => !path.startsWith('.') && !isBuiltin(path));
+  const missing = importsAtRunTime(source).find((path) => isPackage(path) && path !== ALLOWED_PACKAGE);
   if (missing === undefined) return;
   throw new ImportError(`${name} imports ${missing}, but the library has no dependencies: remove that import`);
+}
+
+/** The packages that these files need. */
+export function packagesFor(files: Contents): string[] {
+  const sources = [...files.values()].map((bytes) => (typeof bytes === 'string' ? bytes : decode(bytes)));
+  const isUsed = sources.some(
+    (text) => text.includes(ALLOWED_PACKAGE) && importsAtRunTime(text).includes(ALLOWED_PACKAGE),
+  );
+  return isUsed ? [ALLOWED_PACKAGE] : [];
+}
+
+function isPackage(path: string): boolean {
+  return !path.startsWith('.') && !isBuiltin(path);
 }
 
 function importsAtRunTime(source: string): string[] {

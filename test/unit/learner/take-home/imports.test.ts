@@ -26,6 +26,6 @@ test('an import right after a byte order mark is followed', () => {
 });
 
 test('a runtime import of a package is rejected by name', () => {
-  expect(() => exportedWith("import chalk from 'chalk';\nchalk('a');")).toThrow('push.ts imports chalk');
+  expect(() => exportedWith("import yaml from 'yaml';\nyaml.parse('a');")).toThrow('push.ts imports yaml');
   expect(() => exportedWith("import chalk from 'chalk';\nimport 'node:util';")).not.toThrow();
 });

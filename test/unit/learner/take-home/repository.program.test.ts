@@ -14,6 +14,7 @@ import { appendResults } from '../../../../src/learner/take-home/readme-results.
 import { commitAll, writeRepository } from '../../../../src/learner/take-home/repository.ts';
 import { openUdp } from '../../../../src/wire/udp.ts';
 import type { Gossip, Options } from '../../../../take-home/index.ts';
+import { Workshop } from '../../../journeys/workshop.ts';
 import { ROOT } from '../../support/cli.ts';
 import { drive, HAS_TERMINAL } from '../../support/terminal.ts';
 import { stateOf } from './members.ts';
@@ -53,6 +54,16 @@ test('the package name is valid, and the README credits the reference solution',
   expect(read('README.md')).not.toContain('I wrote');
   expect(read('README.md')).toMatch(/\| 1 \| 0\.[12]\d \| 0\.18 \| 1\.[678] \| 1\.7 \|/);
   expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
+});
+
+test('a step that logs with chalk is exported with it as a dependency', async () => {
+  const workshop = Workshop.fresh();
+  const target = join(above, 'colorful');
+  workshop.save(STEPS[0]!, `import chalk from 'chalk';\nchalk.red('');\n${styledSolution(ROOT, STEPS[0]!, 'plain')}`);
+  await writeRepository({ root: workshop.root, folder: target, own: new Set([1]), onBusy: () => {} });
+  expect(Object.keys(JSON.parse(readFileSync(join(target, 'package.json'), 'utf8')).dependencies)).toEqual(['chalk']);
+  expect(readFileSync(join(target, 'README.md'), 'utf8')).not.toContain('no runtime dependency');
+  expect(read('README.md')).toContain('no runtime dependency');
 });
 
 test.runIf(HAS_TERMINAL)('Ctrl-C during the measurement keeps the export', async () => {
