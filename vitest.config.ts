@@ -7,6 +7,8 @@ import { slashed } from './src/platform/fs/slashed.ts';
 import { readableSteps } from './src/course/source/readable-steps.ts';
 import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-selection.ts';
 import { nextActionReporter } from './src/learner/progress/next-action-reporter.ts';
+import { begunSteps, untestedWork } from './src/learner/progress/untested-work.ts';
+import { testFileOf } from './src/course/content/steps.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
 import { stepTests } from './src/runner/tests/step-tests.ts';
@@ -98,6 +100,10 @@ const steps = {
   plugins: [codeFrom(root, 'steps'), readableSteps(root)],
 };
 
+/** `npm test -- FILTER` asks for this project. A step that is begun is then tested on the learner's code. */
+const begunFiles = process.argv.includes('--project=your-code') ? begunSteps(root).map(testFileOf) : [];
+const yourCode = { ...steps, test: { ...steps.test, name: 'your-code', include: begunFiles } };
+
 export default defineConfig({
   root,
   plugins: [uiPage()],
@@ -113,8 +119,9 @@ export default defineConfig({
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.
-      { test: { name: 'solutions', ...stepTests, ...ONE_PROCESS }, plugins: [codeFrom(root, 'solutions')] },
+      { test: { name: 'solutions', ...stepTests, exclude: begunFiles, ...ONE_PROCESS }, plugins: [codeFrom(root, 'solutions'), untestedWork(root)] },
       steps,
+      yourCode,
       ...browserProjects,
     ],
   },

@@ -4,7 +4,8 @@ import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 
 const QUICK_PROJECTS = ['rooms', 'solutions'];
-const SLOW_PROJECTS = ['exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
+/** `your-code` takes over the tests of the steps that are begun from `solutions`. */
+const FILTERED_PROJECTS = ['your-code', 'exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
 const UPDATE_MODES = ['all', 'new', 'none', 'true', 'false'];
 
 /** These run a learner's code or need a browser, so a filter has to name their folder. */
@@ -36,7 +37,11 @@ export async function selectTests(root, cwd, typed) {
   const paths = new Map(filter.map(String).map((text) => [text, fromRoot(root, cwd, text)]));
   const searched = options.project === undefined ? [...paths.values()] : [];
   const named = PROJECTS_BY_FOLDER.filter((project) => searched.some((path) => project.filter.test(path)));
-  const projects = [...QUICK_PROJECTS, ...(searched.length > 0 ? SLOW_PROJECTS : []), ...named.map(({ name }) => name)];
+  const projects = [
+    ...QUICK_PROJECTS,
+    ...(searched.length > 0 ? FILTERED_PROJECTS : []),
+    ...named.map(({ name }) => name),
+  ];
   const packages = new Set(named.flatMap((project) => project.packages));
   return {
     args: [...projects.map((name) => `--project=${name}`), ...args.map((arg) => paths.get(arg) ?? arg)],

@@ -61,6 +61,23 @@ test("npm test runs another suite's file, or names the packages that it needs", 
   });
 });
 
+test('npm test tests a begun step that it names, and says when it has used the reference instead', async () => {
+  const root = workshopCopy();
+  const run = (...args: string[]) => rumor(['test', ...args], {}, root);
+  expect(await run('03-merge')).toMatchObject({ code: 0, stderr: expect.not.stringContaining('your work') });
+  for (const step of REQUIRED_STEPS.slice(0, 3)) {
+    const source = solutionOf(ROOT, step).replace('undefined) return true', 'undefined) return false');
+    writeFileSync(join(root, 'steps', fileOf(step)), source);
+  }
+  for (const filter of ['03-merge', 'test/03-merge.test.ts', 'merge']) {
+    expect(await run(filter), filter).toMatchObject({ code: 1, stderr: expect.not.stringContaining('your work') });
+  }
+  expect((await run('02-push', '04')).code).toBe(0);
+  const { code, stderr } = await run('--plain', '-t', 'prefers any update');
+  expect(code).toBe(0);
+  expect(stderr).toMatch(/not your work on steps 01, 02 and 03\.\n.*node rumor step 3\.\n$/);
+});
+
 test('plain Vitest annotates a failure on GitHub', () => {
   const command = [join(ROOT, 'node_modules/vitest/vitest.mjs'), 'run'];
   const env = { ...process.env, GITHUB_ACTIONS: 'true', GITHUB_STEP_SUMMARY: '' };
