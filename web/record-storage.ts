@@ -7,15 +7,33 @@ import { STORAGE_PREFIX } from '../src/platform/storage-item.ts';
 
 export const ACTIVITY_KEY = 'record';
 const ITEM = STORAGE_PREFIX + ACTIVITY_KEY;
+/** The tour's store may find the damage, but only the workshop can say so. */
+const UNANNOUNCED_DAMAGE = `${ITEM}.damaged`;
 /** The `storage` event reaches only other tabs. */
 const CHANGED = 'rumor-activity';
 
 export const activityStore = new ActivityStore({
   read: () => localStorage.getItem(ITEM) ?? undefined,
   write: (text) => localStorage.setItem(ITEM, text),
-  putAside: (text) => localStorage.setItem(`${ITEM}.unreadable`, text),
+  putAside(text) {
+    localStorage.setItem(`${ITEM}.unreadable`, text);
+    localStorage.setItem(UNANNOUNCED_DAMAGE, '');
+  },
   isFull: (error) => error instanceof Error && error.name === 'QuotaExceededError',
 });
+
+let wasDamaged = false;
+
+/** Whether a damaged record has been put aside since an earlier page last asked. */
+export function wasRecordDamaged(): boolean {
+  try {
+    wasDamaged ||= localStorage.getItem(UNANNOUNCED_DAMAGE) !== null;
+    localStorage.removeItem(UNANNOUNCED_DAMAGE);
+  } catch {
+    // Without storage, there is no record.
+  }
+  return wasDamaged;
+}
 
 /** Also passes the change to the page's other store, which would not see it if storage refused it. */
 export function addActivity(change: Change): void {

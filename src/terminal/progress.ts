@@ -23,6 +23,12 @@ export function printStatus(text: string): void {
   if (!isScreenOwned) process.stderr.write(text);
 }
 
+/** The same for what must not get lost. It waits for a full-screen command to end. */
+export function printWarning(text: string): void {
+  if (isScreenOwned) process.once('exit', () => process.stderr.write(text));
+  else process.stderr.write(text);
+}
+
 /** A pager or a log would get the status line mixed into the output. */
 export function hasStatusLine(): boolean {
   return process.stdout.isTTY === true && process.stderr.isTTY === true;

@@ -1,7 +1,7 @@
 /** Connects a watch session to the terminal, the files and the child processes. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { Reading } from '../course/claims/claims.ts';
 import { experimentsOf } from '../course/content/experiments.ts';
 import { nextTodoLine } from '../course/content/gap-state.ts';
@@ -29,6 +29,7 @@ import { ENDINGS, exitCodeOf, hangUpWithParents } from '../terminal/signals.ts';
 import { observerOf } from '../learner/incidents/observe.ts';
 import { RETRY_MS } from '../learner/model/record/activity-store.ts';
 import { readBasis, type Basis } from '../learner/progress/replace-files.ts';
+import { showRecordNoticesWith } from '../learner/progress/record-file.ts';
 import { lookAt } from '../learner/progress/written-files.ts';
 import { choosingEditor } from '../learner/progress/store.ts';
 import { describeUndoOfReset } from '../learner/progress/undo.ts';
@@ -125,6 +126,8 @@ class WatchMode implements Host {
     this.observe = observerOf(options.code);
     this.#options = options;
     this.#keeper = new MembershipKeeper(ROOT, resolve(ROOT, options.code));
+    // The record is first read before there is a session.
+    showRecordNoticesWith((notice) => setImmediate(() => this.#session.notify(notice)));
     this.#progress = new ProgressFile(options.code);
     this.incidents = this.#progress.incidents;
     const { progress } = this.#progress.loaded;
@@ -374,7 +377,7 @@ class WatchMode implements Host {
   /** The step files, and the helpers that they import. */
   #stepFiles(): string[] {
     const folder = resolve(ROOT, this.#options.code);
-    return ALL_STEPS.flatMap((step) => [join(folder, fileOf(step)), ...helpersOf(folder, step)]);
+    return ALL_STEPS.flatMap((step) => [join(folder, fileOf(step)), ...helpersOf(folder, step, dirname(folder))]);
   }
 
   /** Returns the watched files, any of which may have changed while it was not being watched. */

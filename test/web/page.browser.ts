@@ -220,6 +220,12 @@ test('the page works without storage, and says so', async () => {
   await expectText(page, '#tests', 'Step 1 is done');
 });
 
+test('a damaged record is set aside, and the page says what may be missing', async () => {
+  const page = await open(`localStorage['rumor-has-it:record'] ??= '{"version":2,"choi'`);
+  await expectText(page, '#warning', 'decisions and results were damaged');
+  expect(await page.evaluate(() => localStorage['rumor-has-it:record.unreadable'])).toBe('{"version":2,"choi');
+});
+
 test('version 1 data opens', async () => {
   const page = await open(`localStorage['${STEP_KEY}'] = '{"version":1,"value":{"source":"// v1","caughtUp":false}}'`);
   await expectText(page, '#editor', '// v1');

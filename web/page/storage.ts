@@ -1,7 +1,7 @@
 /** The browser's storage. Each item has its own key and is read afresh, so that a tab never writes back stale data. */
 import * as v from 'valibot';
 import { decodeItem, encodeItem, sameTypeAs, STORAGE_PREFIX } from '../../src/platform/storage-item.ts';
-import { ACTIVITY_KEY, activityStore } from '../record-storage.ts';
+import { ACTIVITY_KEY, activityStore, wasRecordDamaged } from '../record-storage.ts';
 import { byId } from './dom.ts';
 
 const unsaved = new Map<string, unknown>();
@@ -78,7 +78,10 @@ export function updateWarning(): void {
     ? 'Some saved work is damaged or from a newer version, and was left untouched.'
     : 'Browser storage is unavailable or full.';
   const warning = `${cause} Changes may not be saved: use Download before you close this tab.`;
-  const text = isUnreadableWork || isStorageRefusing() ? warning : '';
+  const damage = 'Your saved decisions and results were damaged, so some may be missing. Your code is not affected.';
+  const text = [isUnreadableWork || isStorageRefusing() ? warning : [], wasRecordDamaged() ? damage : []]
+    .flat()
+    .join(' ');
   // A screen reader would repeat the warning after each retry.
   if (byId('warning').textContent !== text) byId('warning').textContent = text;
 }

@@ -1,35 +1,24 @@
 /** Stores the learner's activity in `.workshop/record.json`. */
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { incidentIdOf, incidentPages } from '../../course/content/incident-pages.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { readJson } from '../../platform/schema.ts';
-import { decode } from '../../platform/text/encoding.ts';
 import { ActivityStore, type TextStorage } from '../model/record/activity-store.ts';
 import { activityInFiles } from '../model/record/earlier-formats.ts';
 import type { Step } from '../../course/content/steps.ts';
 import { pathOf } from '../model/record/record.ts';
 import { notePassBeforeReplacing, notePasses } from '../model/record/step-activity.ts';
 import type { Results, Written } from '../model/standing.ts';
+import { ACTIVITY_FILE, recordStorage } from './record-file.ts';
 
-export const ACTIVITY_FILE = '.workshop/record.json';
-
-export function activityIn(root: string): ActivityStore {
-  const file = join(root, ACTIVITY_FILE);
+export function activityIn(root: string, storage: TextStorage = recordStorage(root)): ActivityStore {
   const earlier = (name: string): unknown => readJson(v.unknown(), readIfThere(join(root, '.workshop', name)));
   const incidents = earlier('incidents.json');
   const incidentIds = incidents === undefined ? [] : incidentPages(root).map(incidentIdOf);
-  const storage: TextStorage = {
-    read: () => (existsSync(file) ? decode(readFileSync(file)) : undefined),
-    write: (text) => replaceFile(file, text),
-    putAside: (text) => replaceFile(`${file}.unreadable`, text),
-    isFull: (error) => error instanceof FileTrouble && ['ENOSPC', 'EDQUOT'].includes(String(error.cause)),
-  };
   return new ActivityStore(storage, activityInFiles(earlier('state.json'), incidents, incidentIds));
 }
 

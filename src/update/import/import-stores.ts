@@ -10,9 +10,11 @@ import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ABOUT, readAbout } from '../../learner/progress/backup-folders.js';
 import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
-import { readSentActivity } from '../../learner/model/record/activity-file.ts';
+import { describeUnimported, readSentActivity } from '../../learner/model/record/activity-file.ts';
+import type { ReadProblem } from '../../learner/model/record/activity-store.ts';
 import { mergeActivity } from '../../learner/model/record/activity.ts';
-import { ACTIVITY_FILE, activityIn, describeSaveProblem } from '../../learner/progress/folder-activity.ts';
+import { activityIn, describeSaveProblem } from '../../learner/progress/folder-activity.ts';
+import { readOnly, recordStorage } from '../../learner/progress/record-file.ts';
 import { State } from '../../learner/progress/state-format.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { readJson } from '../../platform/schema.ts';
@@ -26,7 +28,7 @@ const NOT_COPIED = [
   // These describe that copy's release.
   /^(course-tests|test-checksums\.json|set-aside\.json|packed-steps\.json)$/,
   // These have their own rules.
-  /^(backups|room\.json|record\.json|incidents\.json)$/,
+  /^(backups|room\.json|record\.json(\.last-good)?|incidents\.json)$/,
 ];
 const IMPORTED_PREFIX = 'imported_';
 
@@ -47,12 +49,20 @@ export function importStores(root: string, from: string): void {
 
 /** Returns notes on what could not be merged. With `takesPlace`, the learner continues at the other copy's step. */
 export function importActivity(root: string, from: string, takesPlace: boolean): string[] {
-  const sent = [ACTIVITY_FILE, ACTIVITY_IN_ZIP].map((name) => readSentActivity(readIfThere(join(from, name))));
+  const sent = readSentActivity(readIfThere(join(from, ACTIVITY_IN_ZIP)));
+  const notes = [sent.note];
+  const theirs = readOnly(recordStorage(from), (problem) => notes.push(describeImportProblem(problem)));
   const store = activityIn(root);
-  store.add([activityIn(from).read(), ...sent.map(({ activity }) => activity)].reduce(mergeActivity));
+  store.add(mergeActivity(activityIn(from, theirs).read(), sent.activity));
   const other = readJson(State, readIfThere(join(from, STATE_FILE)));
   if (takesPlace && other !== undefined) moveTo(join(root, STATE_FILE), other.current);
-  return [...sent.map(({ note }) => note), describeSaveProblem(store)].filter((note) => note !== undefined);
+  return [...notes, describeSaveProblem(store)].filter((note) => note !== undefined);
+}
+
+function describeImportProblem(problem: ReadProblem): string {
+  if (problem.kind === 'newer') return describeUnimported('newer');
+  const source = problem.isRestored ? 'its last good copy was imported' : 'it has no good copy';
+  return `The other copy's record is ${problem.kind}, and ${source}. Some decisions and results may be missing.`;
 }
 
 /** If this copy has backups of its own, the imported ones get names that sort before them. */

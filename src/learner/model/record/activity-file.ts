@@ -25,6 +25,15 @@ export function parseActivity(text: string): Activity | 'newer' | 'invalid' {
   return activity === undefined ? 'invalid' : mergeActivity(NO_ACTIVITY, activity);
 }
 
+/** Whether a text that {@link parseActivity} accepts has entries that it leaves out. */
+export function hasInvalidEntries(text: string): boolean {
+  const stored: Record<string, unknown> = JSON.parse(text);
+  return Object.entries(readValue(Activity, stored) ?? {}).some(([name, valid]) => {
+    const section = stored[name] ?? {};
+    return typeof section !== 'object' || Object.keys(section).length !== Object.keys(valid).length;
+  });
+}
+
 /** Undefined if there is nothing that a submission would carry. */
 export function activityForZip(activity: Activity): string | undefined {
   const text = serializeActivity(withoutPrivate(activity));
@@ -46,6 +55,10 @@ export function activityInArchive(entries: readonly Entry[]): string | undefined
 export function readSentActivity(text: string | undefined): { readonly activity: Activity; readonly note?: string } {
   const activity = text === undefined ? NO_ACTIVITY : parseActivity(text);
   if (typeof activity !== 'string') return { activity };
-  const cause = activity === 'newer' ? 'come from a newer version of the workshop' : 'are damaged or larger than 4 MB';
-  return { activity: NO_ACTIVITY, note: `The decisions and results were not imported, because they ${cause}.` };
+  return { activity: NO_ACTIVITY, note: describeUnimported(activity) };
+}
+
+export function describeUnimported(reason: 'newer' | 'invalid'): string {
+  const cause = reason === 'newer' ? 'come from a newer version of the workshop' : 'are damaged or larger than 4 MB';
+  return `The decisions and results were not imported, because they ${cause}.`;
 }

@@ -100,6 +100,23 @@ describe('a store', () => {
     expect([storage.aside, parseActivity(storage.text)]).toMatchObject(['{"version":2,"pas', PASS]);
   });
 
+  test.each([
+    ['cut off', '{"version":2,"pas', 'damaged'],
+    ['with an invalid entry', '{"version":2,"passes":{"push/a":{"source":7,"time":1}}}', 'damaged'],
+    ['with an invalid section', '{"version":2,"passes":7}', 'damaged'],
+    ['locked', undefined, 'unreadable'],
+  ])('continues from the last good copy if the text is %s, and reports it once', (_, text, kind) => {
+    let copy: string | undefined;
+    const problems: unknown[] = [];
+    const backup = { read: () => copy, write: (whole: string) => void (copy = whole) };
+    const storage = Object.assign(memoryStorage(), { backup, report: (problem: unknown) => problems.push(problem) });
+    new ActivityStore(storage).add(PASS);
+    Object.assign(storage, text === undefined ? { read: () => JSON.parse('locked') } : { text });
+    const store = new ActivityStore(storage);
+    expect([store.read(), store.read()]).toMatchObject([PASS, PASS]);
+    expect([problems, storage.aside]).toEqual([[{ kind, isRestored: true }], text]);
+  });
+
   test('writes nothing while it cannot read', () => {
     const storage = memoryStorage();
     new ActivityStore(storage).add(RUNS);
