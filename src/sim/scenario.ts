@@ -1,3 +1,4 @@
+import { deepFreeze } from '../platform/deep-freeze.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
@@ -88,11 +89,11 @@ export interface Scenario extends Knobs {
 
 export { DEFAULT_KEY };
 
-export const DEFAULTS: Scenario = {
+export const DEFAULTS: Scenario = deepFreeze({
   ...KNOB_DEFAULTS,
   writes: [{ round: 1, node: 0, key: DEFAULT_KEY, value: 'a', version: 1 }],
   faults: [],
-};
+});
 
 export function hasSteadyWrites({ writeRate }: Pick<Scenario, 'writeRate'>): boolean {
   return typeof writeRate === 'number' ? writeRate > 0 : writeRate.some(({ value }) => value > 0);

@@ -23,7 +23,6 @@ const AHEAD = 128;
 const FAR = 10_000;
 
 const FIRST_NODE_STREAM = 1;
-const ROUND_EVENT = { type: 'round' } as const;
 
 /**
  * Plays a scenario through the nodes that `createNode` makes, round by round.
@@ -147,7 +146,8 @@ export class Simulation<M extends Message> {
     this.#applyFaults();
     this.#applyWrites(this.#scenario.writes);
     if (hasSteadyWrites(this.#scenario)) this.#applyWrites(steadyWritesIn(world.round, this.#scenario));
-    this.#awake.forEach((id) => this.#act(id, ROUND_EVENT));
+    // Each node gets its own event, because its code may write to it.
+    this.#awake.forEach((id) => this.#act(id, { type: 'round' }));
     while (world.queue.nextInstant < (world.round + 1) * ROUND) world.queue.drain(this.#play);
     if (this.#lists !== undefined) for (const node of this.#nodes) if (!this.#crashed.has(node.id)) this.#lists.compare(node);
   }

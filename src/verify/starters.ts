@@ -7,13 +7,13 @@ import { ALL_STEPS, fileOf, type Step } from '../course/content/steps.ts';
 import { regenerateCommand, type Finding } from './finding.ts';
 import { earlierSolutionsOf, readText, solutionOf } from '../course/content/material.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
-import { testProblems } from '../course/content/test-problems.ts';
+import { testSyntaxErrors } from '../course/content/test-syntax.ts';
 import { backUp } from '../learner/progress/backups.ts';
 
 /** Checks that a starter can be derived from the step's solution. */
 export function checkDerivation(root: string, step: Step): Finding[] {
   const solution = solutionOf(root, step);
-  const findings = [...solutionProblems(step, solution), ...testProblems(root, step)];
+  const findings = [...solutionProblems(step, solution), ...testSyntaxErrors(root, step)];
   if (!/\bTODO\b/.test(solution)) return findings;
   return [...findings, { where: `solutions/${fileOf(step)}`, problem: `has a TODO left in line ${lineOf(solution, /\bTODO\b/)}` }];
 }

@@ -32,6 +32,8 @@ import { workedAnswerFile } from '../course/content/variants.ts';
 import { isFile } from '../course/source/imported-files.ts';
 import { checkKeys } from './keys.ts';
 import { readIfThere } from '../platform/fs/files.ts';
+import { ROOT } from '../platform/fs/root.ts';
+import { unsupportedTests } from './unsupported-tests.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -169,6 +171,8 @@ async function verifyTests(step: Step, { runners, smallWorlds }: Staff, options:
   const { root, outerSeeds } = options;
   const wanted = options.wanted === undefined ? {} : { wanted: options.wanted };
   // Each of these would also change the messages of known mistakes, which `--update` must not record.
+  const unsupported = root === ROOT ? await unsupportedTests(step) : [];
+  if (unsupported.length > 0) return { findings: unsupported, checked: [] };
   const undeclared = await checkDeclarations(root, step, runners);
   if (undeclared.length > 0) return { findings: undeclared, checked: [] };
   let runs = await runStep(root, step, runners, wanted);

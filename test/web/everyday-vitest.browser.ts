@@ -9,6 +9,7 @@ import type { StepOutcome } from '../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../src/runner/tests/runner.ts';
 import { Workshop } from '../journeys/workshop.ts';
 import { launch } from './support.ts';
+import { lineOf, SPECIFICATION, SUPPORTED, UNSUPPORTED } from './vitest-features.ts';
 
 const step = STEPS[2]!;
 const file = testFileOf(step);
@@ -53,7 +54,8 @@ async function inWatchMode({ root }: Workshop) {
   return resultsOf(await runner.run(step));
 }
 
-async function inBrowser(workshop: Workshop) {
+/** Returns a function that tests a version of the step's file. */
+async function openBrowser(workshop: Workshop) {
   const build =
     "Promise.all([import('./web/build/build.ts'), import('./src/distribution/handout/handout.ts')]).then(" +
     "async ([web, { Handout }]) => fs.writeFileSync('out.js', await web.buildRunner(new Handout(process.cwd()))))";
@@ -62,26 +64,77 @@ async function inBrowser(workshop: Workshop) {
   const browser = await launch();
   onTestFinished(() => browser.close());
   const page = await browser.newPage();
-  const outcome = await page.evaluate(
-    ({ script, files }) =>
-      new Promise<StepOutcome>((resolve, reject) => {
-        const worker = new Worker(URL.createObjectURL(new Blob([script])));
-        worker.onerror = ({ message }) => reject(new Error(message));
-        worker.onmessage = ({ data }) => {
-          if (data.kind === 'result') resolve(data.value.outcome);
-          if (data.kind === 'error') reject(new Error(data.message));
-        };
-        worker.postMessage({ kind: 'call', method: 'test', args: [files, 3] });
-      }),
-    { script: workshop.read('out.js'), files: code },
+  const worker = await page.evaluateHandle(
+    (script) => new Worker(URL.createObjectURL(new Blob([script]))),
+    workshop.read('out.js'),
   );
-  return resultsOf(outcome);
+  return (source = wrong) =>
+    worker.evaluate(
+      (target, files) =>
+        new Promise<StepOutcome>((resolve, reject) => {
+          target.onerror = ({ message }) => reject(new Error(message));
+          target.onmessage = ({ data }) => {
+            if (data.kind === 'result') resolve(data.value.outcome);
+            if (data.kind === 'error' || data.kind === 'spent') reject(new Error(data.message ?? data.kind));
+          };
+          target.postMessage({ kind: 'call', method: 'test', args: [files, 3] });
+        }),
+      { ...code, [`steps/${fileOf(step)}`]: source },
+    );
+}
+
+async function inBrowser(workshop: Workshop) {
+  return resultsOf(await (await openBrowser(workshop))());
+}
+
+function runScript<T>(workshop: Workshop, script: string): T {
+  workshop.write('script.mjs', script);
+  const args = ['--import', './src/platform/loader/register.js', 'script.mjs'];
+  return JSON.parse(execFileSync(process.execPath, args, { cwd: workshop.root, encoding: 'utf8' }));
+}
+
+/** For each version of the step's file, the result unless it is left to Vitest, and what watch mode showed early. */
+function inQuickRunner(workshop: Workshop, sources: readonly string[]): { outcome?: StepOutcome; early: unknown[] }[] {
+  return runScript(
+    workshop,
+    `import { runQuickly } from './src/runner/quick/run-quickly.ts';
+    const results = [];
+    // A process remembers that a step needs Vitest, so each run has its own.
+    for (const source of ${JSON.stringify(sources)}) {
+      const [early, request] = [[], { root: process.cwd(), code: 'steps', step: 3, env: {}, source }];
+      results.push({ outcome: await runQuickly(request, { onEarly: (sign) => early.push(sign) }), early });
+    }
+    console.log(JSON.stringify(results));`,
+  );
+}
+
+/** The sandbox's result for each version of the step's file, or its refusal. */
+function inGrader(workshop: Workshop, sources: readonly string[]): (StepOutcome | string)[] {
+  return runScript(
+    workshop,
+    `import { STEPS } from './src/course/content/steps.ts';
+    import { compileAll } from './src/grade/sandbox/compile.ts';
+    import { Cell } from './src/grade/sandbox/run-cell.ts';
+    import { explainUnsupported } from './src/grade/sandbox/unsupported-test.ts';
+    import { setUp } from './src/grade/scoring/judge.ts';
+    const [step, results] = [STEPS[2], []];
+    const { kit, reference } = await setUp([step], new Map());
+    const cell = new Cell(kit, {});
+    for (const source of ${JSON.stringify(sources)}) {
+      const compiled = [...reference, ...(await compileAll(new Map([['${fileOf(step)}', source]])))];
+      const modules = Object.fromEntries(compiled.map(([name, { code }]) => [name, code]));
+      const result = await cell.run({ step: step.folder, modules });
+      results.push(result.unsupported ? (await explainUnsupported(step, result.unsupported)).message : result);
+    }
+    cell.close();
+    console.log(JSON.stringify(results));`,
+  );
 }
 
 test('ordinary Vitest tests have the same results in every runner', async () => {
   const workshop = workshopWith(specification);
   const results = inVitest(workshop);
-  expect(results.filter((result) => /^(\w+) \1: /.test(result))).toHaveLength(16);
+  expect(results.filter((result) => /^(\w+) \1: /.test(result))).toHaveLength(15);
   expect(results.filter((result) => result.includes('prefers any update to none'))).toHaveLength(1);
   expect(await inWatchMode(workshop)).toEqual(results);
   expect(await inBrowser(workshop)).toEqual(results);
@@ -102,4 +155,27 @@ test('`only` selects the same tests in every runner, and nothing is graded meanw
     code: 2,
     stderr: expect.stringMatching(/is skipped/),
   });
+});
+
+test("each feature of Vitest gets Vitest's verdict in every runner, or a refusal with its line", async () => {
+  const workshop = workshopWith(SPECIFICATION);
+  const features = [...Object.keys(SUPPORTED), ...Object.keys(UNSUPPORTED)];
+  const sources = features.map((name) => `${wrong}\nexport const FEATURE = ${JSON.stringify(name)};`);
+  const [graded, testInBrowser] = [inGrader(workshop, sources), await openBrowser(workshop)];
+  const quick = inQuickRunner(workshop, sources);
+  for (const [index, name] of features.entries()) {
+    const browser = await testInBrowser(sources[index]);
+    if (name in UNSUPPORTED) {
+      const line = new RegExp(`^${file}:${lineOf(name)}: `);
+      expect.soft([graded[index], browser.trouble?.message], name).toEqual(Array(2).fill(expect.stringMatching(line)));
+      expect.soft(quick[index], name).toEqual({ early: [] });
+      continue;
+    }
+    workshop.save(step, sources[index]!);
+    const results = inVitest(workshop);
+    expect.soft(results, name).toEqual(results.map(() => expect.stringMatching(/^(\w+) \1: /)));
+    expect.soft(results.length, name).toBeGreaterThan(0);
+    const outcomes = [graded[index] as StepOutcome, browser, quick[index]!.outcome!];
+    expect.soft(outcomes.map(resultsOf), name).toEqual([results, results, results]);
+  }
 });

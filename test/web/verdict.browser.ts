@@ -21,6 +21,7 @@ import { Workshop } from '../journeys/workshop.ts';
 import type { Page } from '../slides/driver.ts';
 import { storeInMemory } from '../unit/grade/bench.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';
+import { overwritingMistakes, watchfulSolution } from '../unit/support/intercepted-code.ts';
 import { choose, launch, replaceCode } from './support.ts';
 
 const STEPS = ALL_STEPS.slice(0, 4);
@@ -281,4 +282,47 @@ test.each([
   const { stdout } = await workshop.run('grade', 'ann.zip', '--steps=3', '--json');
   const own = await gradeZip(join(workshop.root, 'ann.zip'), step, source);
   expect(JSON.parse(stdout).submissions[0].steps[0].own).toEqual(JSON.parse(JSON.stringify(own)));
+});
+
+test('after code that writes to what it receives, correct code passes in the page', async () => {
+  const step = STEPS[1]!;
+  const page = await openEditor(step);
+  async function isDoneAfter(source: string) {
+    const next = await page.evaluateHandle(watchResult);
+    await replaceCode(page, source);
+    return (await next.evaluate(({ result }) => result)).isDone;
+  }
+  for (const [target, source] of overwritingMistakes(step, 2)) {
+    await isDoneAfter(source);
+    expect(await isDoneAfter(watchfulSolution(step, 'corrected')), target).toBe(true);
+  }
+});
+
+test.each([
+  ["const earlier = require('../02-push/push.ts'); // here", '`require` does not exist'],
+  ["import { firstHerd } from '../02-push/push.ts'; // here\nconst unused = () => firstHerd;", 'does not export'],
+  ['const { module } = { module: 1 };\n[Boolean].map((require) => require(module > 0));', undefined],
+  ["import { Push as Pushed } from '../02-push/push.ts';\nlet unused: Pushed;", undefined],
+])('both editions agree whether Node could load %j', async (head, problem) => {
+  const source = `${head}\n${written(3, { isNewer, merge })}`;
+  const { terminal, browser: page, grader } = await verdictsOn(3, source);
+  expect([terminal.isDone, page.isDone]).toEqual([problem === undefined, problem === undefined]);
+  expect(terminal.line).toBe(markedLine(source));
+  expect(lettersOf(page.text)).toContain(lettersOf(terminal.cause ?? ''));
+  expect(terminal.cause ?? '').toContain(problem ?? '');
+  // The protocol is right, and earlier releases called such a file done.
+  expect(grader.isDone).toBe(true);
+});
+
+test.each([
+  'const started = Temporal.Now.instant(); // here',
+  'const offset = Math.random(); // here',
+  'const { random: draw } = Math;',
+])('no runner passes %s', async (head) => {
+  const use = head.includes('draw') ? 'draw(); // here\n' : '';
+  const source = `${head}\n${written(3, { isNewer: use + isNewer, merge })}`;
+  const { terminal, browser: page, grader } = await verdictsOn(3, source);
+  expect([terminal.isDone, page.isDone, grader.isDone]).toEqual([false, false, false]);
+  for (const text of [terminal.cause, page.text, grader.cause]) expect(text).toMatch(/is (unseeded|not available)/);
+  expect([terminal.line, grader.line]).toEqual([markedLine(source), markedLine(source)]);
 });

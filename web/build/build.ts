@@ -7,7 +7,8 @@ import { stampOf } from '../../src/distribution/handout/limits.ts';
 import { readText } from '../../src/course/content/material.ts';
 import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
 import { testedExports } from '../../src/course/content/test-files.ts';
-import { refuseUnsupportedTests } from '../../src/course/content/test-problems.ts';
+import { refuseUnsupportedTests } from '../../src/distribution/unsupported-tests.ts';
+import { TEST_SCOPE } from '../../src/runner/quick/test-scope.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { releaseOf } from '../../src/platform/release.js';
 import { LATE_WORKERS } from '../page/late-parts.ts';
@@ -31,7 +32,7 @@ const BEST_COMPRESSION = { level: 9, memLevel: 9 };
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(handout: Handout): Promise<string> {
-  refuseUnsupportedTests(ROOT, ALL_STEPS);
+  await refuseUnsupportedTests(ALL_STEPS);
   const reference = new Reference(handout);
   const [runner, language, intake] = await Promise.all(
     [buildRunner(handout), buildLanguageService(handout), bundle(handout, 'worker/intake.ts', {})].map(async (script) =>
@@ -159,8 +160,10 @@ function testsModule(handout: Handout): string {
   const scripts: Record<string, string> = {};
   const sourceLines: Record<string, number[]> = {};
   for (const path of paths) {
-    const define = { 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
-    const { code, map } = transformSync(handout.text(path), { loader: 'ts', format: 'cjs', define, sourcemap: true });
+    const scope = path.startsWith('test/setup/') ? undefined : TEST_SCOPE;
+    const define = { ...scope?.define, 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
+    const options = { ...scope, loader: 'ts', format: 'cjs', define, sourcemap: true } as const;
+    const { code, map } = transformSync(handout.text(path), options);
     scripts[path] = code;
     if (path.endsWith('.test.ts')) sourceLines[path] = sourceLinesOf(code, map);
     for (const [, variable, specifier = ''] of code.matchAll(/(?:(\w+) = )?require\("(.+?)"\)/g)) {
@@ -183,12 +186,12 @@ function testsModule(handout: Handout): string {
   ].join('\n');
 }
 
-/** For each line of compiled code, the line of the source that it starts with. */
+/** For each line of compiled code, the line of the source that it starts with. The compiler's helpers have 0. */
 function sourceLinesOf(code: string, map: string): number[] {
   const sourceMap = new SourceMap(JSON.parse(map));
   return code.split('\n').map((text, index) => {
     const entry = sourceMap.findEntry(index, text.length - text.trimStart().length);
-    return 'originalLine' in entry ? entry.originalLine + 1 : 1;
+    return 'originalLine' in entry ? entry.originalLine + 1 : 0;
   });
 }
 

@@ -10,6 +10,7 @@ import { experimentOf, LAB_FLAGS, readLabRequest } from '../../src/explore/lab/r
 import type { Column } from '../../src/explore/lab/result-sheets.ts';
 import { runTrials } from '../../src/explore/lab/trials.ts';
 import { measureDesigns } from '../../src/explore/scorecard/designs.ts';
+import { UNGATED } from '../../src/host/node/forbid-globals.ts';
 import type { Arguments, Flag, Flags } from '../../src/platform/arguments.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import type { Author, Exploration, HuntInspection } from '../protocol.ts';
@@ -27,8 +28,7 @@ interface Search {
 
 const VALUE: Flag = { type: 'string', help: '' };
 const REPORT_INTERVAL_MS = 100;
-/** Learner code runs with the clocks disabled, so this one is kept aside. */
-const now = performance.now.bind(performance);
+const { now } = UNGATED;
 let lastReport = -Infinity;
 
 const COMMANDS = new Map<string, { flags: Flags; run: (args: Arguments) => Promise<Exploration> }>([

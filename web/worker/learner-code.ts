@@ -24,9 +24,13 @@ let output = { text: '' };
 /** Formats one call at a time. */
 let printer = new Printer();
 const METHODS = Object.keys(printer.console) as (keyof Printer['console'])[];
-const learnerConsole = Object.fromEntries(
-  METHODS.map((name) => [name, (...values: unknown[]) => print(printer.console[name], values)]),
-);
+
+/** Step code may assign to its console, so each module gets its own. */
+function createConsole(): object {
+  return Object.fromEntries(
+    METHODS.map((name) => [name, (...values: unknown[]) => print(printer.console[name], values)]),
+  );
+}
 
 function print(method: (...values: never[]) => void, values: unknown[]): void {
   printer.text = '';
@@ -89,7 +93,7 @@ export function evaluate(
   globals: object = globalThis,
 ): void {
   const frame = addFrame.bind(undefined, path);
-  compile(path)(exports, require, learnerConsole, countIteration, frame, noteLines.bind(undefined, path), globals);
+  compile(path)(exports, require, createConsole(), countIteration, frame, noteLines.bind(undefined, path), globals);
 }
 
 export function createFactory(path: string, parameters: string, code: string): Factory {

@@ -1,13 +1,15 @@
 /** The only place where learner code runs. */
 import { stepExports, versions } from 'generated:tests';
-import { ALL_STEPS, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, fileOf, kindOf, testFileOf, type Step } from '../../src/course/content/steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
+import { findModuleProblem } from '../../src/course/source/module-problems.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
 import { classifyMissingName, classifyTodo, STACK_FRAMES } from '../../src/host/failure/failure.ts';
 import { watchLeftovers } from '../../src/host/watchdog/leftovers.ts';
 import { turns } from '../../src/host/watchdog/turns.ts';
 import { tryApplication, type TryJob } from '../../src/runner/recording/try-application.ts';
-import { runTests, type Trial } from '../../src/runner/quick/run-tests.ts';
+import { runTests, type TestLoader, type Trial } from '../../src/runner/quick/run-tests.ts';
+import { UnsupportedError } from '../../src/runner/quick/unsupported.ts';
 import { findFaultyGap } from '../../src/runner/tests/find-faulty-gap.ts';
 import { gapToHint } from '../../src/runner/tests/hint-choice.ts';
 import { historiesIn } from '../../src/runner/tests/failed-input.ts';
@@ -30,6 +32,7 @@ import type { Files, GapHints, ResultText, RunnerApi, TestReport } from '../prot
 import { fillOpenGaps, trustIfReference } from './choose-code.ts';
 import { explore, inspectHunt } from './explore.ts';
 import { captureConsole, describeNodeOnly, rejectingSyntaxErrors, setLineMarks } from './learner-code.ts';
+import { SUCRASE } from './module-compiler.ts';
 import { loadPlayground, playRound } from './playground.ts';
 import { compare, inspect, measure, observe, record, trial } from './record.ts';
 import { serve, CompileError } from './serve.ts';
@@ -107,11 +110,12 @@ async function testAsWritten(files: Files, number: number, options: Trial): Prom
 
 async function runStep(step: Step, options: Trial): Promise<StepOutcome> {
   const printer = captureConsole();
+  const loader = createTestLoader();
   try {
-    const outcome = await runTests(WORKSHOP, step, createTestLoader(), options);
+    const outcome = await runTests(WORKSHOP, step, loader, options);
     return { ...outcome, printed: printer.text, trouble: needsNode(firstFailure(outcome)) };
   } catch (error) {
-    const trouble = troubleOf(error);
+    const trouble = error instanceof UnsupportedError ? unsupportedTest(error, step, loader) : troubleOf(error);
     return { step: step.number, tests: [], printed: printer.text, trouble: needsNode(trouble) ?? trouble };
   }
 }
@@ -124,7 +128,8 @@ async function test(files: Files, number: number, untilFailure = false, isPatien
   const path = `steps/${fileOf(step)}`;
   const source = files[path]!;
   const [given, partial] = [givenCode(WORKSHOP, step) ?? source, readPartialStep(WORKSHOP, 'steps', step)];
-  const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]! };
+  const findObjection = (): Trouble | undefined => findModuleProblem(path, (name) => files[name], SUCRASE);
+  const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]!, findObjection };
   const outcome = await judgeFile(file, (filled) => {
     replaceFile(path, filled ?? source);
     return runStep(step, { untilFailure });
@@ -176,6 +181,11 @@ function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): 
 function needsNode({ missing, place }: Partial<Trouble> = {}): Trouble | undefined {
   if (missing?.kind !== 'variable' || !NODE_GLOBALS.includes(missing.name)) return undefined;
   return { message: describeNodeOnly(missing.name), place };
+}
+
+function unsupportedTest({ message, stack = '' }: UnsupportedError, step: Step, loader: TestLoader): Trouble {
+  const place = loader.placeInTest?.(stack);
+  return { message: `${testFileOf(step)}${place === undefined ? '' : `:${place.line}`}: ${message}` };
 }
 
 function troubleOf(error: unknown): Trouble {

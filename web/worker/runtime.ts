@@ -4,6 +4,7 @@ import { exportsOf, fileOf, kindOf, type Step } from '../../src/course/content/s
 import { nodesOf } from '../../src/course/source/step-nodes.ts';
 import { storeCode } from '../../src/course/source/store-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
+import { forbidWhileLoading } from '../../src/host/node/forbid-globals.ts';
 import { UsageError } from '../../src/platform/refusal.ts';
 import type { Runtime } from '../../src/runner/jobs/runtime.ts';
 import { WORKSHOP } from './files.ts';
@@ -25,11 +26,21 @@ export const BROWSER: Runtime = {
 
 async function loadCode(folder: string, step: Step): Promise<CreateNode> {
   const name = exportsOf(step)[0]!;
-  const module = stopIfEndless(PATIENCE_MS, () => createLoader()(normalize(`${folder}/${fileOf(step)}`)));
+  const module = whileLoading(() => createLoader()(normalize(`${folder}/${fileOf(step)}`)));
   if (typeof module[name] !== 'function') throw new UsageError(`${fileOf(step)} must export a function named ${name}`);
   const store = kindOf(step).hasApplications ? storeCode(WORKSHOP, folder) : undefined;
   if (store !== undefined) return loadCode(store.folder, store.step);
   return nodesOf(step, module, () => loadIsolated(folder, step));
+}
+
+/** Runs the top level of step code. */
+export function whileLoading<T>(load: () => T): T {
+  const endBan = forbidWhileLoading();
+  try {
+    return stopIfEndless(PATIENCE_MS, load);
+  } finally {
+    endBan();
+  }
 }
 
 function loadIsolated<T>(folder: string, step: Step, exported = 'createNode'): T {

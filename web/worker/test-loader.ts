@@ -1,9 +1,9 @@
 import { scripts, shared, sourceLines } from 'generated:tests';
 import { fileOf, exportsOf, isIsolated, testFileOf } from '../../src/course/content/steps.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
-import * as vitest from '../../src/runner/quick/vitest-shim.ts';
-import { BROWSER } from './runtime.ts';
-import { PATIENCE_MS, stopIfEndless } from './loop-limit.ts';
+import { VITEST } from '../../src/runner/quick/vitest-module.ts';
+import { collectFile, registered } from '../../src/runner/quick/vitest-shim.ts';
+import { BROWSER, whileLoading } from './runtime.ts';
 import { process, setImmediate } from '../fakes/process.ts';
 import { createFactory, createLoader, type Factory } from './learner-code.ts';
 import { normalize } from '../../src/course/source/import-candidates.ts';
@@ -12,14 +12,14 @@ const factories: Record<string, Factory> = {};
 
 /** Ends a run after its current test. */
 export function skipRemainingTests(): void {
-  vitest.registered.tasks.length = 0;
+  registered.tasks.length = 0;
 }
 
 /** The browser's counterpart of `src/runner/quick/test-loader.ts`, for one run. */
 export function createTestLoader(): TestLoader {
   const loadStep = createLoader();
   const modules = new Map<string, { exports: object }>();
-  for (const [path, exports] of Object.entries({ ...shared, vitest })) modules.set(path, { exports });
+  for (const [path, exports] of Object.entries({ ...shared, vitest: VITEST })) modules.set(path, { exports });
 
   function load(path: string): object {
     if (!modules.has(path)) evaluate(path);
@@ -40,23 +40,25 @@ export function createTestLoader(): TestLoader {
   return {
     codeFolder: 'steps',
     placeInTest(stack) {
-      const [, file = '', compiledLine] = /\/(test\/[^/]+\.test\.ts):(\d+)/.exec(stack) ?? [];
-      const line = sourceLines[file]?.[Number(compiledLine) - 1];
-      return line === undefined ? undefined : { file, line };
+      for (const [, file = '', compiledLine] of stack.matchAll(/\/(test\/[^/]+\.test\.ts):(\d+)/g)) {
+        const line = sourceLines[file]?.[Number(compiledLine) - 1];
+        if (line) return { file, line };
+      }
+      return undefined;
     },
     async load(step) {
       const path = `steps/${fileOf(step)}`;
-      stopIfEndless(PATIENCE_MS, () => load(path));
+      whileLoading(() => load(path));
       if (isIsolated(step)) {
         const isolated = exportsOf(step).map((name) => [name, BROWSER.loadIsolated('steps', step, name)]);
         modules.set(path, { exports: Object.fromEntries(isolated) });
       }
-      vitest.collectFile(
+      collectFile(
         testFileOf(step),
         () => load(testFileOf(step)),
         () => load('test/setup/rejections.ts'),
       );
-      return vitest.registered;
+      return registered;
     },
   };
 }

@@ -26,7 +26,7 @@ import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { truePath } from '../../platform/fs/true-path.js';
-import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
+import { refuseUnsupportedTests } from '../../distribution/unsupported-tests.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
@@ -68,7 +68,7 @@ export const check: Command = {
     if (pasted !== undefined && pathInSteps(work[0]!) !== undefined) return withOwnSteps(work[0]!, pasted, grade);
     // Only the grader has these two formats.
     if (work.length > 0 || flags.length > 0) return grade(work.length > 0 ? work : [join(ROOT, 'steps')]);
-    refuseUnsupportedTests(ROOT, parseStepRanges(steps));
+    await refuseUnsupportedTests(parseStepRanges(steps));
     let exitCode = 0;
     for (const { number } of parseStepRanges(steps)) exitCode = Math.max(exitCode, await runCommand('step', [String(number)]));
     return exitCode;
@@ -141,7 +141,7 @@ async function checkCourse(json: boolean): Promise<number> {
     throw new UsageError('name the step or the work to check, for example: node rumor check 3');
   }
   validateCourse(ROOT);
-  refuseUnsupportedTests(ROOT, ALL_STEPS);
+  await refuseUnsupportedTests(ALL_STEPS);
   const display = displayOf({ plain: true });
   const say = (text: string): void => void (json || process.stdout.write(text));
   say('Checking solutions, starters, lessons and demo runs:\n\n');

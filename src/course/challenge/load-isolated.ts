@@ -4,7 +4,7 @@ import { SourceMap } from 'node:module';
 import { dirname, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
-import { transformSync } from 'esbuild';
+import { transformSync, type TransformOptions } from 'esbuild';
 import { resolveImport, isFile } from '../source/imported-files.ts';
 import { WRAPPED } from '../../host/node/wrapped.ts';
 import { REPLICA_METHODS, type CreateReplica } from './json-node.ts';
@@ -80,13 +80,16 @@ export function compileModule(
   file: string,
   source: string,
   locate: (path: string) => string | undefined,
+  options: TransformOptions = {},
 ): CompiledModule {
   const { code, map } = transformSync(source, {
     loader: file.endsWith('.json') ? 'json' : 'ts',
     format: 'cjs',
     target: 'es2023',
     banner: '"use strict";',
+    ...options,
     define: {
+      ...options.define,
       'import.meta': JSON.stringify({ dirname: dirname(file), filename: file, url: pathToFileURL(file).href }),
     },
     sourcemap: 'external',

@@ -1,3 +1,4 @@
+import { deepFreeze } from '../../platform/deep-freeze.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { CardField } from '../../recording/cards/card.ts';
 import type { Feature, Metric, ViewName } from '../../recording/recording.ts';
@@ -351,7 +352,8 @@ function idsBelow(count: number): NodeId[] {
 
 /** The run of a step before anybody changes it. */
 export function standardScenario(step: Step): Scenario {
-  return { ...DEFAULTS, ...step.scenario };
+  // A test may pass these on to step code, which must not change them for the next run.
+  return { ...DEFAULTS, ...deepFreeze(step.scenario) };
 }
 
 /** The run that both editions show after a save, and that the lesson quotes. */

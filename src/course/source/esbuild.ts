@@ -1,5 +1,6 @@
 import { transformSync, type Message, type TransformFailure, type TransformOptions } from 'esbuild';
 import { NPM } from '../../platform/process/npm-command.js';
+import type { ModuleCompiler } from './module-problems.ts';
 
 const FAILURE = /The service (was stopped|is no)|(installed|needed by) esbuild|spawn\w* (.*esbuild|E[A-Z]+|UNKNOWN)/;
 
@@ -28,3 +29,12 @@ export function tryTransform(text: string, options: TransformOptions = {}): Tran
     return { complaints: errors };
   }
 }
+
+const UNDECLARED = '__rumorUndeclared';
+
+export const ESBUILD: ModuleCompiler = {
+  toJavaScript: (source) => tryTransform(source).code,
+  // `define` replaces only the references that no declaration binds.
+  usesGlobal: (code, name) =>
+    tryTransform(code, { define: { [name]: UNDECLARED } }).code?.includes(UNDECLARED) === true,
+};

@@ -1,6 +1,7 @@
 import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { CreateNode } from '../../gossip/types.ts';
+import { forbidWhileLoading } from '../../host/node/forbid-globals.ts';
 import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { describeEsbuildFailure } from './esbuild.ts';
@@ -49,12 +50,13 @@ const ON_COMPILED = 'rumor-has-it:compiled';
 
 /** Node compiles a module's whole import graph before it evaluates the first import, which here calls `onCompiled`. */
 async function importStep(url: string, onCompiled: (() => void) | undefined): Promise<unknown> {
-  if (onCompiled !== undefined) {
-    Reflect.set(globalThis, Symbol.for(ON_COMPILED), onCompiled);
-    // A module is evaluated only once per URL, so the comment gives each step its own.
-    const signal = moduleUrl(`globalThis[Symbol.for('${ON_COMPILED}')](); // ${url}`);
-    await import(moduleUrl(`import ${JSON.stringify(signal)}; import ${JSON.stringify(url)};`));
-  }
+  Reflect.set(globalThis, Symbol.for(ON_COMPILED), () => {
+    onCompiled?.();
+    forbidWhileLoading();
+  });
+  // A module is evaluated only once per URL, so the comment gives each step its own.
+  const signal = moduleUrl(`globalThis[Symbol.for('${ON_COMPILED}')](); // ${url}`);
+  await import(moduleUrl(`import ${JSON.stringify(signal)}; import ${JSON.stringify(url)};`));
   return import(url);
 }
 

@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
 import { ALL_STEPS, isSameName, type Step } from '../../course/content/steps.ts';
-import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 import { knownStarters, MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import { readManifest, type Manifest, type PublishedStep } from '../../course/source/edition.ts';
 import { restoreComments, withholdComments } from '../../course/source/withheld-comments.ts';
@@ -27,7 +26,6 @@ export async function editionFiles(handout: Handout, folder: string): Promise<Ma
   const previous = readManifest(folder);
   const names = handout.names.filter(isInEdition);
   validateHelpers(ROOT, names);
-  refuseUnsupportedTests(ROOT, ALL_STEPS);
   const files = new Map(names.map((name) => [name, handout.read(name)]));
   const withheld = repositoryFiles(ROOT).files.filter((name) => !files.has(name));
   for (const [name, page] of studentPages(files, withheld)) files.set(name, page);

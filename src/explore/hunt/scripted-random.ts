@@ -1,4 +1,5 @@
 import type { NodeId, Random } from '../../gossip/types.ts';
+import { watchClass } from '../../host/watchdog/leftovers.ts';
 
 /** Only the first draws of an event are varied. The rest get their default values. */
 const MAX_VARIED_DRAWS = 6;
@@ -64,3 +65,5 @@ export class ScriptedRandom implements Random {
     return alternatives;
   }
 }
+
+watchClass(ScriptedRandom);

@@ -36,15 +36,22 @@ export function createSandboxCheck(code: string): SecondOpinion {
 
 /** Returns undefined if no run finished. That may be the machine's fault, and must not block the learner. */
 async function gradeStep(folder: string, step: Step, signal?: AbortSignal): Promise<StepResult | undefined> {
-  const [{ judge, setUp }, { takeIn }] = await Promise.all([
+  const [{ judge, setUp }, { takeIn }, { UnsupportedTestError }] = await Promise.all([
     import('../scoring/judge.ts'),
     import('../submissions/on-disk.ts'),
+    import('../sandbox/unsupported-test.ts'),
   ]);
   let hasFinished = false;
   const bench = await setUp([step], { get: () => undefined, set: () => void (hasFinished = true) });
   const [submission] = takeIn(folder);
-  const { steps } = await judge({ ...bench, signal }, { ...submission!, others: [] });
-  return hasFinished ? steps[0] : undefined;
+  try {
+    const { steps } = await judge({ ...bench, signal }, { ...submission!, others: [] });
+    return hasFinished ? steps[0] : undefined;
+  } catch (error) {
+    // That is the instructor's to fix, and says nothing about this code.
+    if (error instanceof UnsupportedTestError) return undefined;
+    throw error;
+  }
 }
 
 function sandboxProblem(

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { runsTest } from '../../course/content/declared-tests.ts';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
-import { testProblems } from '../../course/content/test-problems.ts';
+import { testSyntaxErrors } from '../../course/content/test-syntax.ts';
 import { describeEditedTests, editedTests } from '../../course/source/edited-tests.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -11,6 +11,7 @@ import { describePoints, explainTests, listTests, POINTS_RULE } from '../report/
 import { countedRun, isDoneHere, isLowerBound, POINTS, pointsOf, sum } from '../result.ts';
 import type { StepResult, SubmissionResult } from '../result-format.ts';
 import { addBaselines, judge, setUp } from '../scoring/judge.ts';
+import { UnsupportedTestError } from '../sandbox/unsupported-test.ts';
 import { inLanes } from '../scoring/lanes.ts';
 import type { Store } from '../scoring/result-cache.ts';
 import type { Submission } from '../submissions/take-in.ts';
@@ -32,20 +33,21 @@ export async function previewScore(
 ): Promise<string[]> {
   const isTried = (step: Step): boolean => isBegun(submission, step) && canPreviewScore(step);
   const previewed = due ?? ALL_STEPS.filter((step) => step.optional !== true || isTried(step));
-  const { steps, note } = await gradeSteps(submission, previewed, store);
+  const unrunnable = new Map<Step, string>();
+  const { steps, note } = await gradeRunnable(submission, previewed, store, unrunnable);
   // A step that is not due may still be the reason why one that is due fails.
   const earlier = [...new Set(previewed.flatMap(dependenciesOf))].filter(
     (step) => !previewed.includes(step) && !hasSolutions(ROOT, step.number),
   );
   const results = [...steps];
-  if (earlier.length > 0) results.push(...(await gradeSteps(submission, earlier, store)).steps);
+  if (earlier.length > 0) results.push(...(await gradeRunnable(submission, earlier, store, unrunnable)).steps);
 
   const lines: string[] = [];
   const points: number[] = [];
   let isPartial = false;
   for (const step of previewed) {
     const result = steps.find((each) => each.step === step.number);
-    const reason = whyUnscored(step, result);
+    const reason = result === undefined ? unrunnable.get(step) : whyUnscored(step, result);
     if (result === undefined || reason !== undefined) {
       lines.push(`${labelOf(step.number)}  ${step.title.padEnd(18)}  cannot be scored here: ${reason}`);
       continue;
@@ -84,8 +86,7 @@ function isBegun({ files, unread, others = [] }: Submission, step: Step): boolea
 }
 
 /** What is wrong with the step's tests, if that keeps them from judging the code. */
-function whyUnscored(step: Step, result: StepResult | undefined): string | undefined {
-  if (result === undefined) return testProblems(ROOT, step).map(({ where, problem }) => `${where}: ${problem}`)[0];
+function whyUnscored(step: Step, result: StepResult): string | undefined {
   const { tests, trouble, skippedExtras = [] } = countedRun(result);
   const edited = editedTests(ROOT, step);
   const isRequired = (name: string): boolean =>
@@ -96,9 +97,27 @@ function whyUnscored(step: Step, result: StepResult | undefined): string | undef
   return `${trouble.message.split('\n')[0]}. To see where: node rumor step ${step.number}`;
 }
 
-/** Leaves out the steps whose tests the grader cannot run. */
-async function gradeSteps(submission: Submission, wanted: readonly Step[], store: Store): Promise<SubmissionResult> {
-  const steps = wanted.filter((step) => testProblems(ROOT, step).length === 0);
+/** Leaves out the steps whose tests the grader cannot run, and adds them to `unrunnable` with the reason. */
+async function gradeRunnable(
+  submission: Submission,
+  steps: readonly Step[],
+  store: Store,
+  unrunnable: Map<Step, string>,
+): Promise<SubmissionResult> {
+  for (const step of steps) {
+    const [error] = testSyntaxErrors(ROOT, step);
+    if (error !== undefined) unrunnable.set(step, `${error.where}: ${error.problem}`);
+  }
+  try {
+    const runnable = steps.filter((step) => !unrunnable.has(step));
+    return await gradeSteps(submission, runnable, store);
+  } catch (error) {
+    if (!(error instanceof UnsupportedTestError)) throw error;
+    return gradeRunnable(submission, steps, store, unrunnable.set(error.step, error.message));
+  }
+}
+
+async function gradeSteps(submission: Submission, steps: readonly Step[], store: Store): Promise<SubmissionResult> {
   const bench = { ...(await setUp(steps, store)), keepsRuns: true };
   const isStarter = (step: Step): boolean => submission.files.has(fileOf(step)) && !isBegun(submission, step);
   const length = Math.min(MAX_SANDBOXES, availableParallelism());

@@ -7,6 +7,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { testFileOf, type Step } from '../../course/content/steps.ts';
 import { UsageError } from '../../platform/refusal.ts';
+import { TEST_SCOPE } from '../../runner/quick/test-scope.ts';
 
 /** Everything of ours that goes into a cell. */
 export interface Kit {
@@ -30,16 +31,26 @@ export async function compileKit(steps: readonly Step[]): Promise<Kit> {
   const [[cell], realm, tests] = await Promise.all([
     bundle([join(HERE, 'guest', 'cell.ts')], { platform: 'node' }),
     bundleRealm(),
-    bundle(files, {
-      platform: 'neutral',
-      format: 'cjs',
-      plugins: [asInRealm()],
-      define: { ...DEFINED, ...UNNAMED, ...ABSENT },
-    }),
+    bundleTests(files),
   ]);
   const byStep = Object.fromEntries(steps.map((step, i) => [step.folder, tests[i]!]));
   const fingerprints = Object.fromEntries(steps.map(({ folder }) => [folder, createHash('sha256').update(JSON.stringify([process.version, cell, realm, byStep[folder]])).digest('hex')]));
   return { cell: cell!, realm, tests: byStep, fingerprints };
+}
+
+/** `sourcemap` adds a comment to the end of each script, and changes nothing else. */
+export function bundleTests(files: readonly string[], sourcemap: 'inline' | false = false): Promise<string[]> {
+  const { supported, banner, footer, define } = TEST_SCOPE;
+  return bundle(files, {
+    platform: 'neutral',
+    format: 'cjs',
+    plugins: [asInRealm()],
+    supported,
+    banner: { js: banner },
+    footer: { js: footer },
+    define: { ...DEFINED, ...UNNAMED, ...ABSENT, ...define },
+    sourcemap,
+  });
 }
 
 /**
@@ -50,7 +61,7 @@ const PRIVATE_SCOPE = 'const globalThis = { WeakRef }; class Event {} class URL 
 
 async function bundleRealm(): Promise<string> {
   const [[shim], [realm]] = await Promise.all([
-    bundle([join(ROOT, 'src/runner/quick/vitest-shim.ts')], { platform: 'neutral', globalName: 'shim' }),
+    bundle([join(HERE, 'guest', 'test-runner.ts')], { platform: 'neutral', globalName: 'shim' }),
     bundle([join(HERE, 'guest', 'realm.ts')], { platform: 'neutral', globalName: 'opened' }),
   ]);
   return `"use strict";\nconst vitest = ((Proxy) => { ${PRIVATE_SCOPE}\n${shim}\nreturn shim; })(Proxy);\n${realm}\nreturn opened.realm;`;

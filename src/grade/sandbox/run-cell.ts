@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { ChildProcess } from 'node:child_process';
-import type { Opening, Report, Thrown, Unit } from './guest/protocol.ts';
+import type { Opening, Report, Thrown, Unit, Unsupported } from './guest/protocol.ts';
 import type { Kit } from './bundle-tests.ts';
 import { hear, type Ending } from './run-unit.ts';
 import { MEGABYTES_IN_ALL, startCell } from './isolation.ts';
@@ -24,6 +24,8 @@ export interface CellResult {
   readonly trouble?: { readonly message: string; readonly name?: string; readonly frames: readonly string[] };
   /** Why no verdict on this code can stand. */
   readonly refusal?: string;
+  /** The tests have used what the grader lacks, so they say nothing about any code. */
+  readonly unsupported?: Unsupported;
   readonly printed: string;
   /** Something was stopped from outside: on another day the result may be another. */
   readonly cutShort?: true;
@@ -98,6 +100,7 @@ class Protocol {
   #loaded = false;
   #thrown: Thrown | undefined;
   #refusal: string | undefined;
+  #unsupported: Unsupported | undefined;
   #printed = '';
 
   /** @param expected the titles that must be reported, each once and in this order */
@@ -118,6 +121,7 @@ class Protocol {
   believe(report: Report): boolean {
     // Once refused is refused for good: the cell that found it may be ended by a later test.
     if (report.type !== 'loading') this.#refusal ??= report.refusal;
+    this.#unsupported ??= report.unsupported;
     switch (report.type) {
       case 'loading':
         return !this.#loaded;
@@ -162,6 +166,7 @@ class Protocol {
   verdict(ending: Ending | undefined): CellResult {
     const titles = this.#expected ?? this.#titles ?? [];
     const rest = { printed: this.#printed, ...(ending === undefined && this.#endless() === 0 ? {} : { cutShort: true as const }) };
+    if (this.#unsupported !== undefined) return { tests: titles.map(notRun), unsupported: this.#unsupported, ...rest };
     const trouble = this.#trouble(ending, titles);
     const refusal = this.#refusal ?? this.#misfit(ending, trouble !== undefined, titles);
     if (refusal !== undefined) return { tests: titles.map(notRun), refusal, ...rest };

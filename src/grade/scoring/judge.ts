@@ -1,5 +1,4 @@
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
-import { refuseUnsupportedTests } from '../../course/content/test-problems.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { ALL_STEPS, dependenciesOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
@@ -16,6 +15,7 @@ import { importsSolution, withinReach } from '../sandbox/reachable-modules.ts';
 import { countedRun, isDoneHere, mark, noteFields, POINTS, pointsOf, sum } from '../result.ts';
 import type { Marked, Note, RunResult, StepResult, SubmissionResult } from '../result-format.ts';
 import { Cell, type CellResult } from '../sandbox/run-cell.ts';
+import { explainUnsupported } from '../sandbox/unsupported-test.ts';
 import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
 import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type Authorship } from './authorship.ts';
@@ -108,7 +108,6 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
  * @param jobs how many steps are tried at a time
  */
 export async function openBench(steps: readonly Step[], store: Store, jobs = 1): Promise<Bench> {
-  refuseUnsupportedTests(ROOT, steps);
   const bench = await setUp(steps, store);
   await inLanes(jobs, steps.filter((step) => bench.reference.has(fileOf(step))), async (step) => {
     const cell = new Cell(bench.kit, {});
@@ -131,6 +130,20 @@ async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Pr
   if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
   await findBaseline(bench, cell, step);
   Object.assign(bench.titles, { [step.folder]: titles });
+}
+
+/** Runs each step's tests on its solution, or else on its starter, only to learn whether the grader supports them. */
+export async function tryTests(steps: readonly Step[], store: Store): Promise<void> {
+  const bench = await setUp(steps, store);
+  const cell = new Cell(bench.kit, {});
+  try {
+    for (const step of steps) {
+      if (bench.reference.has(fileOf(step))) await runUnit(bench, cell, step, upTo(step, bench.reference));
+      else await withText(bench, cell, step, currentStarter(ROOT, step));
+    }
+  } finally {
+    cell.close();
+  }
 }
 
 /** Finds the baselines and test titles that the bench lacks, without the other checks of {@link openBench}. */
@@ -366,7 +379,14 @@ function absent(bench: Bench, step: Step, state: keyof typeof WHY, { unread }: S
   return { step: step.number, folder: step.folder, state, own: marked, reference: marked };
 }
 
+/** Rejects with an `UnsupportedTestError` if the tests use what the grader lacks. */
 async function runUnit(bench: Bench, cell: Cell, step: Step, modules: Modules, only?: readonly string[]): Promise<CellResult> {
+  const result = await runOnce(bench, cell, step, modules, only);
+  if (result.unsupported !== undefined) throw await explainUnsupported(step, result.unsupported);
+  return result;
+}
+
+async function runOnce(bench: Bench, cell: Cell, step: Step, modules: Modules, only?: readonly string[]): Promise<CellResult> {
   const code = Object.fromEntries([...withinReach(bench.kit.tests[step.folder]!, modules)].map(([name, compiled]) => [name, compiled.code]));
   const key = keyOf(bench.kit.fingerprints[step.folder]!, step.folder, code, only);
   const known = bench.store.get(key) ?? bench.running.get(key);

@@ -1,4 +1,5 @@
 import type { Random } from '../../gossip/types.ts';
+import { watchClass } from '../watchdog/leftovers.ts';
 
 /**
  * Chris Doty-Humphrey's sfc32: 128 bits of state, passes PractRand, a handful of integer steps.
@@ -41,6 +42,8 @@ export class SeededRandom implements Random {
     return out;
   }
 }
+
+watchClass(SeededRandom);
 
 /** A bijection on 32 bits in which every input bit moves every output bit (murmur3's finaliser). */
 function scramble(value: number): number {

@@ -4,20 +4,36 @@
 const HTTP_CLIENT = /^(FormData|Headers|Request|Response|WebSocket|EventSource|MessageEvent|CloseEvent|ErrorEvent)$/;
 const OUR_SYMBOLS = 'Symbol(rumor-has-it:';
 
+const classWatchers: (() => boolean)[] = [];
+
+/** Call this for a class whose instances step code receives. Unlike them, it outlives a run. */
+export function watchClass(kind: abstract new (...args: never[]) => object): void {
+  const parts = new Set<object>();
+  for (let each = kind.prototype; each !== Object.prototype; each = Object.getPrototypeOf(each)) {
+    const members = Reflect.ownKeys(each).map((key) => Object.getOwnPropertyDescriptor(each, key)?.value as unknown);
+    for (const part of [each, ...members].filter(isObject)) parts.add(part);
+  }
+  classWatchers.push(watchObjects([...parts]));
+}
+
 /**
- * Returns a function that tells whether a timer is pending, or a global or a built-in prototype has changed since this
- * call. `others` are further objects to watch.
+ * Returns a function that tells whether a timer is pending, or a global, a built-in prototype or a watched class has
+ * changed since this call. `others` are further objects to watch.
  */
 export function watchLeftovers(others: readonly object[] = []): () => boolean {
   const timers = trackTimers();
-  const objects = [...new Set([...builtIns(), ...others])];
+  const hasChanged = watchObjects([...new Set([...builtIns(), ...others])]);
+  return () => timers.size > 0 || hasChanged() || classWatchers.some((hasClassChanged) => hasClassChanged());
+}
+
+function watchObjects(objects: readonly object[]): () => boolean {
   const before = stateOf(objects);
   // WebKit creates `PerformanceObserver.supportedEntryTypes` anew at each read.
   const isStable = stateOf(objects).map((value, index) => Object.is(value, before[index]));
   return () => {
     try {
       const now = stateOf(objects);
-      if (timers.size > 0 || now.length !== before.length) return true;
+      if (now.length !== before.length) return true;
       // A plain loop, because the code may have replaced an array method.
       for (let index = 0; index < now.length; index++) {
         if (isStable[index] === true && !Object.is(now[index], before[index])) return true;

@@ -28,9 +28,7 @@ export function withCourse<T>(root: string, use: (course: Course) => Promise<T>)
     const course = courseIn(root, async (step, code) => {
       for (const [path, { source }] of Object.entries(code)) {
         const file = join(folder, path.slice('steps/'.length));
-        if (readIfThere(file) === source) continue;
-        replaceFile(file, source);
-        runner?.invalidate(file);
+        if (readIfThere(file) !== source) replaceFile(file, source);
       }
       runner ??= await TestRunner.open({ root, code: folder, secondOpinion: createSandboxCheck(folder) });
       return runner.run(step, { onBusy: tellBusy });

@@ -1,7 +1,7 @@
 /** Finds the steps that a catch-up can leave alone, by testing a copy of the learner's files. */
 import { join } from 'node:path';
 import { solutionOf } from '../../course/content/material.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/steps.ts';
 import { buildWorkspace, inCopyOfSteps } from '../../course/source/workspace.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';
@@ -19,7 +19,6 @@ export function passingStepsBefore(root: string, target: Step, signal?: AbortSig
           passes: async (step) => isDone(await runner.run(step, { untilFailure: true, signal })),
           useSolutions(steps) {
             buildWorkspace(folder, { sources: new Map(steps.map((step) => [step, solutionOf(root, step)])) });
-            for (const step of steps) runner.invalidate(join(folder, fileOf(step)));
           },
         });
       } finally {

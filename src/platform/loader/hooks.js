@@ -3,6 +3,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { compile } from './compile.js';
+import { noteSharedImport } from './shared-imports.js';
 
 const COMPILED = /\.(m?ts|json)$/;
 /** Ends the URL of step code that a warm process loads anew. The files that it imports are loaded anew with it. */
@@ -42,8 +43,19 @@ export function resolve(specifier, context, nextResolve) {
   if (isPath) return nextResolve(pathToFileURL(specifier).href);
   const resolved = nextResolve(complete(specifier, context.parentURL));
   const query = RELOAD.exec(context.parentURL ?? '')?.[0];
-  const isReloaded = query !== undefined && isProjectFile(resolved.url) && !resolved.url.startsWith(SOURCE_FOLDER);
-  return isReloaded ? { ...resolved, url: resolved.url + query } : resolved;
+  if (query === undefined) return resolved;
+  if (canReload(resolved)) return { ...resolved, url: resolved.url + query };
+  noteSharedImport();
+  return resolved;
+}
+
+/**
+ * The workshop's own modules, packages and CommonJS files are evaluated only once in a process.
+ * @param {{ url: string, format?: string | null | undefined }} resolved
+ */
+function canReload({ url, format }) {
+  const isModule = needsCompiling(url) || (isProjectFile(url) && format === 'module');
+  return isModule && !url.startsWith(SOURCE_FOLDER) && !url.includes('?');
 }
 
 /**

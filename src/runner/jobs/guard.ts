@@ -8,7 +8,7 @@ import { EndlessError } from '../../host/failure/endless.ts';
 import { turns } from '../../host/watchdog/turns.ts';
 import { isGivenCode, placeIn } from '../../course/source/stack-location.ts';
 import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
-import { forbidWorld } from '../../host/node/forbid-globals.ts';
+import { forbidWorld, UNGATED } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './job.ts';
 import { describeSlowOutput } from '../../host/failure/describe.ts';
@@ -50,8 +50,7 @@ export interface Size {
   readonly accused?: number;
 }
 
-/** Taken now, because the clocks are forbidden while a run plays. */
-const now = performance.now.bind(performance);
+const { now } = UNGATED;
 
 /** A call that has run for so many milliseconds when it is stopped is the one to blame. */
 const LONG_CALL = 1000;

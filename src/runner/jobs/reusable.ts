@@ -1,6 +1,7 @@
 /** Decides whether a process that has run step code may serve another job. */
 import { hasStoppedCode } from '../../host/watchdog/cpu-limit.ts';
 import { watchLeftovers } from '../../host/watchdog/leftovers.ts';
+import { hasSharedImport } from '../../platform/loader/shared-imports.js';
 
 /** Half of a warm process's limit. Node never frees an imported module, so even correct code gets here eventually. */
 const MAX_HEAP_BYTES = 128 * 2 ** 20;
@@ -14,6 +15,7 @@ export function watchProcess(): () => boolean {
   const before = describeProcess();
   return () =>
     !hasStoppedCode() &&
+    !hasSharedImport() &&
     !hasLeftovers() &&
     !hasConsoleState() &&
     describeProcess() === before &&

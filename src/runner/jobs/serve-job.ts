@@ -30,7 +30,10 @@ export function serveJob<J extends Job>(
 
   async function respond(request: J['request']): Promise<void> {
     process.send!({ type: 'started' } satisfies JobMessage<J>);
-    if (process.argv.includes(REUSED)) isUnchanged ??= watchProcess();
+    if (process.argv.includes(REUSED)) {
+      isUnchanged ??= watchProcess();
+      forgetLoadedCode();
+    }
     running = new AbortController();
     const printedBefore = printedBytes();
     const result = await handler(request, running.signal);
@@ -39,7 +42,6 @@ export function serveJob<J extends Job>(
     if (watchdog) weRun();
     const isReady = isUnchanged?.() === true;
     const isSilent = watchdog && printedBytes() === printedBefore;
-    if (isReady) forgetLoadedCode();
     if (isReady && !isSilent) for (const stream of [process.stdout, process.stderr]) stream.write(END_OF_OUTPUT);
     // A result can be many megabytes. Disconnecting before it is sent would lose it.
     process.send!({ type: 'result', result, isSilent, isReady } satisfies JobMessage<J>, () => {

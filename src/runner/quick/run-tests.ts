@@ -3,7 +3,9 @@ import type { Step } from '../../course/content/steps.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { FURTHER, maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';
-import { expect, registered, runTask, type Task } from './vitest-shim.ts';
+import { expect } from './expect.ts';
+import { firstUnsupported, forgetUnsupported } from './unsupported.ts';
+import { registered, runTask, type Task } from './vitest-shim.ts';
 import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 
 export interface Trial {
@@ -32,7 +34,7 @@ export interface TrialObserver {
   readonly signal?: AbortSignal;
 }
 
-/** Runs a step's tests in this process. Errors from loading a file propagate. */
+/** Runs a step's tests in this process. Errors from loading a file propagate, and so does an `UnsupportedError`. */
 export async function runTests(
   files: WorkshopFiles,
   step: Step,
@@ -41,8 +43,11 @@ export async function runTests(
   observer: TrialObserver = {},
 ): Promise<StepOutcome> {
   Error.stackTraceLimit = STACK_FRAMES;
+  forgetUnsupported();
   try {
     return await loadAndRun(files, step, loader, trial, observer);
+  } catch (error) {
+    throw firstUnsupported() ?? error;
   } finally {
     for (const hook of registered.afterAll.splice(0)) await hook();
   }
@@ -56,6 +61,7 @@ async function loadAndRun(
   { onCollected, onTest, signal }: TrialObserver,
 ): Promise<StepOutcome> {
   const tests = await loader.load(step, trial.source);
+  throwIfUnsupported();
   const outcomes: TestOutcome[] = [];
   const skippedExtras: string[] = [];
   for (const hook of tests.beforeAll) await hook({}, tests);
@@ -66,12 +72,19 @@ async function loadAndRun(
     if (failures.length > 0 && task.name.startsWith(FURTHER)) continue;
     if (trial.titles?.includes(task.name) === false) outcomes.push(testOutcome(task.name, 'skip'));
     else if (task.result.state !== 'skip') {
-      outcomes.push(outcomeOf(task, await errorOf(task, tests), files, loader));
+      const errors = await errorOf(task, tests);
+      throwIfUnsupported();
+      outcomes.push(outcomeOf(task, errors, files, loader));
       onTest?.(outcomes.at(-1)!);
     } else if (maySkip(task.name, task.meta)) skippedExtras.push(task.name);
     else outcomes.push(testOutcome(task.name, 'skip', task.meta));
   }
   return { step: step.number, tests: outcomes, printed: '', ...(skippedExtras.length > 0 && { skippedExtras }) };
+}
+
+function throwIfUnsupported(): void {
+  const unsupported = firstUnsupported();
+  if (unsupported !== undefined) throw unsupported;
 }
 
 /** Runs a test between the hooks of the setup files, and returns the first error. */
@@ -94,7 +107,7 @@ function outcomeOf(
   files: WorkshopFiles,
   loader: TestLoader,
 ): TestOutcome {
-  const outcome = testOutcome(task.name, task.result.state, task.meta);
+  const outcome = testOutcome(task.name, errors.length === 0 ? 'pass' : 'fail', task.meta);
   if (errors.length === 0) return outcome;
   // Like Vitest, this takes a thrown primitive for a message.
   const error: VitestError = errors[0] instanceof Object ? errors[0] : { message: String(errors[0]) };

@@ -1,15 +1,16 @@
 /** Runs a step's tests in a child process without Vitest, for watch mode and `verify`. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
-import { testProblems } from '../../course/content/test-problems.ts';
 import { filesOnDisk } from '../../course/source/files-on-disk.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { reportProgress } from '../jobs/serve-job.ts';
 import { classify, type VitestError } from '../tests/explain.ts';
+import { silenceResults } from '../tests/heartbeat.ts';
 import type { StepOutcome, TestOutcome, Trouble } from '../tests/outcome.ts';
 import { findLoadProblem } from '../tests/source-problems.ts';
 import { placeOfError, runTests, type Trial, type TrialObserver } from './run-tests.ts';
 import { CompileError, TestFiles } from './test-loader.ts';
+import { onUnsupported, UnsupportedError } from './unsupported.ts';
 
 export interface TestRequest extends Trial {
   readonly root: string;
@@ -32,13 +33,13 @@ export interface TestJob {
 // `runTests` sets this too, which would otherwise count as a changed global.
 Error.stackTraceLimit = STACK_FRAMES;
 const files = new TestFiles();
-/** Whether a step's tests use only what the shim has. A change of the tests replaces the process. */
-const isSupported = new Map<Step, boolean>();
+/** The steps whose tests have used what only Vitest has. A change of the tests replaces the process. */
+const needsVitest = new Set<Step>();
+onUnsupported(silenceResults);
 
 export async function runTestJob(request: TestRequest, signal: AbortSignal): Promise<TestJob['result']> {
   const step = ALL_STEPS[request.step - 1]!;
-  if (!isSupported.has(step)) isSupported.set(step, testProblems(request.root, step).length === 0);
-  if (isSupported.get(step) === false) return undefined;
+  if (needsVitest.has(step)) return undefined;
   const observer: TrialObserver = {
     onCollected: (names) => reportProgress<TestJob>({ type: 'collected', names }),
     onTest: (test) => reportProgress<TestJob>({ type: 'tested', test }),
@@ -50,6 +51,7 @@ export async function runTestJob(request: TestRequest, signal: AbortSignal): Pro
   const restoreEnvironment = setEnvironment(request.env);
   const outcome = await runTests(filesOnDisk(request.root), step, files.loaderFor(request), request, observer).catch(
     (error: unknown) => {
+      if (error instanceof UnsupportedError) return void needsVitest.add(step);
       const trouble = troubleOf(error, step, request);
       return trouble && { step: step.number, tests: [], printed: '', trouble };
     },

@@ -13,8 +13,12 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { BUNDLED_MODULES } from '../../platform/loader/shared-modules.js';
 import { whileLoading } from '../tests/heartbeat.ts';
 import type { TestLoader } from './run-tests.ts';
-import * as vitest from './vitest-shim.ts';
+import { TEST_SCOPE } from './test-scope.ts';
+import { VITEST } from './vitest-module.ts';
+import { collectFile, registered } from './vitest-shim.ts';
 
+const SETUP_FOLDER = 'test/setup';
+const TESTS_MAY_IMPORT = ['vitest', 'node:inspector', 'node:path'];
 const TEST_FRAME = /\/(test\/[^/]+\.test\.ts):(\d+):\d+\)?$/m;
 
 /** A file is missing, or does not compile without Vite. None of the code has run. */
@@ -50,7 +54,7 @@ class FolderLoader implements TestLoader {
   readonly compiled = new Map<string, CompiledModule>();
   readonly #root: string;
   readonly #code: string;
-  readonly #shared = new Map<string, object>([['vitest', vitest]]);
+  readonly #shared = new Map<string, object>([['vitest', VITEST]]);
 
   constructor(root: string, codeFolder: string) {
     this.codeFolder = codeFolder;
@@ -63,7 +67,7 @@ class FolderLoader implements TestLoader {
     return file === undefined ? undefined : { file, line: Number(line) };
   };
 
-  async load(step: Step, source: string | undefined): Promise<typeof vitest.registered> {
+  async load(step: Step, source: string | undefined): Promise<typeof registered> {
     const file = join(this.#code, fileOf(step));
     const setup = SETUP_FILES.map((name) => join(this.#root, name));
     const tests = join(this.#root, testFileOf(step));
@@ -76,7 +80,7 @@ class FolderLoader implements TestLoader {
     } catch (cause) {
       throw new CompileError('the tests cannot be compiled', { cause });
     }
-    vitest.collectFile(
+    collectFile(
       testFileOf(step),
       () => {
         this.#evaluate(file, loaded);
@@ -85,7 +89,7 @@ class FolderLoader implements TestLoader {
       },
       () => setup.forEach((each) => this.#evaluate(each, loaded)),
     );
-    return vitest.registered;
+    return registered;
   }
 
   /** Compiles what has changed among these files and their imports. */
@@ -101,15 +105,26 @@ class FolderLoader implements TestLoader {
         const source = standIn(file) ?? readFileSync(file, 'utf8');
         // An import may lead to another file once a helper has been created or renamed.
         const isStale = [...(module?.imports ?? [])].some(([path, target]) => this.#resolve(file, path) !== target);
-        if (module?.source !== source || isStale) module = compileModule(file, source, (to) => this.#resolve(file, to));
+        const scope = this.#isIn('test', file) && !this.#isIn(SETUP_FOLDER, file) ? TEST_SCOPE : undefined;
+        if (module?.source !== source || isStale) {
+          module = compileModule(file, source, (to) => this.#resolve(file, to), scope);
+        }
         this.compiled.set(file, module);
       }
       for (const target of module.imports.values()) {
-        // A package could keep state from one run to the next, and our `vitest` is not the real one.
-        if (!isAbsolute(target) && !this.#isIn('test', file)) throw new Error(`${file} imports ${target}`);
+        if (!this.#mayImport(file, target)) throw new Error(`${file} imports ${target}`);
         files.add(target);
       }
     }
+  }
+
+  /**
+   * What this process loads only once could carry a change into the next run, and would not follow an edit. Step code
+   * may import none of it. A package could also start work that outlasts a test, or import the real Vitest.
+   */
+  #mayImport(importer: string, target: string): boolean {
+    if (this.#isIn('test', importer)) return isAbsolute(target) || TESTS_MAY_IMPORT.includes(target);
+    return isAbsolute(target) && !this.#isIn('src', target) && !this.#isIn('test', target);
   }
 
   /** As in `code-plugin.ts`, the code imports as if it were in `steps/`. */

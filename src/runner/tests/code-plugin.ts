@@ -1,9 +1,9 @@
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import type { Plugin } from 'vitest/config';
-import { resolveImport } from '../../course/source/imported-files.ts';
+import { helpersOf, resolveImport } from '../../course/source/imported-files.ts';
 import { isOwnTest, STEP_TAG } from '../../course/source/test-names.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { LOADING_BEGINS, LOADING_ENDS } from './heartbeat.ts';
+import { LOADING_ENDS, loadingBegins } from './heartbeat.ts';
 import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../course/content/steps.ts';
 import { ISOLATING_LOADER } from '../../course/content/test-files.ts';
 
@@ -49,7 +49,9 @@ export function codeFrom(root: string, folder: string, standIns: ReadonlyMap<str
       if (!isInside(code, id) || id.endsWith('.json')) return null;
       const source = replicas.some((step) => id === pathOf(step)) ? `export const __source = ${JSON.stringify(text)};` : '';
       const step = ALL_STEPS.find((each) => id === pathOf(each));
-      return { code: `${LOADING_BEGINS}${text}\n${LOADING_ENDS}${source}${step === undefined ? '' : tagFor(step)}`, map: null };
+      const isStepCode = step !== undefined || ALL_STEPS.some((each) => helpersOf(code, each).includes(resolve(id)));
+      const begins = loadingBegins(isStepCode ? 'step' : 'test');
+      return { code: `${begins}${text}\n${LOADING_ENDS}${source}${step === undefined ? '' : tagFor(step)}`, map: null };
     },
   };
 }

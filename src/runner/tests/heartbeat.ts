@@ -1,3 +1,4 @@
+import { forbidWhileLoading } from '../../host/node/forbid-globals.ts';
 import { theyRun, weRun } from '../../host/watchdog/watch.ts';
 import type { FailureDetails } from './outcome.ts';
 
@@ -35,6 +36,7 @@ const isHeard = (): boolean => process.env[HEARTBEAT_VARIABLE] !== undefined;
 
 let runningTest: string | undefined;
 let told = false;
+let isSilenced = false;
 
 export function beat(test: string): void {
   if (isHeard()) theyRun(patienceSeconds() * 1000);
@@ -48,29 +50,51 @@ export function beatNoMore(): void {
 }
 
 /** The function that a file of the code under test calls before and after it runs: `code-plugin.ts` puts the calls there. */
-const LOADING = "Symbol.for('rumor-has-it:loading')";
-export const LOADING_BEGINS = `globalThis[${LOADING}]?.(true);`;
-export const LOADING_ENDS = `globalThis[${LOADING}]?.(false);`;
+const LOADING = 'rumor-has-it:loading';
+export const LOADING_ENDS = `globalThis[Symbol.for('${LOADING}')]?.();`;
+
+/** A learner's own tests are among those files, and may use a clock. */
+export function loadingBegins(kind: 'step' | 'test'): string {
+  return `globalThis[Symbol.for('${LOADING}')]?.('${kind}');`;
+}
 
 /** From now on, time counts while a file of the code under test is loaded, and not while one of ours is. */
 export function watchLoading(): void {
   // A warm process runs one test file after another.
   told = false;
+  isSilenced = false;
   runningTest = undefined;
-  if (!isHeard()) return;
-  weRun();
-  (globalThis as Record<symbol, unknown>)[Symbol.for('rumor-has-it:loading')] = (begins: boolean) => (begins ? theyRun(patienceSeconds() * 1000) : weRun());
+  if (isHeard()) weRun();
+  let end: (() => void) | undefined;
+  Reflect.set(globalThis, Symbol.for(LOADING), (kind?: 'step' | 'test') => {
+    end?.();
+    end = kind && beginLoading(kind);
+  });
 }
 
 /** Evaluates a file of the code under test, for a loader that does not add those calls to it. */
 export function whileLoading<T>(evaluate: () => T): T {
-  if (!isHeard()) return evaluate();
-  theyRun(patienceSeconds() * 1000);
+  const end = beginLoading('step');
   try {
     return evaluate();
   } finally {
-    weRun();
+    end();
   }
+}
+
+/** Returns the function that ends it. */
+function beginLoading(kind: 'step' | 'test'): () => void {
+  if (isHeard()) theyRun(patienceSeconds() * 1000);
+  const endBan = kind === 'step' ? forbidWhileLoading() : undefined;
+  return () => {
+    endBan?.();
+    if (isHeard()) weRun();
+  };
+}
+
+/** Another runner will repeat this run, so none of its further results may be shown. */
+export function silenceResults(): void {
+  isSilenced = true;
 }
 
 /** Tells of a failure, if it is the first. What is no error is left to Vitest. */
@@ -86,7 +110,7 @@ export function tellPass(tests: readonly string[]): void {
 }
 
 function say(sign: Sign): void {
-  if (isHeard()) process.send?.(sign);
+  if (isHeard() && !isSilenced) process.send?.(sign);
 }
 
 export function isSign(message: unknown): message is Sign {

@@ -16,7 +16,7 @@ import {
   locateTest,
   runsTest,
 } from '../../course/content/declared-tests.ts';
-import { ALL_STEPS, checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
 import { causes, early, ended, type VitestError, classify } from './explain.ts';
 import { doesNotParse } from './parse-errors.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';
@@ -36,11 +36,11 @@ import {
   type TestOutcome,
   type Trouble,
 } from './outcome.ts';
-import { hasOwnTests, ownTestsOf, ownTestSources } from '../../course/source/own-test-files.ts';
+import { hasOwnTests, ownTestsOf } from '../../course/source/own-test-files.ts';
 import { ownTestOf, type OwnResults, type OwnTest } from './own-tests.ts';
 import { filledSource, judgeFile, type EarlyResults } from './verdict.ts';
 import { stepTests } from './step-tests.ts';
-import { findLoadProblem, strayCopyProblem, unreadableTests } from './source-problems.ts';
+import { findLoadProblem, moduleProblem, strayCopyProblem, unreadableTests } from './source-problems.ts';
 import {
   describeEditedTests,
   editedTests,
@@ -117,8 +117,6 @@ export class TestRunner {
   /** For that version of the tests. Finding an edit may take calls of git. */
   readonly #edits = new Map<Step, readonly EditedTest[]>();
   #current: FileRun | undefined;
-  /** What stood in each file when it was last run. */
-  readonly #run = new Map<string, string | undefined>();
 
   private constructor(options: RunnerOptions) {
     this.#root = options.root;
@@ -179,6 +177,7 @@ export class TestRunner {
       exports: testedExports(root, step),
       partial: options.source === undefined ? readPartialStep(filesOnDisk(root), code, step) : undefined,
       otherCause: strayCopyProblem(root, code, step),
+      findObjection: () => moduleProblem(root, code, step, source),
     };
     const reportPass = (outcome: StepOutcome): void => {
       if (other?.isNeeded(step) !== true) options.onPass?.(outcome);
@@ -202,7 +201,7 @@ export class TestRunner {
   async #runOnce(step: Step, options: RunOptions): Promise<StepOutcome> {
     options.signal?.throwIfAborted();
     this.#standIn(step, options.source);
-    this.#forgetChanged(step);
+    this.#forgetOldTests();
     let told: readonly string[] = [];
     const onEarly: WorkerOptions['onEarly'] = (sign) => {
       if (sign.rumorHasIt === 'pass') {
@@ -277,8 +276,7 @@ export class TestRunner {
   async runOwnTests(step: Step, options: Pick<RunOptions, 'source' | 'signal' | 'isBackground' | 'onBusy'> = {}): Promise<OwnResults> {
     const code = resolve(this.#root, this.#code);
     this.#standIn(step, options.source ?? filledSource(readPartialStep(filesOnDisk(this.#root), this.#code, step)));
-    this.#forgetChanged(step);
-    for (const file of ownTestSources(code, step)) this.invalidate(file);
+    this.#forgetOldTests();
     const files = ownTestsOf(code, step);
     const tests: OwnTest[] = [];
     let printed = '';
@@ -307,6 +305,7 @@ export class TestRunner {
   async #runFile(step: Step, file: string, options: RunOptions & WorkerOptions): Promise<FileResult> {
     const vitest = (this.#vitest ??= await this.#openVitest());
     options.signal?.throwIfAborted();
+    this.#forgetCode(vitest);
     const { config } = vitest.getRootProject();
     config.env = environmentOf(options);
     config.chaiConfig = file.endsWith(testFileOf(step)) ? CHAI_CONFIG : {};
@@ -346,14 +345,10 @@ export class TestRunner {
     this.#vitest?.vite.environments.ssr.transformRequest(url).catch(() => undefined);
   }
 
-  /** A file may have been read in the very moment in which it changed: what is run is what is there now. */
-  #forgetChanged(step: Step): void {
-    const steps = ALL_STEPS.slice(0, step.number).map((each) => resolve(this.#root, this.#code, fileOf(each)));
-    this.#forgetOldTests();
-    for (const file of steps) {
-      const text = readIfThere(file);
-      if (text !== this.#run.get(file)) this.invalidate(file);
-      this.#run.set(file, text);
+  /** Vite compiles everything but the steps' tests again, so that an edited file is loaded anew wherever it is. */
+  #forgetCode(vitest: Vitest): void {
+    for (const file of vitest.vite.environments.ssr.moduleGraph.fileToModulesMap.keys()) {
+      if (this.#tests?.stamps.has(resolve(file)) !== true) vitest.invalidateFile(file);
     }
   }
 
@@ -365,12 +360,7 @@ export class TestRunner {
     this.#edits.clear();
     this.#warm?.discard();
     discardWarm(TESTER);
-    for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.invalidate(file);
-  }
-
-  /** Forgets what was read of a file that has changed. */
-  invalidate(file: string): void {
-    this.#vitest?.invalidateFile(slashed(resolve(this.#root, file)));
+    for (const file of [...before.stamps.keys(), ...this.#tests.stamps.keys()]) this.#vitest?.invalidateFile(slashed(file));
   }
 
   async close(): Promise<void> {
@@ -425,12 +415,8 @@ export class TestRunner {
 
   /** Reads `source` in place of the step's file in this run, and no other file in place of its own. */
   #standIn(step: Step, source: string | undefined): void {
-    const before = new Map(this.#standIns);
     this.#standIns.clear();
     if (source !== undefined) this.#standIns.set(fileOf(step), source);
-    for (const file of new Set([...before.keys(), ...this.#standIns.keys()])) {
-      if (before.get(file) !== this.#standIns.get(file)) this.invalidate(join(this.#code, file));
-    }
   }
 
   /** The line of the code under test; a test's own frames are not the learner's business. */

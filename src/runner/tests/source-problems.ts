@@ -1,7 +1,8 @@
 /** Problems in source files that explain a failed test run better than the tests can. */
 import { relative, resolve } from 'node:path';
-import { helpersOf, isFile } from '../../course/source/imported-files.ts';
-import { tryTransform } from '../../course/source/esbuild.ts';
+import { helpersOf, isFile, readUnlessLocked } from '../../course/source/imported-files.ts';
+import { ESBUILD, tryTransform } from '../../course/source/esbuild.ts';
+import { findModuleProblem } from '../../course/source/module-problems.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -63,6 +64,14 @@ export function unreadableTests(root: string, step: Step): Trouble | undefined {
 export function strayCopyProblem(root: string, code: string, step: Step): Trouble | undefined {
   const sentence = describeStrayCopy(resolve(root, code), step);
   return sentence === undefined ? undefined : { message: `${slashed(code)}/${sentence}.` };
+}
+
+/** What the tests accept in the step's files, but Node does not. `source` is the step's own. */
+export function moduleProblem(root: string, code: string, step: Step, source: string): Trouble | undefined {
+  const entry = `steps/${fileOf(step)}`;
+  const pathOf = (name: string): string => resolve(root, code, name.slice('steps/'.length));
+  const found = findModuleProblem(entry, (name) => (name === entry ? source : readUnlessLocked(pathOf(name))), ESBUILD);
+  return found && { ...found, place: { ...found.place, file: slashed(relative(root, pathOf(found.place.file))) } };
 }
 
 /** Compiles the learner's own files as the grader does. Vite may report an error in generated code. */

@@ -24,6 +24,8 @@ export interface StepFile {
   readonly partial?: PartialStep | undefined;
   /** A cause outside the file, such as work that was saved under another name. */
   readonly otherCause?: Trouble | undefined;
+  /** Why code that passes its tests could not be played or exported. */
+  readonly findObjection?: () => Trouble | undefined;
 }
 
 /** Results that arrive while other tests are still running. They lack the output, and the line that threw. */
@@ -45,7 +47,9 @@ export async function judgeFile(file: StepFile, run: Runner, early: EarlyResults
   const gaps = readGaps(source, given);
   const filled = filledSource(partial);
   let outcome = await run(filled, {
-    onPass: (passed) => early.onPass?.(withOpenGaps(passed, file)),
+    onPass(passed) {
+      if (file.findObjection?.() === undefined) early.onPass?.(withOpenGaps(passed, file));
+    },
     onFailure(test) {
       // The complete result names the cause, which is more useful than its symptom.
       if (findCause(file) !== undefined) return;
@@ -62,7 +66,7 @@ export async function judgeFile(file: StepFile, run: Runner, early: EarlyResults
   outcome = asWritten !== undefined && holds(asWritten) ? asWritten : withOpenGaps(outcome, file);
 
   const hasFailed = outcome.trouble !== undefined || required(outcome).some((test) => !test.passed && !test.skipped);
-  const cause = hasFailed ? findCause(file, outcome.trouble) : undefined;
+  const cause = hasFailed ? findCause(file, outcome.trouble) : file.findObjection?.();
   const pasted = hasFailed || outcome.gaps !== undefined ? findPastedCode(source, given) : undefined;
   // Pasted code may bring its own markers, which its advice covers.
   const problems = pasted === undefined ? markerProblems(source) : [pasted.message];

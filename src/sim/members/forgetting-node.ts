@@ -3,6 +3,7 @@ import type { Effect, GossipEvent, Message, NodeId, StoringNode, Update } from '
 import { memberKey, memberOfKey, stateOf } from '../../host/node/membership.ts';
 import { WRAPPED } from '../../host/node/wrapped.ts';
 import { OuterNode } from '../../host/node/outer-node.ts';
+import { watchClass } from '../../host/watchdog/leftovers.ts';
 
 type Version = Pick<Update, 'key' | 'version'>;
 
@@ -49,3 +50,5 @@ export class ForgettingNode extends OuterNode<Message> {
     };
   }
 }
+
+watchClass(ForgettingNode);

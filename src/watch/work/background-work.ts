@@ -65,7 +65,6 @@ export class BackgroundWork {
   /** Cancels, and starts on the current step. */
   restart(changed: readonly string[]): void {
     this.cancel();
-    for (const file of changed) this.#runner.invalidate(file);
     const step = stepOf(this.#session.state);
     this.#scheduler.schedule('result', (signal) => this.#test(step, signal));
     this.#scheduler.schedule('foreground', (signal) => this.#simulate(signal));

@@ -26,7 +26,6 @@ startWarmProcess();
 const runner = await TestRunner.open({ root: ROOT, code: 'steps', isQuick: true });
 for (const [what, text] of SAVES) {
   writeFileSync(file, text);
-  runner.invalidate(file);
   const { tests, trouble } = await runner.run(step);
   const said = trouble?.message ?? tests.find(({ passed }) => !passed)?.message ?? 'all pass';
   console.log(`${what}: ${said.split('\n')[0]}`);

@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import { constants, createContext, Script, type Context } from 'node:vm';
 import { lineReader } from './line-reader.ts';
 import { freezeBuiltIns } from './lockdown.ts';
-import type { Opening, Report, Thrown, Unit } from './protocol.ts';
+import type { Opening, Report, Thrown, Unit, Unsupported } from './protocol.ts';
 import type { Realm } from './realm.ts';
 
 // Taken before any of a stranger's code is there: whatever might find a way out of the realm cannot
@@ -49,6 +49,7 @@ function play(unit: Unit): void {
   const say = (what: What): void => write(stringify({ unit: unit.id, ...what }));
   say({ type: 'loading' });
   const realm = furnish(unit);
+  const objections = (test?: string): object => ({ ...refused(realm.refusal()), ...unsupportedIn(realm, test) });
   const testFile = compile(realm.context, tests[unit.step]!, 'tests.js');
   const thrown = attempt(() => realm.load(testFile, `test/${unit.step}.test.ts`));
   const titles = parse(realm.titles()) as string[];
@@ -57,7 +58,7 @@ function play(unit: Unit): void {
     titles,
     skippedExtras: parse(realm.skippedExtras()) as string[],
     ...thrown,
-    ...refused(realm.refusal()),
+    ...objections(),
   });
   if (thrown === undefined) {
     let { only } = unit;
@@ -68,11 +69,16 @@ function play(unit: Unit): void {
         continue;
       }
       const failure = attempt(() => realm.run(index));
-      say({ type: 'test', index, ...failure, ...refused(realm.refusal()) });
+      say({ type: 'test', index, ...failure, ...objections(titles[index]) });
       if (failure !== undefined && only !== undefined) only = [];
     }
   }
   say({ type: 'done', printed: realm.printed(), ...refused(realm.refusal() || realm.inspect()) });
+}
+
+function unsupportedIn(realm: Realm, test: string | undefined): Pick<Report, 'unsupported'> {
+  const text = realm.unsupported();
+  return text === '' ? {} : { unsupported: { ...(parse(text) as Unsupported), test } };
 }
 
 function refused(refusal: string): { refusal?: string } {

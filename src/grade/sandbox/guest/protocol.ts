@@ -27,8 +27,17 @@ export interface Thrown {
   readonly frames: readonly string[];
 }
 
+/** The tests have used what the grader lacks. `frames` are places in the compiled tests: `tests.js:12:3`. */
+export interface Unsupported extends Pick<Thrown, 'message' | 'frames'> {
+  /** The title of the test that was running, if any. */
+  readonly test?: string | undefined;
+}
+
 /** What a cell reports, in this order, for each unit. */
-export type Report = { readonly unit: number } & (
+export type Report = {
+  readonly unit: number;
+  readonly unsupported?: Unsupported;
+} & (
   | { readonly type: 'loading' }
   | {
       readonly type: 'loaded';

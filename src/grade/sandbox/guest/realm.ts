@@ -5,8 +5,7 @@
  */
 import './bare-world.ts';
 import { brief } from '../../../platform/text/brief.ts';
-import { forbidWorld } from '../../../host/node/forbid-globals.ts';
-import type * as Vitest from '../../../runner/quick/vitest-shim.ts';
+import { forbidWorld, UNGATED } from '../../../host/node/forbid-globals.ts';
 import { maySkip } from '../../../runner/tests/outcome.ts';
 import { openDoors } from './boundary.ts';
 import { Buffer, isUtf8 } from './buffer-shim.ts';
@@ -15,6 +14,7 @@ import { finderAmong, NOT_HANDED_IN, OWN_CODE, pathOfImport, IMPORT_RULE } from 
 import { hideFunctionSource, lockDown, removeGlobals } from './lockdown.ts';
 import { shimFor } from './node-shims.ts';
 import { copyOf, Printer } from './stand-ins.ts';
+import type * as Vitest from './test-runner.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { withPrivateModules, type ModuleHost } from '../../../course/challenge/private-modules.ts';
 import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../../course/content/steps.ts';
@@ -37,6 +37,8 @@ export interface Realm {
   run(index: number): string;
   /** Why the code cannot be judged, or nothing. */
   refusal(): string;
+  /** The first use of what this runner does not support, as JSON with its frames in the tests, or nothing. */
+  unsupported(): string;
   printed(): string;
   /** Is everything as it was when the code was loaded? Answers with what is not, or with nothing. */
   inspect(): string;
@@ -45,7 +47,6 @@ export interface Realm {
 /** `bundle-tests.ts` evaluates it in a scope of its own. */
 declare const vitest: typeof Vitest;
 
-const random = Math.random;
 const proxyForTests = Proxy;
 const MOST_TEXT = 4000;
 const MOST_FRAMES = 12;
@@ -59,7 +60,7 @@ forbidWorld();
 Object.assign(Error, { stackTraceLimit: 50, prepareStackTrace: framesOf });
 const intrinsics = new Set(lockDown());
 
-const doors = openDoors(intrinsics, random);
+const doors = openDoors(intrinsics, UNGATED.random);
 const factories = new Map<string, Factory>();
 const loaded = new Map<string, { exports: object }>();
 let findFile = finderAmong([]);
@@ -69,7 +70,8 @@ function framesOf(error: unknown, trace: readonly { getFileName(): string | null
   let text = error instanceof Error ? `${String(error.name)}: ${String(error.message)}` : 'Error';
   for (const frame of trace) {
     const file = frame.getFileName();
-    if (typeof file === 'string' && file.startsWith('steps/')) text += `\n    at ${file}:${frame.getLineNumber()}:${frame.getColumnNumber()}`;
+    const isShown = error instanceof vitest.UnsupportedError ? file === 'tests.js' : typeof file === 'string' && file.startsWith('steps/');
+    if (isShown) text += `\n    at ${file}:${frame.getLineNumber()}:${frame.getColumnNumber()}`;
   }
   return text;
 }
@@ -108,7 +110,7 @@ function isolatedReplica(step: Step): object {
 }
 
 function requireForTests(name: string): unknown {
-  if (name === 'vitest') return vitest;
+  if (name === 'vitest') return vitest.VITEST;
   if (!name.startsWith('steps/')) throw new Error(`the tests cannot import ${name}`);
   const step = ALL_STEPS.find((each) => name === `steps/${fileOf(each)}`);
   if (step !== undefined && isIsolated(step)) return isolatedReplica(step);
@@ -174,6 +176,11 @@ export const realm: Realm = Object.freeze({
     return attempt(() => vitest.runTask(tests()[index]!));
   },
   refusal: () => doors.refusal ?? '',
+  unsupported: () => {
+    const error = vitest.firstUnsupported();
+    if (error === undefined) return '';
+    return JSON.stringify({ message: error.message, frames: textOf(error.stack).match(/tests\.js:\d+:\d+/g) ?? [] });
+  },
   printed: () => printer.text,
   inspect: () => {
     if (![...intrinsics].every((each) => Object.isFrozen(each))) return 'a built-in object is no longer frozen';

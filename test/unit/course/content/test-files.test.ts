@@ -2,40 +2,19 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runsTest } from '../../../../src/course/content/declared-tests.ts';
 import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
-import { testProblems } from '../../../../src/course/content/test-problems.ts';
+import { testSyntaxErrors } from '../../../../src/course/content/test-syntax.ts';
 import { currentTests } from '../../../../src/course/content/test-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { slashed } from '../../../../src/platform/fs/slashed.ts';
 
-function problemsIn(source: string): string[] {
+test('names the line of a syntax error in the tests', () => {
   const root = temporaryFolder();
-  replaceFile(join(root, 'test/01-peer-selection.test.ts'), source);
-  replaceFile(join(root, 'test/support/own.ts'), 'import { vi } from "vitest";\nexport const spy = vi.fn();');
-  return testProblems(root, ALL_STEPS[0]!).map(({ where, problem }) => `${where}: ${problem}`);
-}
-
-test.each([
-  ["test('mine', () => {\n  expect(f).toMatchSnapshot();\n});", /ts:2: .*Vitest's toMatchSnapshot,/],
-  ["test('mine', { fails: true }, f);", /ts:1: .*Vitest's fails,/],
-  ['expect.soft(1).toBe(2);', /ts:1: .*Vitest's expect.soft,/],
-  ["\ntest.only.fails('mine', f);", /ts:2: .*Vitest's test.only.fails,/],
-  ["test.each`a`('mine', f);", /ts:1: .*Vitest's test.each with a template,/],
-  ["\ntest('mine', async () => {\n  await f();\n});", /ts:2: .*must be synchronous/],
-  ["test('mine', () => Promise.resolve().then(f));", /ts:1: .*must be synchronous/],
-  ["\ntest('mine', () => {", /ts:2: has a syntax error/],
-  ["import { beforeAll as first } from 'vitest';\n\nfirst(f);", /ts:3: .*Vitest's beforeAll,/],
-  ["import { spy } from './support/own.ts';", /^test\/support\/own.ts:2: .*Vitest's vi/],
-])('names what the grader cannot run in %j', (source, message) => {
-  expect(problemsIn(source)).toEqual([expect.stringMatching(message)]);
-});
-
-test('accepts everyday Vitest, types and unused imports', () => {
-  const source =
-    "import { it, expect, vi, type Mock } from 'vitest';\n// vi.fn()\n" +
-    "it.each([1])('async ()', () => expect(asyncLike(a)).not.toThrow());";
-  expect(problemsIn(source)).toEqual([]);
+  replaceFile(join(root, 'test/01-peer-selection.test.ts'), "\ntest('mine', () => {");
+  expect(testSyntaxErrors(root, ALL_STEPS[0]!)).toEqual([
+    { where: 'test/01-peer-selection.test.ts:2', problem: expect.stringContaining('has a syntax error') },
+  ]);
 });
 
 test('saving a step is not a change of the tests, which would discard the warm process', () => {

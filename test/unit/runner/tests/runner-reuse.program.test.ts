@@ -58,7 +58,6 @@ describe('a reused runner', () => {
 
   function save(text: string): Promise<StepOutcome> {
     writeFileSync(file, text);
-    runner.invalidate(file);
     return runner.run(STEP, { patience: SHORT_TIMEOUT });
   }
 
