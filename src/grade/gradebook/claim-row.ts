@@ -3,8 +3,8 @@ import { withoutExtension } from '../archives/limits.ts';
 import type { SubmissionResult } from '../result-format.ts';
 import { isGenericName } from '../submissions/group-by-name.ts';
 import type { Columns } from './detect-columns.ts';
-import { groupsIn, nameIn } from './match-keys.ts';
-import { formOf, hasAccents, withoutAccents, wordsOf } from './name-forms.ts';
+import { nameIn, SYSTEMS_WITH_INTERNAL_IDS } from './match-keys.ts';
+import { formOf, wordsOf } from './name-forms.ts';
 import type { Roster, Row } from './roster.ts';
 
 export type Claim =
@@ -17,14 +17,6 @@ export interface Gradebook {
   readonly columns: Columns;
 }
 
-/** What an LMS says about an upload's owner. */
-export interface LmsIdentity {
-  /** The rows with the upload's ID. */
-  readonly rows: readonly Row[];
-  /** The gradebook has this kind of ID, so an upload whose ID it lacks belongs to no row. */
-  readonly isComparable: boolean;
-}
-
 const MAX_LISTED_ROWS = 3;
 /** Sakai puts each learner's files in a folder of this name. */
 const ATTACHMENTS = 'submission attachment s';
@@ -34,23 +26,30 @@ export function nameOf({ name, id }: SubmissionResult): string {
   return id === undefined ? name : name.replace(` (${id})`, '');
 }
 
-export function claimRow(result: SubmissionResult, lms: LmsIdentity, gradebook: Gradebook): Claim {
+/** `withId` has the rows with the ID that an LMS has given the upload. */
+export function claimRow(result: SubmissionResult, withId: readonly Row[], gradebook: Gradebook): Claim {
   const { roster, columns } = gradebook;
   if (result.id === undefined) return claimByPath(result.name, gradebook);
   const named = roster.rowsFitting(nameOf(result));
-  if (lms.rows.length > 0) {
-    const agreeing = lms.rows.filter((row) => named.includes(row) || isLabelOf(row, result, gradebook));
+  const isSameSystem = result.system !== undefined && result.system === columns.internal?.system;
+  const isInstitutional = result.system !== undefined && !SYSTEMS_WITH_INTERNAL_IDS.has(result.system);
+  const [row] = withId;
+  if (row !== undefined) {
+    const agreeing = withId.filter((each) => named.includes(each) || isLabelOf(each, result, gradebook));
     if (agreeing.length > 0) return onlyOne('lms-id', agreeing, columns);
-    const [row] = lms.rows as [Row];
-    const isCanvas = result.system === 'canvas' && columns.internal?.system === 'canvas';
-    if (isCanvas && named.length === 0 && lms.rows.length === 1) return { kind: 'lms-id', row, isByIdOnly: true };
-    return uncertain([...lms.rows, ...named], `in the gradebook, ${result.id} is ${nameIn(row, columns)}`);
+    // Such an ID names one person, whom two systems may call Will and William Adams. Canvas may name their group.
+    if ((isSameSystem || isInstitutional) && named.length === 0 && withId.length === 1) {
+      if (roster.sharesWordOfName(row, nameOf(result)) && result.system !== 'canvas') return { kind: 'lms-id', row };
+      if (result.system === 'canvas') return { kind: 'lms-id', row, isByIdOnly: true };
+    }
+    return uncertain([...withId, ...named], `in the gradebook, ${result.id} is ${nameIn(row, columns)}`);
   }
   if (result.system === 'canvas' && result.id.startsWith('anon_')) {
     return uncertain([], "anonymous: Canvas's gradebook has no anonymous IDs, so enter it in SpeedGrader");
   }
   if (named.length === 0) return closest(nameOf(result), gradebook);
-  if (lms.isComparable) return uncertain(named, 'the gradebook lists this name with a different ID');
+  const hasOtherId = isSameSystem || (isInstitutional && named.some((each) => roster.hasIdLike(each, result.id!)));
+  if (hasOtherId) return uncertain(named, 'the gradebook lists this name with a different ID');
   return onlyOne('name', named, columns);
 }
 
@@ -79,12 +78,9 @@ function isLabelOf(row: Row, result: SubmissionResult, { roster, columns }: Grad
   const letters = (text: string): string => text.replaceAll(/[^a-z]/g, '');
   if (result.system === 'canvas') return forms.some((form) => letters(form) === letters(label));
   if (result.system !== 'moodle') return false;
-  // Moodle may begin with the group, and with anonymous marking, it has its word for "participant" for a name.
-  const groups = groupsIn(row, columns).map((group) => `${formOf(group)} `);
-  const name = label.slice(groups.find((group) => label.startsWith(group))?.length ?? 0);
+  // With anonymous marking, Moodle has its word for "participant" in place of a name.
   const participant = wordsOf(row[columns.internal?.column ?? -1]?.text.replaceAll(/\d/g, '') ?? '').join('');
-  const spellings = hasAccents(name) ? forms : forms.flatMap(withoutAccents);
-  return spellings.includes(name) || [participant, 'participant'].includes(name.replaceAll(/[\d ]/g, ''));
+  return [participant, 'participant'].includes(label.replaceAll(/[\d ]/g, ''));
 }
 
 function onlyOne(kind: 'lms-id' | 'name', rows: readonly Row[], columns: Columns): Claim {

@@ -234,7 +234,7 @@ export function describeFillResult(
       : [`The gradebook column is out of ${outOf}, not ${maxPoints}, so the points were scaled.`]),
     ...listLine('Submitted but not matched to a row', unmatched),
     ...(unmatched.length > 0
-      ? ["To enter one of these, rename it to its row's ID or whole name, and grade it again."]
+      ? ["Rename each of these to its row's ID or whole name and grade it again, or enter its score yourself."]
       : []),
     ...listLine('Matched by ID only, probably a group; enter its other members manually', byIdOnly),
     ...(isInCodePage && unmatched.length > 0 ? ['If names look garbled, save the gradebook as CSV UTF-8.'] : []),

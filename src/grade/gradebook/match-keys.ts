@@ -23,7 +23,7 @@ export function nameIn(row: readonly Cell[], { name, surname = -1 }: Columns): s
 }
 
 /** These systems export an internal ID, which is not a student number or login even if it looks like one. */
-const SYSTEMS_WITH_INTERNAL_IDS = new Set<string | undefined>(['moodle', 'canvas', 'brightspace']);
+export const SYSTEMS_WITH_INTERNAL_IDS = new Set<string | undefined>(['moodle', 'canvas', 'brightspace']);
 
 /** The IDs in a row that are comparable with those in an export from `system`. */
 export function idsIn(

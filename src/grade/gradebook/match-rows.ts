@@ -55,16 +55,11 @@ function claimRows(rows: readonly Row[], columns: Columns, results: readonly Sub
   const byId = new Map(systems.map((system) => [system, buildLookup(rows, (row) => idsIn(row, columns, system))]));
   const withIdOf = ({ system, id }: SubmissionResult): Row[] =>
     byId.get(system)!(id === undefined ? [] : [normalize(id)]);
-  // An ID that fits along with its name shows that the gradebook has that system's IDs.
-  const isConfirmed = (result: SubmissionResult): boolean =>
-    withIdOf(result).some((row) => gradebook.roster.rowsFitting(nameOf(result)).includes(row));
-  const comparable = new Set([columns.internal?.system, ...results.filter(isConfirmed).map(({ system }) => system)]);
   return results.map((result) => {
     // A group's ID is not a participant number, even if the two happen to be equal.
     const members = byGroup([groupKey(nameOf(result))]);
     if (members.length > 0) return { result, claim: { kind: 'group', members } };
-    const lms = { rows: withIdOf(result), isComparable: result.system !== undefined && comparable.has(result.system) };
-    return { result, claim: claimRow(result, lms, gradebook) };
+    return { result, claim: claimRow(result, withIdOf(result), gradebook) };
   });
 }
 

@@ -152,7 +152,6 @@ test('an ID matches only IDs from the same system', () => {
 test.each([
   ['a classmate’s ID', 'Cid Other', '14', 'Zoe Absent'],
   ['a classmate’s name', 'Zoe Absent', '99', 'a different ID'],
-  ['a namesake’s ID', 'Zoe Other', '14', 'Zoe Absent'],
 ])('a submission with %s fills no row, and is listed with the reason', (_, name, id, reason) => {
   const filled = fill(Buffer.from(MOODLE), [from('moodle', name, id)], 50);
   expect([filled.count, filled.unmatched]).toEqual([0, [expect.stringContaining(reason)]]);
@@ -165,6 +164,8 @@ test.each([
   ['blackboard', 'aash', 'aash', 'Last Name,First Name,Username,Grade\nAsh,Ann,aash,'],
   ['blackboard', 'Ann Ash', 'aash', 'Last Name,First Name,Username,Grade\nAsh,Ann,aash,\nAsh,Ann,aash2,'],
   ['brightspace', 'N011 - Ann Ash', '7', 'OrgDefinedId,Last Name,First Name,Grade\n#N011,Ash,Ann,\n#N012,Ash,Ann,'],
+  ['gradescope', 'Will Adams', '1001', 'SID,Name,Grade\n1001,William Adams,\n1002,Will Turner,'],
+  ['moodle', 'Ravi so Kumar', '11', 'Identifier,Full name,Grade,Maximum grade\nParticipant 11,Ravi s/o Kumar,,50'],
   ['gradescope', 'Ann Ash', '555', 'Name,Email,Grade\nAnn Ash,ann@example.org,'],
 ] as const)('%s fills the first row for %s', (system, name, id, csv) => {
   const { bytes, byIdOnly } = fill(Buffer.from(csv), [from(system, name, id)], 50, 'Grade');
@@ -172,10 +173,28 @@ test.each([
   expect([changed, byIdOnly]).toEqual([[1], []]);
 });
 
-test("a name is not enough if the other uploads show that the gradebook has their system's IDs", () => {
-  const sheet = 'SID,Name,Grade\n501,Ann Ash,\n502,Bob Birch,\n';
-  const uploads = [from('gradescope', 'Ann Ash', '501'), from('gradescope', 'Bob Birch', '777')];
-  expect(filledIn(sheet, 'Grade', ...uploads)).toEqual(['501']);
+test.each([
+  ['Bob Birch', '7777'],
+  ['Bob Birch', 'other@example.org'],
+  ['Bob Birch', '5001'],
+  ['Cy Cedar', '5002'],
+])("Gradescope's %s with the ID %s fills no row", (name, id) => {
+  const sheet = 'SID,Name,Email,Grade\n5001,Ann Ash,ann@example.org,\n5002,Bob Birch,bob@example.org,\n';
+  expect(filledIn(sheet, 'Grade', from('gradescope', name, id))).toEqual([]);
+});
+
+test.each([
+  ['First name,Middle name,Last name,Grade\nAna,Rosa,Diaz,\n', 'Rosa'],
+  ['Name,Partner,Grade\nCy Wu,gone,\n', 'gone'],
+  ['Name,Seat,Grade\nBo Stone,2,\n', 'Zed Quux/2'],
+  ['Name,Email,Grade\nRosa Marin Vidal,rosa.marin@example.org,\n', 'Rosa Marin'],
+])('in %j, no cell is an ID that %s would fit', (sheet, name) => {
+  expect(filledIn(sheet, 'Grade', person(name, 5))).toEqual([]);
+});
+
+test.each(['rosa.marin', '1234567', 'Rosa Marin Vidal (1234567)'])('%s fits a row by its ID', (name) => {
+  const sheet = 'Name,Email,Matrikel-Nr,Grade\nRosa Marin Vidal,rosa.marin@example.org,1234567,\n';
+  expect(filledIn(sheet, 'Grade', person(name, 5))).toEqual(['Rosa Marin Vidal']);
 });
 
 test("a second submission does not fill a namesake's empty row", () => {
@@ -228,7 +247,7 @@ test('suggests UTF-8 when a name in a legacy encoding does not match', () => {
 test.each([
   { system: undefined, rows: ['Name,Email,Comment,Grade,Maximum', 'Ann Ash,a@example.org,late,$,50'] },
   { system: undefined, rows: ['First name,Last name,Section,Grade,Grade max', 'Ann,Ash,Monday,$,50'] },
-  { system: undefined, rows: ['Username,Grade,Out of', 'ann.ash,$,50'] },
+  { system: undefined, rows: ['Username,Grade,Out of', '11,$,50'] },
   { system: 'canvas', rows: ['Student,ID,Section,Gossip (78)', '    Points Possible,,,50', 'Ann Ash,11,A,$'] },
   { system: 'moodle', rows: ['Identifier,Status,Grade,Maximum grade', 'Participant 11,Submitted,$,50'] },
   {
@@ -426,7 +445,7 @@ test('the summary calls a learner absent only if every submission found its row'
   expect(summaryFor('Zoe').slice(1)).toEqual([
     'a.csv is unchanged: no points could be entered.',
     'Submitted but not matched to a row: Zoe',
-    "To enter one of these, rename it to its row's ID or whole name, and grade it again.",
+    "Rename each of these to its row's ID or whole name and grade it again, or enter its score yourself.",
     'Not matched; compare with the submissions above: Ann; Bob',
   ]);
 });
