@@ -2,6 +2,7 @@ import { REQUIRED_STEPS, type Step } from '../course/content/steps.ts';
 import type { Handed } from './submissions/find-submissions.ts';
 import type { Listener } from './submissions/people.ts';
 import { findPeople, type Found, type Submission } from './submissions/take-in.ts';
+import { UnsupportedTestError } from './sandbox/unsupported-test.ts';
 import { judge, openBench, type Bench } from './scoring/judge.ts';
 import { inLanes } from './scoring/lanes.ts';
 import type { Report, Shard } from './report/report.ts';
@@ -86,7 +87,8 @@ async function judgeAnyway(bench: Bench, submission: Submission): Promise<Submis
   try {
     return await judge(bench, submission);
   } catch (error) {
-    return judge(bench, { ...submission, problem: `it could not be graded because of a problem on this machine: ${(error as Error).message}` });
+    const cause = error instanceof UnsupportedTestError ? 'a test that the grader cannot run' : 'a problem on this machine';
+    return judge(bench, { ...submission, problem: `it could not be graded because of ${cause}: ${(error as Error).message}` });
   }
 }
 

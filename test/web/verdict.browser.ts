@@ -317,12 +317,14 @@ test.each([
 test.each([
   'const started = Temporal.Now.instant(); // here',
   'const offset = Math.random(); // here',
+  'const started = performance.now(); // here',
   'const { random: draw } = Math;',
 ])('no runner passes %s', async (head) => {
   const use = head.includes('draw') ? 'draw(); // here\n' : '';
   const source = `${head}\n${written(3, { isNewer: use + isNewer, merge })}`;
   const { terminal, browser: page, grader } = await verdictsOn(3, source);
   expect([terminal.isDone, page.isDone, grader.isDone]).toEqual([false, false, false]);
-  for (const text of [terminal.cause, page.text, grader.cause]) expect(text).toMatch(/is (unseeded|not available)/);
+  for (const text of [terminal.cause, page.text, grader.cause])
+    expect(text).toContain(`${/[\w.]+(?=\()/.exec(head)?.[0] ?? 'Math.random'} is `);
   expect([terminal.line, grader.line]).toEqual([markedLine(source), markedLine(source)]);
 });

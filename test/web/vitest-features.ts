@@ -11,6 +11,9 @@ export const SUPPORTED: Readonly<Record<string, string>> = {
   'a namespace import': `vitest.it('fail: a', () => vitest.expect(accepts('')).toBe(true));`,
   "chai's assertions":
     "test('fail: a', () => chai.assert.isTrue(accepts(''))); test('pass: b', () => void expect(1).to.be.ok);",
+  'failing on purpose':
+    "test('fail: a', () => expect.fail('no')); test('fail: b', () => expect.unreachable());" +
+    "test('fail: c', () => expect.assert(accepts('')));",
   'a failing cleanup': `test('fail: a', ({ onTestFinished }) => onTestFinished(() => ${FAIL}));`,
   'the order of hooks':
     "const log = []; beforeEach(() => () => log.push('cleanup'));" +

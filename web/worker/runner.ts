@@ -128,7 +128,8 @@ async function test(files: Files, number: number, untilFailure = false, isPatien
   const path = `steps/${fileOf(step)}`;
   const source = files[path]!;
   const [given, partial] = [givenCode(WORKSHOP, step) ?? source, readPartialStep(WORKSHOP, 'steps', step)];
-  const findObjection = (): Trouble | undefined => findModuleProblem(path, (name) => files[name], SUCRASE);
+  const findObjection = (): Trouble | undefined =>
+    findModuleProblem(path, (name) => files[name] ?? WORKSHOP.read(name), SUCRASE);
   const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]!, findObjection };
   const outcome = await judgeFile(file, (filled) => {
     replaceFile(path, filled ?? source);

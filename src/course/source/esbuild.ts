@@ -37,4 +37,8 @@ export const ESBUILD: ModuleCompiler = {
   // `define` replaces only the references that no declaration binds.
   usesGlobal: (code, name) =>
     tryTransform(code, { define: { [name]: UNDECLARED } }).code?.includes(UNDECLARED) === true,
+  builtInExports(specifier) {
+    const exported = process.getBuiltinModule(specifier);
+    return exported && ['default', ...Object.keys(exported)];
+  },
 };

@@ -3,7 +3,7 @@
  * a cluster and the exported library load it as ES modules. This finds what only the former accept.
  */
 import { memoize } from '../../platform/text/memoize.ts';
-import { blankText } from '../content/without-comments.ts';
+import { withoutComments } from '../content/without-comments.ts';
 import { importCandidates, normalize } from './import-candidates.ts';
 import { exportedNames, findImports } from './imports.ts';
 
@@ -13,6 +13,8 @@ export interface ModuleCompiler {
   toJavaScript(source: string): string | undefined;
   /** Whether the JavaScript refers to this variable without declaring it. */
   usesGlobal(code: string, name: string): boolean;
+  /** The names that one of the platform's own modules exports, if this is one. */
+  builtInExports?(specifier: string): readonly string[] | undefined;
 }
 
 export interface ModuleProblem {
@@ -32,8 +34,10 @@ const COMMONJS_ADVICE = {
 };
 const COMMONJS_NAMES = new RegExp(`\\b(${Object.keys(COMMONJS_ADVICE).join('|')})\\b`);
 
-const importsOf = memoize((source: string) => findImports(source).filter(({ isTypeOnly }) => !isTypeOnly));
-const exportsOf = memoize((source: string) => ({ names: exportedNames(source) }));
+/** A save changes one of the files that a step loads. The others are not scanned again. */
+const CACHED_FILES = 32;
+const importsOf = memoize((source: string) => findImports(source).filter((each) => !each.isTypeOnly), CACHED_FILES);
+const exportsOf = memoize(exportedNames, CACHED_FILES);
 
 /** Checks `entry`, such as `steps/02-push/push.ts`, and the files in `steps/` that it loads. */
 export function findModuleProblem(entry: string, read: Read, compiler: ModuleCompiler): ModuleProblem | undefined {
@@ -41,8 +45,10 @@ export function findModuleProblem(entry: string, read: Read, compiler: ModuleCom
   const sourceOf = (importer: string, specifier = ''): string | undefined => {
     if (!specifier.startsWith('.')) return undefined;
     for (const name of importCandidates(normalize(`${importer}/../${specifier}`))) {
-      const source = /^steps\/.*\.[jt]s$/.test(name) ? (files.get(name) ?? read(name)) : undefined;
-      if (source !== undefined) return files.set(name, source).get(name);
+      const source = /\.[jt]s$/.test(name) ? (files.get(name) ?? read(name)) : undefined;
+      if (source === undefined) continue;
+      if (name.startsWith('steps/')) files.set(name, source);
+      return source;
     }
     return undefined;
   };
@@ -61,12 +67,10 @@ interface Found {
 
 function findCommonJs(source: string, compiler: ModuleCompiler): Found | undefined {
   if (!COMMONJS_NAMES.test(source)) return undefined;
-  const code = blankText(source);
+  const code = withoutComments(source);
   for (const [name, advice] of Object.entries(COMMONJS_ADVICE)) {
     const at = code.search(new RegExp(`(?<![\\w$]|[^.]\\.)${name}\\b`));
-    // Code that tests for the variable also runs without it.
-    if (at === -1 || new RegExp(`\\btypeof ${name}\\b`).test(code)) continue;
-    if (!compiler.usesGlobal(compiler.toJavaScript(source) ?? '', name)) continue;
+    if (at === -1 || !compiler.usesGlobal(compiler.toJavaScript(source) ?? '', name)) continue;
     const problem = `\`${name}\` does not exist in an ES module, so this step could not be played or exported.`;
     return { message: `${problem}\n${advice}`, line: code.slice(0, at).split('\n').length };
   }
@@ -79,12 +83,15 @@ function findMissingExport(
   compiler: ModuleCompiler,
 ): Found | undefined {
   const asJavaScript = (text: string): string => compiler.toJavaScript(text) ?? text;
-  const lacks = (target: string, name: string): boolean => exportsOf(target).names?.includes(name) === false;
-  for (const { specifier, bindings, line } of importsOf(source)) {
+  const lacks = (target: string, name: string): boolean => exportsOf(target)?.includes(name) === false;
+  for (const { specifier = '', bindings, line } of importsOf(source)) {
     const target = resolve(specifier);
-    if (target === undefined) continue;
+    const isMissing = (name: string): boolean =>
+      target === undefined
+        ? compiler.builtInExports?.(specifier)?.includes(name) === false
+        : lacks(target, name) && lacks(asJavaScript(target), name);
     for (const { imported, isType } of bindings) {
-      if (isType || imported === '*' || !lacks(target, imported) || !lacks(asJavaScript(target), imported)) continue;
+      if (isType || imported === '*' || !isMissing(imported)) continue;
       const isKept = importsOf(asJavaScript(source)).some(
         (each) => each.specifier === specifier && each.bindings.some((binding) => binding.imported === imported),
       );

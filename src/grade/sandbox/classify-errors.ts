@@ -15,6 +15,10 @@ const ONLY_IN_NODE = [
   'Object not disposable',
   'Proxy is not a constructor',
   'TypeError: Buffer',
+  // Release 0.7.0 allowed these clocks, so work that it called done may have one in a log line.
+  'new Date() is not available',
+  'Error: Temporal.Now.',
+  'Error: Intl.DateTimeFormat.',
 ];
 
 /**

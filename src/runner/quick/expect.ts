@@ -52,6 +52,9 @@ export const expect = onlyThese(
   "Vitest's expect.",
   Object.assign((value: unknown, message?: string) => complete(value, message), {
     ...Object.fromEntries(ASYMMETRIC_MATCHERS.map((name) => [name, complete[name]])),
+    assert,
+    fail: realChai.expect.fail,
+    unreachable: (message?: string) => assert.fail(`expected${message ? ` "${message}" ` : ' '}not to be reached`),
     getState() {
       const { testPath, currentTestName } = getState(complete);
       return onlyThese("Vitest's expect.getState().", { testPath, currentTestName });

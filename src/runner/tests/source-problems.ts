@@ -69,7 +69,8 @@ export function strayCopyProblem(root: string, code: string, step: Step): Troubl
 /** What the tests accept in the step's files, but Node does not. `source` is the step's own. */
 export function moduleProblem(root: string, code: string, step: Step, source: string): Trouble | undefined {
   const entry = `steps/${fileOf(step)}`;
-  const pathOf = (name: string): string => resolve(root, code, name.slice('steps/'.length));
+  const pathOf = (name: string): string =>
+    name.startsWith('steps/') ? resolve(root, code, name.slice('steps/'.length)) : resolve(root, name);
   const found = findModuleProblem(entry, (name) => (name === entry ? source : readUnlessLocked(pathOf(name))), ESBUILD);
   return found && { ...found, place: { ...found.place, file: slashed(relative(root, pathOf(found.place.file))) } };
 }

@@ -9,6 +9,7 @@ import { findPastedCode } from '../../course/content/pasted-code.ts';
 import { blankText } from '../../course/content/without-comments.ts';
 import { exportedNames } from '../../course/source/imports.ts';
 import type { PartialStep } from '../../course/source/partial-step.ts';
+import { memoize } from '../../platform/text/memoize.ts';
 import { holds, isWaiting, required, type StepOutcome, type TestOutcome, type Trouble } from './outcome.ts';
 
 export interface StepFile {
@@ -46,9 +47,10 @@ export async function judgeFile(file: StepFile, run: Runner, early: EarlyResults
   const { step, source, given, partial } = file;
   const gaps = readGaps(source, given);
   const filled = filledSource(partial);
+  const findObjection = memoize(() => file.findObjection?.());
   let outcome = await run(filled, {
     onPass(passed) {
-      if (file.findObjection?.() === undefined) early.onPass?.(withOpenGaps(passed, file));
+      if (findObjection() === undefined) early.onPass?.(withOpenGaps(passed, file));
     },
     onFailure(test) {
       // The complete result names the cause, which is more useful than its symptom.
@@ -66,7 +68,7 @@ export async function judgeFile(file: StepFile, run: Runner, early: EarlyResults
   outcome = asWritten !== undefined && holds(asWritten) ? asWritten : withOpenGaps(outcome, file);
 
   const hasFailed = outcome.trouble !== undefined || required(outcome).some((test) => !test.passed && !test.skipped);
-  const cause = hasFailed ? findCause(file, outcome.trouble) : file.findObjection?.();
+  const cause = hasFailed ? findCause(file, outcome.trouble) : findObjection();
   const pasted = hasFailed || outcome.gaps !== undefined ? findPastedCode(source, given) : undefined;
   // Pasted code may bring its own markers, which its advice covers.
   const problems = pasted === undefined ? markerProblems(source) : [pasted.message];

@@ -5,11 +5,12 @@
 const nothing = (): void => {};
 
 Object.assign(globalThis, {
-  crypto: { getRandomValues: nothing, randomUUID: nothing },
-  performance: { now: nothing },
-  setTimeout: nothing,
-  setInterval: nothing,
-  setImmediate: nothing,
+  // Each of these needs a function of its own, because its gate names it.
+  crypto: { getRandomValues() {}, randomUUID() {} },
+  performance: { now() {} },
+  setTimeout() {},
+  setInterval() {},
+  setImmediate() {},
   clearTimeout: nothing,
   clearInterval: nothing,
   clearImmediate: nothing,

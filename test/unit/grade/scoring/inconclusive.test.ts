@@ -35,6 +35,7 @@ test.each<[string, Record<string, string>, number | null, RegExp]>([
   ['the folder before a renumbering', { ...CHECKOUT, [FORMER_FILE]: asStep2(ownOf(step)) }, 10, /read from steps\/02/],
   ['neither folder of a renumbered step', { ...CHECKOUT, [FORMER_FILE]: asStep2(STARTER) }, 0, /^$/],
   ['an unfinished file with its old number', { [FILE]: `${asStep2(STARTER)}export const mine = 1;` }, 0, /^$/],
+  ['a file that logs the date', { [FILE]: `console.log(new Date());\n${ownOf(step)}` }, null, /^01 /],
   ['the place of another step', { [FILE]: '/** Step 02: push */' }, null, /file for step 02/],
 ])('work in %s does not silently score 0, on disk or in an archive', async (_, tree, total, note) => {
   const root = temporaryFolder();
