@@ -41,11 +41,14 @@ if (!(GLOBAL_EXPECT in globalThis)) Object.assign(globalThis, { [GLOBAL_EXPECT]:
 
 const { Assertion, util, assert } = realChai;
 for (const name of ['resolves', 'rejects']) Reflect.deleteProperty(Assertion.prototype, name);
-onlyThese("Vitest's ", Assertion.prototype, { claimsAll: true });
+onlyThese("Vitest's matcher ", Assertion.prototype, { claimsAll: true });
+
+const running = onlyThese("Vitest's expect.getState().", { testPath: '', currentTestName: '' });
 
 /** Tells the matchers, and tests that ask, what is running. */
 export function setRunning(state: { readonly testPath: string } | { readonly currentTestName: string }): void {
   setState(state, complete);
+  Object.assign(running, state);
 }
 
 export const expect = onlyThese(
@@ -55,10 +58,7 @@ export const expect = onlyThese(
     assert,
     fail: realChai.expect.fail,
     unreachable: (message?: string) => assert.fail(`expected${message ? ` "${message}" ` : ' '}not to be reached`),
-    getState() {
-      const { testPath, currentTestName } = getState(complete);
-      return onlyThese("Vitest's expect.getState().", { testPath, currentTestName });
-    },
+    getState: () => running,
   }),
 );
 

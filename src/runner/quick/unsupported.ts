@@ -12,6 +12,8 @@ export class UnsupportedError extends Error {
   }
 }
 
+/** By prefix. Objects of one kind share theirs, because V8 is slow on objects that each have their own prototype. */
+const guards = new Map<string, object>();
 let first: UnsupportedError | undefined;
 let listener: (() => void) | undefined;
 
@@ -45,13 +47,18 @@ export function onUnsupported(callback: () => void): void {
  * in its prototype, so it also applies to the copy that a bundler makes for `import * as`.
  */
 export function onlyThese<T extends object>(prefix: string, supported: T, { claimsAll = false } = {}): T {
+  if (!guards.has(prefix)) guards.set(prefix, createGuard(prefix, Object.getPrototypeOf(supported), claimsAll));
+  return Object.setPrototypeOf(supported, guards.get(prefix)!);
+}
+
+function createGuard(prefix: string, prototype: object, claimsAll: boolean): object {
   const handler: ProxyHandler<object> = {
-    // Chai throws an ordinary error unless an assertion claims to have the property.
-    has: (inherited, key) => key in inherited || (claimsAll && isFeature(inherited, key)),
     get: (inherited, key, receiver) =>
       isFeature(inherited, key) ? refuseFeature(prefix + String(key)) : Reflect.get(inherited, key, receiver),
   };
-  return Object.setPrototypeOf(supported, new Proxy(Object.create(Object.getPrototypeOf(supported)), handler));
+  // Chai throws an ordinary error unless an assertion claims to have the property.
+  if (claimsAll) handler.has = (inherited, key) => key in inherited || isFeature(inherited, key);
+  return new Proxy(Object.create(prototype), handler);
 }
 
 /** The language and libraries probe any object for symbols, `then`, and private names. */
