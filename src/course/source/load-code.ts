@@ -26,13 +26,14 @@ export function forgetLoadedCode(): void {
 /**
  * The nodes of a step, made by the code in `folder`. Throws what the code throws while it loads.
  * `onCompiled` is called once the step and its imports are compiled, just before their top-level code runs.
+ * With it, that code gets no clock and no unseeded randomness.
  */
 export async function loadCode(folder: string, step: Step, onCompiled?: () => void): Promise<CreateNode> {
   const why = diagnose(join(folder, fileOf(step)));
   if (why !== undefined) throw new UsageError(describeDiagnosis(why, fileOf(step)));
   // Applications are not nodes themselves. Their store comes first, so that `onCompiled` follows all compiling.
   const source = kindOf(step).hasApplications ? storeCode(WORKSHOP, folder) : undefined;
-  const store = source && (await loadCode(source.folder, source.step));
+  const store = source && (await loadCode(source.folder, source.step, onCompiled && (() => {})));
   const module = (await importStep(pathToFileURL(join(folder, fileOf(step))).href + query, onCompiled).catch((error: unknown) => {
     const reason = firstUnreadable(folder, step) ?? missingStep(folder, error) ?? whyNotCompiled(error, folder);
     throw reason === undefined ? error : new UsageError(reason);
@@ -46,17 +47,25 @@ export async function loadCode(folder: string, step: Step, onCompiled?: () => vo
   return nodesOf(step, module, () => loadIsolated(join(folder, fileOf(step))));
 }
 
-const ON_COMPILED = 'rumor-has-it:compiled';
+const AROUND_LOAD = 'rumor-has-it:around-load';
 
-/** Node compiles a module's whole import graph before it evaluates the first import, which here calls `onCompiled`. */
+/**
+ * Node compiles a module's whole import graph, and then evaluates its imports in order, without a pause. The step is
+ * imported between two modules that call back, so that nothing but its own code runs during the ban.
+ */
 async function importStep(url: string, onCompiled: (() => void) | undefined): Promise<unknown> {
-  Reflect.set(globalThis, Symbol.for(ON_COMPILED), () => {
-    onCompiled?.();
-    forbidWhileLoading();
-  });
-  // A module is evaluated only once per URL, so the comment gives each step its own.
-  const signal = moduleUrl(`globalThis[Symbol.for('${ON_COMPILED}')](); // ${url}`);
-  await import(moduleUrl(`import ${JSON.stringify(signal)}; import ${JSON.stringify(url)};`));
+  if (onCompiled !== undefined) {
+    let endBan: (() => void) | undefined;
+    function begin(): void {
+      onCompiled!();
+      endBan = forbidWhileLoading();
+    }
+    Reflect.set(globalThis, Symbol.for(AROUND_LOAD), { begin, end: () => endBan?.() });
+    // A module is evaluated only once per URL, so the comment gives each step its own.
+    const signal = (name: string): string => moduleUrl(`globalThis[Symbol.for('${AROUND_LOAD}')].${name}(); // ${url}`);
+    const imports = [signal('begin'), url, signal('end')].map((each) => `import ${JSON.stringify(each)};`);
+    await import(moduleUrl(imports.join('')));
+  }
   return import(url);
 }
 

@@ -164,3 +164,14 @@ test.each(STEPS)('two known mistakes of step $number get the results that Vitest
     expect(outcome).toEqual(await vitest.run(step));
   }
 });
+
+test.each(['Math.random();', 'Temporal.Now.instant();', 'const { random } = Math; random();'])(
+  'neither the tests nor the run can use %s while the step loads, and the next save is unaffected',
+  async (topLevel) => {
+    const [outcome, { fault }] = [await save(topLevel), await play()];
+    for (const message of [outcome.trouble?.message, fault?.sentence])
+      expect(message).toMatch(/is (unseeded|not avail)/);
+    await processId();
+    expect((await play()).fault).toBeUndefined();
+  },
+);
