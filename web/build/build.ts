@@ -164,8 +164,10 @@ function testsModule(handout: Handout): string {
     const define = { ...scope?.define, 'import.meta.dirname': JSON.stringify(`/${posix.dirname(path)}`) };
     const options = { ...scope, loader: 'ts', format: 'cjs', define, sourcemap: true } as const;
     const { code, map } = transformSync(handout.text(path), options);
-    scripts[path] = code;
-    if (path.endsWith('.test.ts')) sourceLines[path] = sourceLinesOf(code, map);
+    // Only a specification's lines appear in messages.
+    const isSpecification = path.endsWith('.test.ts');
+    scripts[path] = isSpecification ? code : transformSync(code, { minifyWhitespace: true }).code;
+    if (isSpecification) sourceLines[path] = sourceLinesOf(code, map);
     for (const [, variable, specifier = ''] of code.matchAll(/(?:(\w+) = )?require\("(.+?)"\)/g)) {
       const target = specifier.startsWith('.') ? posix.join(path, '..', specifier) : specifier;
       if (target.startsWith('test/')) paths.add(target);
