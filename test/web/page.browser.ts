@@ -139,7 +139,9 @@ test.each([
   const page = await open();
   const solution = solutionOf(ROOT, STEPS[0]!);
   async function workerAfterPass(edit: number): Promise<string> {
-    await replaceCode(page, `console.log('edit ${edit} in', performance.timeOrigin);\n${solution}`);
+    // A worker is known by its first edit. The check for changed globals ignores the workshop's own symbols.
+    const worker = `(globalThis[Symbol.for('rumor-has-it:first-edit')] ??= ${edit})`;
+    await replaceCode(page, `console.log('edit ${edit} in', ${worker});\n${solution}`);
     await expectText(page, '#tests', `edit ${edit} in`);
     await page.waitForSelector('#status.good');
     return / in ([\d.]+)/.exec((await page.textContent('#tests'))!.split(`edit ${edit}`).at(-1)!)![1]!;
