@@ -25,7 +25,6 @@ function noting(code: string, notebook: string): string {
   return `import { writeFileSync } from 'node:fs';
 ${named}
 const stories = new Map();
-const soon = globalThis.setImmediate;
 let waiting = false;
 function note(story, event) {
   const text = JSON.stringify(event);
@@ -33,7 +32,7 @@ function note(story, event) {
   story.events++;
   if (waiting) return;
   waiting = true;
-  soon(() => {
+  queueMicrotask(() => {
     waiting = false;
     writeFileSync(${JSON.stringify(notebook)}, JSON.stringify([...stories.values()]));
   });
