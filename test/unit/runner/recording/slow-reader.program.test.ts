@@ -7,11 +7,12 @@ import { solutionsWith } from '../../support/code-folder.ts';
 const FULL_PIPE = `
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
-const [{ writeSync }, { uptime }] = [fs, process];
-let until;
+const { writeSync } = fs;
+// The writer soon waits 100 ms after each refusal.
+let refusals = 37;
 fs.writeSync = (file, bytes, ...rest) => {
   if (file !== 1) return writeSync(file, bytes, ...rest);
-  if (uptime() < (until ??= uptime() + 3)) throw { code: 'EAGAIN' };
+  if (refusals-- > 0) throw { code: 'EAGAIN' };
   return bytes.length;
 };
 syncBuiltinESMExports();
