@@ -8,11 +8,12 @@ import { readableSteps } from './src/course/source/readable-steps.ts';
 import { learnerTestFiles, ownTestPattern } from './src/learner/progress/vitest-selection.ts';
 import { nextActionReporter } from './src/learner/progress/next-action-reporter.ts';
 import { begunSteps, untestedWork } from './src/learner/progress/untested-work.ts';
-import { testFileOf } from './src/course/content/steps.ts';
+import { testFileOf } from './src/course/content/step.ts';
 import { codeFrom } from './src/runner/tests/code-plugin.ts';
 import { guardedEnv, guardedPool } from './src/runner/tests/guarded-pool.ts';
 import { stepTests } from './src/runner/tests/step-tests.ts';
 import { uiPage } from './src/runner/tests/ui-page.ts';
+import { ORIGINAL_COURSE } from './src/course/declarations/recorded-course.ts';
 
 const root = import.meta.dirname;
 const WORKER_SETUP = 'test/unit/support/worker-setup.ts';
@@ -111,7 +112,7 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', ...annotations, ...(learnerFiles ? [nextActionReporter] : hangReporter)],
     projects: learnerFiles ? [steps] : [
-      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE], ...SHARED, ...PATIENT } },
+      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },
       { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },

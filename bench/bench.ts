@@ -1,7 +1,7 @@
 import { freemem } from 'node:os';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { STEPS } from '../src/course/content/steps.ts';
+import { stepAt } from '../src/course/content/course-steps.ts';
 import type { Task, BenchJob } from './child.ts';
 import type { Measured, MeasuredGroup, MeasuredStep } from './measure.ts';
 import { UsageError } from '../src/platform/refusal.ts';
@@ -20,7 +20,7 @@ Step 02 runs until every node has the rumor, step 04 (k = 2) until none is infec
 
 /** A result as a line under {@link HEADER}. */
 export function renderRow({ step, nodes, ...measured }: MeasuredGroup): string {
-  const { folder, title } = STEPS[step - 1]!;
+  const { folder, title } = stepAt(step);
   return line([
     `${folder.slice(0, 2)} ${title}`,
     whole(nodes),
@@ -108,7 +108,7 @@ function repetitionsFor(nodes: number): number {
 async function measureApart(task: Task): Promise<Measured> {
   const notice = setTimeout(() => process.stderr.write(`${task.nodes} nodes take a while. ${IF_SLOW}\n`), LONG);
   const job = await runJob<BenchJob>(join(import.meta.dirname, 'child.ts'), task, {
-    step: STEPS[task.step - 1]!,
+    step: stepAt(task.step),
     code: task.code,
     heapMegabytes: HEAP_MEGABYTES,
     nodeFlags: ['--expose-gc', ...HEAP_FLAGS],

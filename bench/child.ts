@@ -1,6 +1,6 @@
 /** The process that measures one step at one size: what one size leaves behind cannot slow the next. */
 import { loadCode } from '../src/course/source/load-code.ts';
-import { STEPS } from '../src/course/content/steps.ts';
+import { stepAt } from '../src/course/content/course-steps.ts';
 import { sentenceOf } from '../src/platform/text/brief.ts';
 import { measure, type Measured, type MeasuredStep } from './measure.ts';
 import { serveJob } from '../src/runner/jobs/serve-job.ts';
@@ -26,7 +26,7 @@ serveJob<BenchJob>(answer, { watchdog: false });
 
 async function answer({ code, step, nodes, repetitions }: Task): Promise<Answer> {
   try {
-    const createNode = await loadCode(code, STEPS[step - 1]!);
+    const createNode = await loadCode(code, stepAt(step));
     return { measured: measure(step, createNode, nodes, repetitions) };
   } catch (error) {
     return { fault: sentenceOf(error) };

@@ -1,4 +1,5 @@
-import { standardScenario, STEPS } from '../src/course/content/steps.ts';
+import { STEPS } from '../src/course/content/course-steps.ts';
+import { standardScenario } from '../src/course/content/step-runs.ts';
 import { record } from '../src/runner/recording/record.ts';
 import type { ColourLevel } from '../src/terminal/colour.ts';
 import type { Line, Size } from '../src/platform/text/line.ts';

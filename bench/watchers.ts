@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import stripAnsi from 'strip-ansi';
-import type { Step } from '../src/course/content/steps.ts';
+import type { Step } from '../src/course/content/step.ts';
 import { copyFolder } from '../src/platform/fs/copy-folder.ts';
 import { replaceFile } from '../src/platform/fs/replace-file.ts';
 import { ROOT } from '../src/platform/fs/root.ts';

@@ -11,6 +11,7 @@ declare module 'virtual:course' {
   export const trials: Readonly<
     Record<number, readonly (() => Promise<{ default: import('../src/course/claims/decision.ts').RecordedTrials }>)[]>
   >;
+  export const ownSteps: readonly import('../src/deck/course-slides.ts').OwnStep[];
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<
     Record<import('./slides.ts').Path, readonly import('../src/deck/timetable.ts').Row[]>

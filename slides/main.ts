@@ -3,8 +3,9 @@ import Markdown from 'reveal.js/plugin/markdown';
 import Notes from 'reveal.js/plugin/notes';
 import 'reveal.js/reveal.css';
 import './theme.css';
-import { questions, repository, sections, timetables } from 'virtual:course';
+import { ownSteps, questions, repository, sections, timetables } from 'virtual:course';
 import { prefersStillness } from '../src/browser-viewer/ticker.ts';
+import { inCourseOrder, taughtSteps } from '../src/deck/course-slides.ts';
 import { partOf, planClass } from '../src/deck/timetable.ts';
 import { Act, type Part } from '../src/room/slide-state.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
@@ -13,7 +14,7 @@ import { GossipReplicas } from './element/gossip-replicas.ts';
 import { GossipSim } from './element/gossip-sim.ts';
 import { GossipWalkthrough } from './element/gossip-walkthrough.ts';
 import { deckOf, pathIn } from './sections.ts';
-import { isExercise, minutesOf, textOf, type Slide } from './slides.ts';
+import { isExercise, minutesOf, textOf, type Course, type Slide } from './slides.ts';
 import { Clicker } from './stage/clicker.ts';
 import { Countdown } from './stage/countdown.ts';
 import { DemonstrationSlide } from './stage/demonstration-slide.ts';
@@ -162,8 +163,11 @@ void deck.initialize();
 /** One section a slide. The Markdown plugin turns them into pages when the deck starts. */
 function fill(into: Element): void {
   try {
-    const slides = deckOf(path, sections);
-    into.append(...slides.map(sectionOf));
+    const slides = inCourseOrder(deckOf(path, sections), path);
+    const taught = taughtSteps(slides, Object.keys(sections)).map(({ number }) => number);
+    const own = ownSteps.filter(({ number }) => taught.includes(number));
+    const course = { questions, repository, stepCount: taught.length, ownSteps: own };
+    into.append(...slides.map((slide) => sectionOf(slide, course)));
     timetable = planClass(slides, timetables[path], path);
   } catch (error) {
     // Whoever has just saved a section would look at an empty page.
@@ -172,7 +176,7 @@ function fill(into: Element): void {
   }
 }
 
-function sectionOf(slide: Slide): HTMLElement {
+function sectionOf(slide: Slide, course: Course): HTMLElement {
   const section = document.createElement('section');
   const minutes = minutesOf(slide, path);
   section.setAttribute('data-markdown', '');
@@ -185,7 +189,7 @@ function sectionOf(slide: Slide): HTMLElement {
   section.className = slide.classes === 'exercise' && !isExercise(slide, path) ? 'idea' : slide.classes;
   const template = document.createElement('script');
   template.type = 'text/template';
-  template.textContent = textOf(slide, path, { questions, repository });
+  template.textContent = textOf(slide, path, course);
   section.append(template);
   return section;
 }

@@ -1,6 +1,7 @@
 import { minutesOf, PATHS, type Path, type Slide } from '../src/deck/slide-format.ts';
 import { withKeys } from './shortcut-notes.ts';
 import { withQuestion, type Questions } from './question.ts';
+import { withoutEmptyTables, withStepText, type OwnStep } from '../src/deck/course-slides.ts';
 
 // Instructors edit sections.ts, which imports these from here.
 export { minutesOf, PATHS, slidesOf, type Path, type Slide } from '../src/deck/slide-format.ts';
@@ -9,11 +10,15 @@ export { minutesOf, PATHS, slidesOf, type Path, type Slide } from '../src/deck/s
 export interface Course {
   readonly questions: Questions;
   readonly repository: { readonly address: string; readonly folder: string };
+  /** How many steps this path teaches, and which of those are the instructor's own. */
+  readonly stepCount?: number;
+  readonly ownSteps?: readonly OwnStep[];
 }
 
 const NOWHERE: Course = { questions: {}, repository: { address: 'ADDRESS', folder: 'rumor-has-it' } };
 /** In fewer minutes nobody writes a step: it is only shown. */
 const LEAST_TO_WRITE = 5;
+const NUMBERS = ['No', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'];
 
 /** A path also shows the text that is marked for its base. */
 const BASE_PATHS: Partial<Record<Path, Path>> = { all: 'day', talk: '90' };
@@ -30,16 +35,22 @@ export function isExercise(slide: Slide, path: Path): boolean {
  * The Markdown of a slide as it is shown on a path: `{minutes}` are its minutes there, and what
  * stands in `{90: …}` or `{not 90: …}` is said there only, or everywhere else.
  */
-export function textOf(slide: Slide, path: Path, { questions, repository }: Course = NOWHERE): string {
-  const text = withKeys(withQuestion(slide.markdown, questions), isExercise(slide, path))
+export function textOf(slide: Slide, path: Path, { questions, repository, stepCount = 0, ownSteps = [] }: Course = NOWHERE): string {
+  const filled = withKeys(withQuestion(slide.markdown, questions), isExercise(slide, path))
     .replaceAll('{repository}', repository.address)
     .replaceAll('{folder}', repository.folder)
     .replaceAll('{minutes}', String(minutesOf(slide, path)))
-    .replace(PATH_TEXT, (_, not: string | undefined, names: string, words: string) => {
-      const isNamed = names.split(' ').some((name) => name === path || name === BASE_PATHS[path]);
-      return isNamed === (not === undefined) ? words : '';
-    });
+    .replaceAll('{step count}', `${NUMBERS[stepCount] ?? stepCount} ${stepCount === 1 ? 'step' : 'steps'}`);
+  // Text for a step may be inside text for a path, or the other way around.
+  const text = withoutEmptyTables(withPathText(withStepText(withPathText(filled, path), path, ownSteps), path));
   return unbroken(/^Note:$/m.test(text) ? `${text.trimEnd()}\n\n**Minutes.** ${minutesOf(slide, path)}.\n` : text);
+}
+
+function withPathText(markdown: string, path: Path): string {
+  return markdown.replace(PATH_TEXT, (_, not: string | undefined, names: string, words: string) => {
+    const isNamed = names.split(' ').some((name) => name === path || name === BASE_PATHS[path]);
+    return isNamed === (not === undefined) ? words : '';
+  });
 }
 
 /** Keeps together what a line must not break: “et al.”, “step 06”, and a span of numbers such as 02–04. */

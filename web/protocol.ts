@@ -7,7 +7,7 @@ import type { Hint } from '../src/course/content/hints.ts';
 import type { Incident } from '../src/course/content/incidents.ts';
 import type { Observation, Query } from '../src/course/incidents/investigation.ts';
 import type { Questions } from '../src/course/content/questions.ts';
-import type { Step } from '../src/course/content/steps.ts';
+import type { Step } from '../src/course/content/step.ts';
 import type { Takeaway } from '../src/course/content/takeaways.ts';
 import type { StepRecord } from '../src/course/content/submission-record.ts';
 import type { LocatedProblem } from '../src/course/language/find-problems.ts';

@@ -1,7 +1,8 @@
 /** Times each command on a terminal. Where a command has a size, it also runs on an input ten times as large. */
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { copyFolder } from '../../src/platform/fs/copy-folder.ts';
 import { peakMegabytes } from '../memory.ts';
 import { openCommand } from '../watchers.ts';

@@ -1,6 +1,7 @@
 /** Times watch mode's start, and each page from its key until its result is on the screen. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ALL_STEPS, labelOf } from '../../src/course/content/steps.ts';
+import { stepAt } from '../../src/course/content/course-steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import { openWatchMode, PLAYING, type TerminalProgram } from '../watchers.ts';
 import { timingOf, type Report } from './timing.ts';
 import { ENTRIES } from '../../src/course/content/menu-entries.ts';
@@ -42,7 +43,7 @@ export async function timePages(root: string, isWanted: (name: string) => boolea
     const pages = all.filter(([name]) => isWanted(prefix + name));
     if (pages.length === 0) continue;
     const opened = performance.now();
-    const program = openWatchMode(root, ALL_STEPS[Number(number) - 1]!, { columns: 120, rows: 40 });
+    const program = openWatchMode(root, stepAt(Number(number)), { columns: 120, rows: 40 });
     try {
       report(timingOf(`${prefix}start`, opened, program.outputTimes, await program.shows(PLAYING)));
       for (const [name, opener, isShown] of pages) {

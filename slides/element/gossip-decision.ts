@@ -3,7 +3,7 @@ import { el } from '../../src/browser-viewer/controls.ts';
 import '../../src/browser-viewer/trials.css';
 import { trialRows } from '../../src/browser-viewer/trials.ts';
 import { ruleOf, Trials } from '../../src/course/claims/decision.ts';
-import { labelOf } from '../../src/course/content/steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import { notReleased } from '../model/code.ts';
 
 /**

@@ -7,10 +7,10 @@ import { parseScript, perform, type Press } from '../../src/playground/script.ts
 import { standInFor } from '../../src/playground/stand-in.ts';
 import type { Action, PlaygroundState } from '../../src/playground/state.ts';
 import { PlaygroundView } from '../../src/browser-viewer/playground/view.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { STORE_STEP } from '../../src/course/content/course-steps.ts';
 import { codeWanted, loadNode } from '../model/code.ts';
 
-const { number: STEP, features: FEATURES = [] } = ALL_STEPS[6]!;
+const { number: STEP, features: FEATURES = [] } = STORE_STEP;
 const POSTER = { script: 'tell=40 tell=44', rounds: 4 };
 
 /** The playground on a slide. Each press of its `script` is an invisible Reveal fragment. */

@@ -1,5 +1,6 @@
 import { nearMiss } from '../../src/course/source/misnamed-steps.ts';
-import { CLUSTER_STEP, fileOf, labelOf, STEPS } from '../../src/course/content/steps.ts';
+import { CLUSTER_STEP, findStep, stepAt } from '../../src/course/content/course-steps.ts';
+import { fileOf, kindOf, labelOf } from '../../src/course/content/step.ts';
 import type { CreateNode, SelectPeers } from '../../src/gossip/types.ts';
 import { callerNode } from '../../src/host/node/caller-node.ts';
 import { mistakes, reliable, solutions, standalone } from 'virtual:course';
@@ -44,8 +45,9 @@ export function whenCodeChanges(listener: () => void): () => void {
  * Throws an error whose message can be shown when the file is missing or cannot be read.
  */
 export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step' | 'chooser' | 'mistake'>, code: Code): Promise<CreateNode> {
-  const given = STEPS[step - 1];
-  if (given === undefined) throw new Error(`There is no step ${step} in ${code}/.`);
+  const given = findStep(step);
+  if (given === undefined) throw new Error(`This course has no step ${step}. To add it, name it in course-order.txt.`);
+  if (kindOf(given).isIsolated) throw new Error(`A slide cannot simulate step ${step}. Use node rumor play ${step}.`);
   if ((code === 'solutions' || mistake !== undefined) && solutions[step] === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
   if (mistake !== undefined) return loadMistake(step, mistake);
   const where = `${code}/${fileOf(given)}`;
@@ -92,9 +94,9 @@ export function notReleased(code: string): Error {
 
 function nodeIn(module: unknown, step: number, where: string, chooser: Settings['chooser']): CreateNode {
   const { createNode, selectPeers } = module as { createNode?: CreateNode; selectPeers?: SelectPeers };
-  if (step === 1 && selectPeers !== undefined) return callerNode(chooser === 'coin' ? sortedByCoin : selectPeers);
+  if (kindOf(stepAt(step)).picksPeers && selectPeers !== undefined) return callerNode(chooser === 'coin' ? sortedByCoin : selectPeers);
   if (createNode === undefined) throw new Error(`${where} does not export createNode.`);
-  return step === CLUSTER_STEP.number ? memberNodes(module as unknown as MemberCode) : createNode;
+  return kindOf(stepAt(step)).hasRuntime ? memberNodes(module as unknown as MemberCode) : createNode;
 }
 
 if (import.meta.hot) {

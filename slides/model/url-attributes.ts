@@ -1,5 +1,6 @@
 import { attributesOf } from '../../src/course/scenario/link.ts';
-import { standardScenario, type Step } from '../../src/course/content/steps.ts';
+import { standardScenario } from '../../src/course/content/step-runs.ts';
+import type { Step } from '../../src/course/content/step.ts';
 
 /** The attributes of the step's standard run, with overrides from the URL. Other parameters belong to the deck. */
 export function attributesIn(query: URLSearchParams, step: Step): Record<string, string> {

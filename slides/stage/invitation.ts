@@ -4,6 +4,7 @@ import { button, el, setText } from '../../src/browser-viewer/controls.ts';
 import type { View } from '../../src/room/projector-view.ts';
 import { ANONYMOUS } from '../../src/room/view-types.ts';
 import { ENTRIES, inMenu } from '../../src/course/content/menu-entries.ts';
+import { indexOfStep, isInCourse } from '../../src/course/content/course-steps.ts';
 
 /** A phone that scans the code at once has connected by then. */
 const ISOLATED_AFTER_MS = 45_000;
@@ -88,8 +89,8 @@ export class Invitation {
   remind(slide: Element, view: View | undefined): void {
     const step = Number(/Step\s(\d+)/.exec(slide.querySelector('.eyebrow')?.textContent ?? '')?.[1]);
     const positions = view?.positions ?? [];
-    const finished = positions.filter((position) => position >= step).length;
-    const isCounted = slide.matches('.exercise') && step > 0 && positions.length > 0;
+    const finished = positions.filter((position) => position > indexOfStep(step)).length;
+    const isCounted = slide.matches('.exercise') && isInCourse(step) && positions.length > 0;
     const count = isCounted ? `${finished} of ${positions.length} finished` : '';
     const ways =
       view?.code === undefined

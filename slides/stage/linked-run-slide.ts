@@ -1,16 +1,20 @@
-import { STEPS, viewsOf, type Step } from '../../src/course/content/steps.ts';
+import { DECK_STEPS } from '../../src/course/content/course-steps.ts';
+import { viewsOf } from '../../src/course/content/step-runs.ts';
+import { labelOf, type Step } from '../../src/course/content/step.ts';
 import { el } from '../../src/browser-viewer/controls.ts';
 import { attributesIn } from '../model/url-attributes.ts';
 import { readSettings, scenarioOf } from '../../src/playback/settings.ts';
 import { runTitle } from '../../src/course/scenario/variant.ts';
 import { DEFAULTS } from '../../src/sim/scenario.ts';
+import { describeNumbers } from '../../src/course/content/pick-step.ts';
 
 /** Builds the slide for a URL that describes a run, such as `?step=5&kill=17@5`. Undefined for other URLs. */
 export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined {
   const requested = query.get('step');
   if (requested === null) return undefined;
-  const step = STEPS.find(({ number }) => String(number) === requested);
-  if (step === undefined) return slide(`There is no step ${requested}. Choose a step from 1 to ${STEPS.length}.`);
+  const step = DECK_STEPS.find(({ number }) => String(number) === requested);
+  if (step === undefined)
+    return slide(`There is no step ${requested}. Choose a step from ${describeNumbers(DECK_STEPS)}.`);
   const attributes = {
     step: requested,
     view: viewOf(step, attributesIn(query, step)),
@@ -19,7 +23,10 @@ export function linkedRunSlide(query: URLSearchParams): HTMLElement | undefined 
     speed: '1.6',
   };
   const sim = el('gossip-sim' as 'div', { ...attributesIn(query, step), ...attributes });
-  return slide(`Step 0${step.number}: ${runTitle(step, DEFAULTS.decay, true)}`, el('div', { class: 'stage' }, sim));
+  return slide(
+    `Step ${labelOf(step.number)}: ${runTitle(step, DEFAULTS.decay, true)}`,
+    el('div', { class: 'stage' }, sim),
+  );
 }
 
 /** The view that `play` opens. The slide itself reports invalid attributes. */
@@ -27,7 +34,7 @@ function viewOf(step: Step, attributes: Record<string, string>): string {
   try {
     return viewsOf(step, scenarioOf(readSettings({ getAttribute: (name) => attributes[name] ?? null })))[0]!;
   } catch {
-    return step.topic;
+    return step.view;
   }
 }
 

@@ -1,5 +1,5 @@
 import { runCommand, runQuery } from '../course/scenario/link.ts';
-import { STEPS } from '../course/content/steps.ts';
+import { DECK_STEPS } from '../course/content/course-steps.ts';
 import { isApplication } from '../sim/clients/workloads.ts';
 import type { Answer } from '../playback/answer.ts';
 import type { Run } from '../playback/run.ts';
@@ -98,7 +98,7 @@ export class Layout {
 
   /** The same run elsewhere: in the terminal, and at an address of its own. */
   #tellRun({ film, settings, usual }: Run): void {
-    const step = STEPS.find(({ number }) => number === settings.step);
+    const step = DECK_STEPS.find(({ number }) => number === settings.step);
     if (film === undefined || step === undefined) return;
     // A command or a link runs a step's own code, and `play` runs applications only on step 07.
     if (isApplication(settings.view) || settings.mistake !== undefined || settings.chooser === 'coin' || this.#isStandalone) {

@@ -1,4 +1,4 @@
-import { kindOf, type Step } from '../course/content/steps.ts';
+import { kindOf, type Step } from '../course/content/step.ts';
 import type { Knobs } from '../sim/knobs.ts';
 import { knobOf, type Knob } from './knobs.ts';
 

@@ -110,6 +110,7 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   finishKilledCommand(print);
   // Every command starts here, so only a newly unpacked package loads this module.
   if (existsSync(join(ROOT, PACKED_FILE))) (await import('../update/starters/packed-steps.ts')).startOnStarters(ROOT);
+  (await import('../update/starters/own-starters.ts')).addOwnStarters(ROOT).forEach(print);
   return command.run(args, COMMANDS);
 }
 

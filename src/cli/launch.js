@@ -151,6 +151,8 @@ async function loadCli(command) {
 
 /** In this process, so that keys, signals and the exit code are Vitest's own. It looks for our settings where it is started. */
 async function runVitest(command, args) {
+  const problem = await findCourseProblem();
+  if (problem !== undefined) return tell(problem, 2);
   // npm has already changed to the root.
   const typedIn = (process.env.npm_lifecycle_event === command && process.env.INIT_CWD) || process.cwd();
   process.chdir(ROOT);
@@ -169,6 +171,18 @@ async function runVitest(command, args) {
   // Vitest shows the cursor again when the process exits, but it does not listen for Ctrl+Break.
   process.once(process.platform === 'win32' ? 'SIGBREAK' : 'SIGQUIT', () => process.exit(1));
   await import(pathToFileURL(program).href);
+}
+
+/** Vitest's configuration reads the course too, but would report a problem with a stack trace. */
+async function findCourseProblem() {
+  const { Refusal } = await import('../platform/refusal.ts');
+  try {
+    (await import('../update/starters/own-starters.ts')).addOwnStarters(ROOT);
+    return undefined;
+  } catch (error) {
+    if (error instanceof Refusal) return error.message;
+    throw error;
+  }
 }
 
 /** Vitest starts without esbuild, and so do our files once they are cached. What needs it later would not say why it fails. */

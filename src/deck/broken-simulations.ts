@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasSolutions, readText } from '../course/content/material.ts';
 import { describeMissingFile } from '../platform/fs/missing-file.js';
-import { STEPS } from '../course/content/steps.ts';
+import { DECK_STEPS, STEPS } from '../course/content/course-steps.ts';
 import { mistakesFile, mistakesOf, describeStaleMistakes } from '../course/content/variants.ts';
 import { withoutFences } from '../course/content/without-fences.js';
 import { visibleFilesIn } from './deck-files.ts';
@@ -21,8 +21,9 @@ export function findBrokenSimulations(root: string): string[] {
 }
 
 function whyUnavailable(root: string, title: string): string | undefined {
-  for (const step of STEPS) {
-    if (!hasSolutions(root, step.number)) return `the solution for step ${step.number} is missing`;
+  for (const step of DECK_STEPS) {
+    if (step.isOwn !== true && !hasSolutions(root, step.number))
+      return `the solution for step ${step.number} is missing`;
     const mistake = mistakesOf(root, step).find((each) => each.names.includes(title));
     if (mistake !== undefined) return mistake.source === undefined ? describeStaleMistakes(step) : undefined;
   }

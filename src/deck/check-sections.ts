@@ -10,6 +10,8 @@ import { checkSources } from './check-sources.ts';
 import { DeckError, visibleFilesIn, type Warn } from './deck-files.ts';
 import { minutesOf, PATHS, slidesOf, type Path, type Slide } from './slide-format.ts';
 import { conflictIn, hasConflict } from '../course/source/conflict-markers.ts';
+import { inCourseOrder, stepOfSection } from './course-slides.ts';
+import { isOfAbsentStep } from './deck-content.ts';
 
 const FILE = 'slides/sections.ts';
 const EXAMPLE = "each entry must look like { name: 'push' }, followed by one comma";
@@ -55,6 +57,7 @@ export async function checkSections(root: string, warn: Warn = print): Promise<s
   warnAboutMisplacedSections(root, warn);
   // Load it only after the sources have passed their checks.
   const { deckOf, SECTIONS } = await loadSections(root);
+  const isAbsent = (name: string): boolean => isOfAbsentStep(root, `slides/content/${name}.md`);
   for (const { name } of SECTIONS) {
     if (!(name in texts) && name.endsWith('.md')) {
       throw new DeckError(`slides/sections.ts lists ${name}: remove the .md extension`);
@@ -81,12 +84,23 @@ export async function checkSections(root: string, warn: Warn = print): Promise<s
     const shown = new Set(PATHS.flatMap((path) => deckOf(path, texts)).map(({ section }) => section));
     for (const [name, text] of Object.entries(texts)) {
       if (SECTIONS.some((row) => row.name === name) || !/<!--\s*minutes/.test(text)) continue;
+      if (isAbsent(name) || (stepOfSection(name) !== undefined && shown.has(name))) continue;
       warn(`slides/content/${name}.md ${shown.has(name) ? ADDED : NOT_LISTED}`);
     }
   } catch (error) {
     throw new DeckError((error as Error).message);
   }
   return SECTIONS.map(({ name }) => name);
+}
+
+/** Returns each timetable's slides, as the served deck has them. */
+export async function readDecks(root: string): Promise<(path: Path) => Slide[]> {
+  const texts = readSections(root, () => undefined);
+  const { deckOf } = await loadSections(root);
+  return (path) =>
+    inCourseOrder(deckOf(path, texts), path).filter(
+      ({ section }) => !isOfAbsentStep(root, `slides/content/${section}.md`),
+    );
 }
 
 function print(message: string): void {

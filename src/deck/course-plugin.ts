@@ -8,7 +8,8 @@ import { styledSolution } from '../course/content/variants.ts';
 import { isDecision } from '../course/claims/decision.ts';
 import { experimentsOf } from '../course/content/experiments.ts';
 import { questionsOf } from '../course/content/read-questions.ts';
-import { ALL_STEPS, fileOf, STEPS, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS, DECK_STEPS, REQUIRED_STEPS, stepsRunBy } from '../course/content/course-steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { mistakesOf } from '../course/content/variants.ts';
 import { cloneAddress } from './clone-address.ts';
 import type { DeckContent } from './deck-content.ts';
@@ -19,6 +20,11 @@ import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { readTimetable } from './timetable.ts';
 import { trialsModuleIds } from './trials-plugin.ts';
 import { ROOT } from './vite-config.ts';
+import { bundledCourse, DECLARED_COURSE_MODULE } from '../course/declarations/bundled-course.ts';
+import { takeawayOf } from '../course/content/takeaways.ts';
+import { slashed } from '../platform/fs/slashed.ts';
+import { capitalized } from '../platform/text/sentence.ts';
+import type { OwnStep } from './course-slides.ts';
 
 /** The ID that the deck imports. By Vite convention, a virtual module resolves to its ID prefixed with `\0`. */
 const MODULE_ID = 'virtual:course';
@@ -35,13 +41,18 @@ export function coursePlugin(content: DeckContent): Plugin {
     name: 'rumor-course',
     enforce: 'pre',
     resolveId: (id) => (id === MODULE_ID ? RESOLVED_ID : undefined),
-    // Vite does not know which Markdown files the virtual module depends on.
+    // Vite does not know which files the generated modules are made from.
     hotUpdate({ file, modules }) {
-      const virtualModule = this.environment.moduleGraph.getModuleById(RESOLVED_ID);
-      return virtualModule !== undefined && file.endsWith('.md') ? [...modules, virtualModule] : undefined;
+      const isSolution = slashed(file).startsWith(slashed(join(ROOT, 'solutions/')));
+      if (!isSolution && !file.endsWith('.md')) return undefined;
+      const generated = [...this.environment.moduleGraph.idToModuleMap].filter(
+        ([id]) => id === RESOLVED_ID || SECTION.test(id) || MISTAKE.test(id),
+      );
+      return [...modules, ...generated.map(([, module]) => module)];
     },
     load(id) {
       if (id === RESOLVED_ID) return courseModule(content);
+      if (DECLARED_COURSE_MODULE.test(id)) return bundledCourse();
       const standalone = STANDALONE_FILES.find(({ file }) => id.endsWith(`${file}?protocol`));
       if (standalone !== undefined) return withoutDriver(content.text(standalone.file) ?? '');
       // Vite would read a section as UTF-8, regardless of its actual encoding.
@@ -59,7 +70,7 @@ export function coursePlugin(content: DeckContent): Plugin {
       }
       const [, file, index] = MISTAKE.exec(id) ?? [];
       if (file === undefined) return decodedSource(id);
-      const step = STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
+      const step = DECK_STEPS.find((each) => file.replaceAll('\\', '/').endsWith(fileOf(each)));
       return step && mistakesOf(ROOT, step)[Number(index)]?.source;
     },
   };
@@ -85,13 +96,24 @@ function protocolLoader(content: DeckContent, file: string): string {
   return content.text(file) === undefined ? 'undefined' : `() => import(${idOf(file, '?protocol')})`;
 }
 
+function ownSteps(): OwnStep[] {
+  return REQUIRED_STEPS.filter(({ isOwn }) => isOwn === true).map((step) => {
+    const { headline = '', points = [] } = takeawayOf(ROOT, step) ?? {};
+    const price = points.find(({ label }) => label === 'Price')?.text;
+    // A headline begins with the name of the idea, and the slide already has the step's title.
+    const asCell = (text: string): string => capitalized(text).replace(/\.$/, '');
+    const idea = headline === step.title ? undefined : asCell(headline.replace(/^[^:]*: /, ''));
+    return { number: step.number, title: step.title, idea, price: price && asCell(price) };
+  });
+}
+
 function courseModule(content: DeckContent): string {
   const questions = ALL_STEPS.map((step) => [step.number, questionsOf(ROOT, step).guess]);
   const decisions = ALL_STEPS.map((step) => [step.number, experimentsOf(ROOT, step).filter(isDecision)]);
   const sections = content.sections();
   const slides = sections.map((file) => content.text(file)).join('\n');
   const referenced = new Set([...slides.matchAll(/ mistake="([^"]+)"/g)].map(([, title]) => title));
-  const solved = STEPS.filter((step) => STEPS.slice(0, step.number).every((each) => hasSolution(content, each)));
+  const solved = DECK_STEPS.filter((step) => stepsRunBy(step).every((each) => hasSolution(content, each)));
   const mistakes = solved.flatMap((step) =>
     mistakesOf(ROOT, step).flatMap(({ names, source }, index) => {
       if (source === undefined) return [];
@@ -113,6 +135,7 @@ function courseModule(content: DeckContent): string {
     `export const standalone = ${protocolLoader(content, STANDALONE.file)};`,
     `export const reliable = ${protocolLoader(content, RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
+    `export const ownSteps = ${JSON.stringify(ownSteps())};`,
     `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
     `export const decisions = ${JSON.stringify(Object.fromEntries(decisions))};`,
     `export const trials = {${trials.join(', ')}};`,

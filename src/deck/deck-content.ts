@@ -1,12 +1,16 @@
 /** What a deck is made from: everything, for the instructor's own, or else only what may be handed out. */
 import { join, relative } from 'node:path';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../course/content/material.ts';
-import { labelOf } from '../course/content/steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
+import type { Released } from '../course/content/released-steps.ts';
+import { idOf, labelOf, numberOfFolder } from '../course/content/step.ts';
 import { withoutFences } from '../course/content/without-fences.js';
 import { isFile } from '../course/source/imported-files.ts';
 import { slashed } from '../platform/fs/slashed.ts';
 import type { Handout } from '../distribution/handout/handout.ts';
 import { slidesOf } from './slide-format.ts';
+import { absentFolders } from '../course/declarations/read-course.ts';
+import { stepOfSection } from './course-slides.ts';
 
 export interface DeckContent {
   /** The paths of the Markdown files in slides/content. */
@@ -26,7 +30,10 @@ const LISTING = /^\{(?:solution (\d+)|(protocol)|reliable)\b/gm;
 export function wholeDeck(root: string): DeckContent {
   return {
     sections: () => markdownFiles(root),
-    text: (name) => (isFile(join(root, name)) ? readText(root, name) : undefined),
+    text(name) {
+      if (isOfAbsentStep(root, name)) return NO_SLIDES;
+      return isFile(join(root, name)) ? readText(root, name) : undefined;
+    },
     mayEmbed: () => true,
   };
 }
@@ -41,9 +48,16 @@ export function handoutDeck(handout: Handout, listed: readonly string[]): DeckCo
 
   function text(name: string): string | undefined {
     if (!sections.includes(name)) return handout.has(name) ? handout.text(name) : undefined;
-    return handout.keepsBack(name) ? NO_SLIDES : withoutWithheldSlides(handout.text(name), handout.limits.released);
+    if (handout.keepsBack(name) || isOfAbsentStep(root, name)) return NO_SLIDES;
+    return withoutWithheldSlides(handout.text(name), handout.limits.released);
   }
   return { sections: () => sections, text, mayEmbed: (file) => !handout.keepsBack(slashed(relative(root, file))) };
+}
+
+/** Whether this is the section of an instructor's own step that the course's order does not name. */
+export function isOfAbsentStep(root: string, name: string): boolean {
+  const absent = absentFolders(root, ALL_STEPS).map((folder) => idOf({ folder }));
+  return absent.some((id) => name === `${FOLDER}/${id}.md` && stepOfSection(id) === undefined);
 }
 
 function markdownFiles(root: string): string[] {
@@ -53,13 +67,13 @@ function markdownFiles(root: string): string[] {
 }
 
 /** The title and the notes of a slide with a listing explain that code, so they are released with it. */
-function withoutWithheldSlides(section: string, released: number): string {
+function withoutWithheldSlides(section: string, released: Released): string {
   let result = section;
   for (const { markdown } of slidesOf('', section)) {
     const steps = [...withoutFences(markdown).matchAll(LISTING)].map(([, number, protocol]) =>
       Number(number ?? (protocol === undefined ? RELIABLE : STANDALONE).step),
     );
-    const step = steps.find((number) => number > released);
+    const step = steps.find((number) => !released.map(numberOfFolder).includes(number));
     if (step === undefined) continue;
     const notice = `## Not released yet\n\nThis slide shows the solution for step ${labelOf(step)}.\n`;
     result = result.replace(markdown, `\n${notice}`);

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { createServer, type Plugin, type ViteDevServer } from 'vite';
 import { readableSteps } from '../course/source/readable-steps.ts';
 import { addressOfOpenRoom } from '../room/session.ts';
@@ -7,6 +7,8 @@ import { coursePlugin } from './course-plugin.ts';
 import { wholeDeck } from './deck-content.ts';
 import { trialsPlugin } from './trials-plugin.ts';
 import { ROOT, viteConfig } from './vite-config.ts';
+import { ORDER_FILE } from '../course/declarations/order.ts';
+import { DECLARATION_FILE } from '../course/content/step.ts';
 
 /**
  * A save is told once its file has been quiet for this long, in milliseconds. Without it, the watcher
@@ -25,7 +27,7 @@ const roomPlugin: Plugin = {
 };
 
 /**
- * Serves the deck to this machine only. Saved Markdown, styles and steps appear at once.
+ * Serves the deck to this machine only. Saved Markdown, styles, steps and solutions appear at once.
  *
  * A port that is taken is skipped for the next free one; read the real one off the answer.
  */
@@ -53,8 +55,10 @@ export async function serve(port: number): Promise<{ url: string; server: ViteDe
     optimizeDeps: { include: ['reveal.js', 'reveal.js/plugin/markdown', 'reveal.js/plugin/notes'] },
   });
   // Vite watches the steps one by one, and loses sight of one that an editor replaces. Their folder stays.
-  server.watcher.add(join(ROOT, 'steps'));
-  server.watcher.on('all', (_event, file) => {
+  server.watcher.add(['steps', 'solutions', ORDER_FILE].map((name) => join(ROOT, name)));
+  server.watcher.on('all', (event, file) => {
+    const isDeclaration = [ORDER_FILE, DECLARATION_FILE].includes(basename(file));
+    if (isDeclaration && event === 'change') tellOnce(`${basename(file)} has changed. To apply that, start this command again.`);
     if (!file.startsWith(join(ROOT, 'slides'))) return;
     checkSections(ROOT, tellOnce).catch((error: Error) => tellOnce(error.message));
   });

@@ -4,7 +4,8 @@
 export type Path = (typeof PATHS)[number];
 export const PATHS = ['90', 'half', 'day', 'all', 'talk'] as const;
 
-const HEADER = /^\s*<!-- minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: talk=(\d+))?(?: class="([\w -]+)")? -->\n/;
+const HEADER =
+  /^\s*<!-- minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: talk=(\d+))?(?: needs=(\d+))?(?: class="([\w -]+)")? -->\n/;
 const EXAMPLE = '<!-- minutes=4 short=2 day=5 class="step" -->';
 
 /** One slide: its Markdown, and what its first line says about it. */
@@ -22,6 +23,8 @@ export interface Slide {
   readonly day: number;
   /** Minutes of the talk; 0 if the slide is not in it. */
   readonly talk: number;
+  /** The slide is left out together with the step that has this number. */
+  readonly needs?: number | undefined;
 }
 
 /** Cuts a section at lines of three hyphens. Throws an error that names a slide whose first line is not a header. */
@@ -33,7 +36,7 @@ export function slidesOf(section: string, text: string): Slide[] {
   return cutAtRules(plain).map((part, index) => {
     const head = HEADER.exec(part);
     if (head === null) throw new Error(`${section}, slide ${index + 1}: the first line must look like ${EXAMPLE}`);
-    const [line, minutes, short, day = minutes, talk = 0, classes = ''] = head;
+    const [line, minutes, short, day = minutes, talk = 0, needs, classes = ''] = head;
     return {
       section,
       index,
@@ -43,6 +46,7 @@ export function slidesOf(section: string, text: string): Slide[] {
       short: short === undefined ? undefined : Number(short),
       day: Number(day),
       talk: Number(talk),
+      needs: needs === undefined ? undefined : Number(needs),
     };
   });
 }

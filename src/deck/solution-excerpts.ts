@@ -1,5 +1,6 @@
 import { gapsIn } from '../course/content/gaps.ts';
-import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { findStep } from '../course/content/course-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import { withoutComments } from '../course/content/without-comments.ts';
 import { withoutFences } from '../course/content/without-fences.js';
 
@@ -26,7 +27,7 @@ export function withSolutionExcerpts(
   const lines = markdown.split('\n').map((line, index) => {
     const [, number, names, omitted] = PLACEHOLDER.exec(prose[index] ?? '') ?? [];
     if (names === undefined) return line;
-    const step = ALL_STEPS[Number(number) - 1];
+    const step = findStep(Number(number));
     if (step === undefined) {
       warn(`${line}: there is no step ${number}`);
       return FALLBACK;

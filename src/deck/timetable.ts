@@ -1,6 +1,8 @@
 /** Matches a deck's slides with the rows of its timetable in WORKSHOP.md, for the room's summary. */
 import type { Part } from '../room/slide-state.ts';
 import { minutesOf, type Path, type Slide } from './slide-format.ts';
+import { stepOfSection } from './course-slides.ts';
+import { labelOf } from '../course/content/step.ts';
 
 export interface Row {
   /** In minutes after midnight, or after the beginning. */
@@ -11,7 +13,7 @@ export interface Row {
   readonly remark: string;
 }
 
-const HEADINGS: Readonly<Record<Path, string>> = {
+export const HEADINGS: Readonly<Record<Path, string>> = {
   90: '90 minutes',
   half: 'Half a day',
   day: 'A full day',
@@ -77,10 +79,14 @@ export function partOf({ section, classes }: Slide): string {
 export function planClass(slides: readonly Slide[], rows: readonly Row[], path: Path): Part[] {
   const parts: Part[] = [...new Set(slides.map(partOf))].map((name) => {
     const own = slides.filter((slide) => partOf(slide) === name);
-    return { name, minutes: own.reduce((sum, slide) => sum + minutesOf(slide, path), 0) };
+    const step = stepOfSection(name.replaceAll(' ', '-'));
+    const title = step?.isOwn === true ? { title: `step ${labelOf(step.number)}, ${name}` } : {};
+    return { name, ...title, minutes: own.reduce((sum, slide) => sum + minutesOf(slide, path), 0) };
   });
   let previous = -1;
   let section = '';
+  const isInDeck = (name: string | undefined): boolean =>
+    slides.some((slide) => slide.section === name?.replaceAll(' ', '-'));
   for (const row of rows.filter(({ minutes }) => minutes > 0)) {
     section = sectionOf(row)?.replaceAll('-', ' ') ?? section;
     const isPause = PAUSE.test(row.topic);
@@ -92,6 +98,9 @@ export function planClass(slides: readonly Slide[], rows: readonly Row[], path: 
       parts[index] = { ...parts[index]!, title };
       previous = index;
     } else if (isPause || row.topic === 'slack') {
+      // Slack belongs to the topic before it, and a break to the one after it.
+      const following = rows.slice(rows.indexOf(row)).map(sectionOf).find(Boolean);
+      if (!isInDeck(isPause ? (following ?? section) : section)) continue;
       parts.splice(++previous, 0, { name, title, minutes: row.minutes });
     }
   }

@@ -2,7 +2,8 @@
 import type { Plugin } from 'vite';
 import { isDecision, type Decision } from '../course/claims/decision.ts';
 import { experimentsOf } from '../course/content/experiments.ts';
-import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { findStep } from '../course/content/course-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import { recordTrials } from '../distribution/publish/record-trials.ts';
 import { ROOT } from './vite-config.ts';
 
@@ -48,7 +49,7 @@ function decisionsIn(step: Step): Decision[] {
 
 async function trialsModule(path: string, signal: AbortSignal): Promise<string | undefined> {
   const [number, index] = path.split('/').map(Number);
-  const step = ALL_STEPS.find((each) => each.number === number);
+  const step = findStep(number!);
   const decision = step && decisionsIn(step)[index!];
   if (decision === undefined) return undefined;
   const trials = await recordTrials(decision, signal);

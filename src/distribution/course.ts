@@ -4,7 +4,8 @@ import { join, posix, relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { HINT_LIMITS, type HintLimit } from '../course/content/hints.ts';
 import { filesIn } from '../course/content/material.ts';
-import { ALL_STEPS, labelOf } from '../course/content/steps.ts';
+import { EVERY_STEP, releasedUpTo, type Released } from '../course/content/released-steps.ts';
+import { numberOfFolder } from '../course/content/step.ts';
 import { readManifest } from '../course/source/edition.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
 import { slashed } from '../platform/fs/slashed.ts';
@@ -16,18 +17,20 @@ import { addCourseRules } from './handout/package-rules.ts';
 import { isNewerThan, type Shape } from '../platform/schema.ts';
 
 export const COURSE_FILE = 'course.json';
-const VERSION = 1;
+const VERSION = 2;
 const HINT_RULE = 'must be "all", "questions" or "none"';
 
 const NOT_PATHS = 'must be an array of paths';
 const Paths = v.nullish(v.array(v.pipe(v.string(NOT_PATHS), v.transform(normalizePath)), NOT_PATHS), []);
-const NOT_A_STEP = `must be a whole number from 0 to ${ALL_STEPS.length}, without quotes`;
+const NOT_STEPS = 'must be an array of step folders, such as ["01-peer-selection"], or the number of the last one';
+const StepFolder = v.pipe(v.string(), v.regex(/^\d\d-/, NOT_STEPS));
+const LastNumber = v.pipe(v.number(), v.integer(NOT_STEPS), v.minValue(0, NOT_STEPS));
 
 /** Instructors edit this file, so each field has a message. */
 const CourseFile = v.strictObject({
-  version: v.literal(VERSION, `must be ${VERSION}`),
-  /** Solutions are released up to this step; 0 means none. */
-  released: v.pipe(v.number(NOT_A_STEP), v.integer(NOT_A_STEP), v.minValue(0, NOT_A_STEP)),
+  version: v.picklist([1, VERSION], `must be ${VERSION}`),
+  /** Version 1 has only the number, which stands for every step whose number is not higher. */
+  released: v.union([v.array(StepFolder), LastNumber], NOT_STEPS),
   /** Where the student edition was last written. */
   folder: v.string('must be the path of the student edition'),
   /** The instructor's own files and folders that are never handed out. */
@@ -39,13 +42,14 @@ const CourseFile = v.strictObject({
 });
 const KEYS = Object.keys(CourseFile.entries);
 
-export interface Course extends Pick<Shape<typeof CourseFile>, 'released' | 'folder' | 'hints'> {
+export interface Course extends Pick<Shape<typeof CourseFile>, 'folder' | 'hints'> {
+  readonly released: Released;
   readonly exclude?: readonly string[];
   readonly include?: readonly string[];
 }
 
 /** Undefined only if there is no course file. Any other failure throws, because no course means no withholding. */
-export function readCourse(root: string, lastStep: number = ALL_STEPS.length): Course | undefined {
+export function readCourse(root: string): Course | undefined {
   const file = join(root, COURSE_FILE);
   if (!existsSync(file)) return undefined;
   function damaged(cause: string): UsageError {
@@ -71,8 +75,19 @@ export function readCourse(root: string, lastStep: number = ALL_STEPS.length): C
     );
   }
   const { released, folder, exclude, include, hints } = output;
-  if (released > lastStep) throw damaged(`${file}: "released" ${NOT_A_STEP}`);
-  return { released, folder: resolve(root, folder), exclude, include, hints };
+  const folders = stepFoldersIn(root);
+  // A step that is added later must not turn out to be released.
+  if (typeof released === 'number' && released > 0 && !folders.some((name) => numberOfFolder(name) >= released)) {
+    throw damaged(`${file}: "released" is ${released}, but there is no such step`);
+  }
+  const steps = typeof released === 'number' ? releasedUpTo(released, folders) : released.toSorted();
+  return { released: steps, folder: resolve(root, folder), exclude, include, hints };
+}
+
+/** An older copy may have other steps than this one. */
+function stepFoldersIn(root: string): readonly string[] {
+  const folders = filesIn(root, 'solutions').filter((name) => numberOfFolder(name) > 0);
+  return folders.length > 0 ? folders : EVERY_STEP;
 }
 
 /** @param source the flag or field that the value came from */
@@ -89,16 +104,14 @@ export function importCourse(root: string, from: string): Course | undefined {
   const here = readCourse(root);
   let old: Course;
   try {
-    // The old copy may have more steps than this one.
-    old = readCourse(from, Infinity)!;
+    old = readCourse(from)!;
   } catch (error) {
     // The instructor may go on to build handouts here without repeating the import.
-    if (here === undefined) saveCourse(root, { released: 0, folder: resolve(root, '..', 'students') });
+    if (here === undefined) saveCourse(root, { released: [], folder: resolve(root, '..', 'students') });
     throw error;
   }
-  const released = stillReleased(old.released, filesIn(from, 'steps'));
   const course = {
-    released: Math.min(released, here?.released ?? Infinity),
+    released: old.released.filter((folder) => here?.released.includes(folder) ?? true),
     folder: here !== undefined && existsSync(here.folder) ? here.folder : old.folder,
     exclude: [...new Set([...(here?.exclude ?? []), ...(old.exclude ?? [])])],
     include: here?.include ?? old.include,
@@ -106,15 +119,6 @@ export function importCourse(root: string, from: string): Course | undefined {
   };
   saveCourse(root, course);
   return course;
-}
-
-/**
- * Applies an older copy's release to this one, given its step folders. A number that belonged to an instructor's own
- * step may now belong to a new step, whose solution was never released.
- */
-export function stillReleased(released: number, folders: readonly string[]): number {
-  const firstNew = ALL_STEPS.findIndex(({ folder }) => !folders.includes(folder));
-  return Math.min(released, firstNew === -1 ? ALL_STEPS.length : firstNew);
 }
 
 /**
@@ -144,10 +148,6 @@ export function normalizePath(path: string): string {
 /** Whether a file is one of these paths, or lies in one. */
 export function isBelow(name: string, paths: readonly string[]): boolean {
   return paths.some((path) => name === path || name.startsWith(`${path}/`));
-}
-
-export function describeRelease(released: number): string {
-  return released === 0 ? 'no solutions' : `the solutions up to step ${labelOf(released)}`;
 }
 
 export function saveCourse(root: string, { released, folder, exclude = [], include = [], hints }: Course): void {

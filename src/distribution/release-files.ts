@@ -4,7 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ALL_STEPS, fileOf } from '../course/content/steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
+import { fileOf } from '../course/content/step.ts';
 import { RECORD_FILE } from '../course/content/submission-record.ts';
 import { isFile } from '../course/source/imported-files.ts';
 import { repositoryFiles } from './repository-files.ts';

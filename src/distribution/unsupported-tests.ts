@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Step } from '../course/content/steps.ts';
+import type { Step } from '../course/content/step.ts';
 import { readerOf, testSources } from '../course/content/test-files.ts';
 import { releaseFiles } from '../course/source/file-lists.ts';
 import { tryTests } from '../grade/scoring/judge.ts';

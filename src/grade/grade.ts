@@ -1,4 +1,6 @@
-import { REQUIRED_STEPS, type Step } from '../course/content/steps.ts';
+import { REQUIRED_STEPS } from '../course/content/course-steps.ts';
+import type { Released } from '../course/content/released-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import type { Handed } from './submissions/find-submissions.ts';
 import type { Listener } from './submissions/people.ts';
 import { findPeople, type Found, type Submission } from './submissions/take-in.ts';
@@ -16,8 +18,8 @@ import { onDisk } from './submissions/on-disk.ts';
 export interface GradeOptions {
   readonly handed: readonly Handed[];
   readonly steps?: readonly Step[];
-  /** The last step whose solution the course has released. Without a course, feedback treats each as withheld. */
-  readonly released?: number | undefined;
+  /** Without a course, feedback treats each solution as withheld. */
+  readonly released?: Released | undefined;
   /** How many submissions are graded at a time. */
   readonly jobs: number;
   readonly store: Store;

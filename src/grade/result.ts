@@ -1,5 +1,6 @@
 import { isDone, required } from '../runner/tests/outcome.ts';
-import { covers, type Rubric } from './scoring/rubrics.ts';
+import type { Rubric } from '../course/content/step.ts';
+import { covers } from './scoring/rubric.ts';
 import type { Marked, Note, RunResult, Share, StepResult, SubmissionResult, TestResult } from './result-format.ts';
 
 /** The two fields of a result that hold its notes. */

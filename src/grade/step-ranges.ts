@@ -1,23 +1,19 @@
-import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { COURSE_STEPS, findStep, isInCourse } from '../course/content/course-steps.ts';
+import { describeNumbers } from '../course/content/pick-step.ts';
+import type { Step } from '../course/content/step.ts';
 import { UsageError } from '../platform/refusal.ts';
 
-/** Parses the value of `--steps`, such as `1-5` or `1,3-5`. */
+/** Parses the value of `--steps`, such as `1-5` or `1,3-5`. A range skips the numbers that the course does not have. */
 export function parseStepRanges(text: string): readonly Step[] {
-  const chosen = new Set<number>();
-  for (const part of text.split(',')) {
+  const ranges = text.split(',').map((part) => {
     const [, first, last = first] = /^\s*0?(\d+)(?:\s*-\s*0?(\d+))?\s*$/.exec(part) ?? [];
     const [from, to] = [Number(first), Number(last)];
-    if (!(from >= 1 && to >= from && to <= ALL_STEPS.length))
-      throw new UsageError(`--steps ${text}; allowed: steps from 1 to ${ALL_STEPS.length}, such as 1-5 or 1,3-5`);
-    for (let number = from; number <= to; number++) chosen.add(number);
-  }
-  return ALL_STEPS.filter(({ number }) => chosen.has(number));
-}
-
-/** The inverse of {@link parseStepRanges}. */
-export function formatStepRanges(steps: readonly Step[]): string {
-  const numbers = steps.map(({ number }) => number);
-  const firsts = numbers.filter((number) => !numbers.includes(number - 1));
-  const lasts = numbers.filter((number) => !numbers.includes(number + 1));
-  return firsts.map((first, index) => (first === lasts[index] ? `${first}` : `${first}-${lasts[index]}`)).join(',');
+    if (from <= to && isInCourse(from) && isInCourse(to)) return { from, to };
+    const leftOut = [from, to].find((number) => findStep(number)?.isLeftOut === true);
+    const reason = leftOut === undefined ? '' : `: step ${leftOut} is not part of this course`;
+    const numbers = describeNumbers(COURSE_STEPS);
+    const allowed = numbers.includes(' to ') ? `from ${numbers}, such as 1-5 or 1,3-5` : numbers;
+    throw new UsageError(`--steps ${text}${reason}; allowed: steps ${allowed}`);
+  });
+  return COURSE_STEPS.filter(({ number }) => ranges.some(({ from, to }) => from <= number && number <= to));
 }

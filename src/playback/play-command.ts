@@ -4,7 +4,7 @@
  */
 import { FAULT_FLAGS, flagNames, REPLACE_FLAG } from '../course/scenario/fault-flags.ts';
 import { runCommand } from '../course/scenario/link.ts';
-import type { Step } from '../course/content/steps.ts';
+import type { Step } from '../course/content/step.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { toggleNode, writeAt, type Change } from '../sim/changes.ts';
 import { isNodeFailure, numberVersions, type Scenario } from '../sim/scenario.ts';
@@ -36,11 +36,11 @@ export function withFlag(command: PlayCommand, name: string, value: string | num
 
 /** The command for `after`, given that `command` produces `before`. */
 export function withScenario(command: PlayCommand, step: Step, before: Scenario, after: Scenario): PlayCommand {
-  const changes = runCommand({ ...step, scenario: before }, after);
+  const changes = runCommand({ ...step, run: before }, after);
   if (changes === undefined) {
     const { args } = withoutFlags(command, 'write', 'scenario', 'rounds', ...FAULTS);
     // Settings may have come from another file, which this one replaces.
-    const knobs = runCommand({ ...step, scenario: { ...step.scenario, ...scriptOf(after) } }, after)!;
+    const knobs = runCommand({ ...step, run: { ...step.run, ...scriptOf(after) } }, after)!;
     const merged = withFlags({ args }, knobs);
     return withFlag({ ...merged, file: JSON.stringify(scriptOf(after)) }, 'scenario', SCENARIO_FILE);
   }

@@ -11,7 +11,7 @@ import { describeOutcome, resultOf, type Outcome } from './result.ts';
 import { isSame, pendingIn, type Across, type Asked, type Click, type Pending, type RunState } from './run-state.ts';
 import { scenarioOf, turnedOf, type Settings, type Stop, type Turnable } from './settings.ts';
 import { Session } from '../recording/session.ts';
-import { ALL_STEPS, hasFeature } from '../course/content/steps.ts';
+import { findStep, hasFeature } from '../course/content/course-steps.ts';
 import { valueIn } from '../recording/reading.ts';
 import { asSentence } from '../platform/text/sentence.ts';
 
@@ -313,7 +313,7 @@ export class Run {
     if (this.chosen !== undefined && this.chosen >= scenario.nodes) this.chosen = undefined;
     if (this.asked !== undefined && this.asked.node >= scenario.nodes) this.asked = undefined;
     const { view } = this.settings;
-    const features = ALL_STEPS[this.settings.step - 1]?.features;
+    const features = findStep(this.settings.step)?.features;
     this.source = new Session({ scenario, view, features, minRounds, motion: 'full', listener: this.listener }, this.#createNode!);
     this.source.record(rounds);
     const { step, chooser, stops } = this.settings;

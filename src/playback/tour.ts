@@ -1,6 +1,6 @@
 /** Reads the tour: chapters of screens, each of which plays a part of a `<gossip-sim>`. Its file has the format. */
 import type { Decision, Option } from '../course/claims/decision.ts';
-import { ALL_STEPS } from '../course/content/steps.ts';
+import { stepAt } from '../course/content/course-steps.ts';
 import { demoFile } from '../course/source/recorded-nodes.ts';
 import type { CreateNode, NodeId } from '../gossip/types.ts';
 import { createBroadcastNode, createDemoNode } from '../sim/demo-node.ts';
@@ -168,11 +168,11 @@ export function runsIn(screens: readonly Screen[]): Settings[] {
 
 /** Where a student edition keeps the recording of a run. */
 export function tourDemoFile(settings: Settings): string {
-  return demoFile(ALL_STEPS[settings.step - 1]!, scenarioOf(settings)).replace('.json.gz', TOUR_DEMO_SUFFIX);
+  return demoFile(stepAt(settings.step), scenarioOf(settings)).replace('.json.gz', TOUR_DEMO_SUFFIX);
 }
 
 /** Where a student edition keeps the figures of a value's runs, in the order of their seeds. */
 export function trialsFile(decision: Decision, value: string): string {
   const settings = trialSettings(decision, value, 0);
-  return demoFile(ALL_STEPS[settings.step - 1]!, scenarioOf(settings)).replace('.json.gz', '.trials.json.gz');
+  return demoFile(stepAt(settings.step), scenarioOf(settings)).replace('.json.gz', '.trials.json.gz');
 }

@@ -2,7 +2,8 @@
 import { measureByRound } from '../course/claims/claims.ts';
 import { conditionsOf, trialArguments, type Decision } from '../course/claims/decision.ts';
 import type { Figure } from '../course/claims/measures.ts';
-import { ALL_STEPS, standardScenario, topicOf } from '../course/content/steps.ts';
+import { stepAt } from '../course/content/course-steps.ts';
+import { standardScenario, topicOf } from '../course/content/step-runs.ts';
 import type { CreateNode } from '../gossip/types.ts';
 import { KNOB_NAMES, knobRow } from '../sim/knobs.ts';
 import { readSettings, scenarioOf, type Settings } from './settings.ts';
@@ -13,7 +14,7 @@ const SLICE_MS = 12;
 /** A flag of `play` has the name of the attribute that sets the same thing. */
 export function trialSettings(decision: Decision, value: string, seed: number): Settings {
   const words = trialArguments(decision, value, seed);
-  const step = ALL_STEPS[Number(words[0]) - 1]!;
+  const step = stepAt(Number(words[0]));
   const standard = standardScenario(step);
   const valueOf = (flag: string): string | null =>
     words.filter((_, i) => words[i - 1] === `--${flag}`).join(' ') || null;
@@ -44,7 +45,7 @@ export async function measureTrial(
 ): Promise<Figure[]> {
   const settings = trialSettings(decision, value, seed);
   const run = {
-    step: ALL_STEPS[settings.step - 1]!,
+    step: stepAt(settings.step),
     scenario: scenarioOf(settings),
     conditions: conditionsOf(decision),
   };

@@ -1,5 +1,6 @@
 /** Which code the editor's playground runs for a step, and how it says so. */
-import { CLUSTER_STEP, kindOf, labelOf, STORE_STEP, type Step } from '../course/content/steps.ts';
+import { CLUSTER_STEP, STORE_STEP } from '../course/content/course-steps.ts';
+import { kindOf, labelOf, type Step } from '../course/content/step.ts';
 import type { Code } from './state.ts';
 import { listText } from '../platform/text/list.ts';
 

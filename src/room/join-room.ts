@@ -5,7 +5,8 @@ import { removeFolder } from '../platform/fs/remove.js';
 import { solutionIfGiven } from '../course/content/material.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { slashed } from '../platform/fs/slashed.ts';
-import { fileOf, STEPS } from '../course/content/steps.ts';
+import { CLUSTER_STEP, stepAt } from '../course/content/course-steps.ts';
+import { fileOf } from '../course/content/step.ts';
 import type { Badge } from './badge.ts';
 import { blameStep, type CodeFault } from './blame-step.ts';
 import { mixCode, modificationTimes, whyNotLoaded, type MixedCode } from './mixed-code.ts';
@@ -68,7 +69,7 @@ export function joinWithOwnCode(
     mkdirSync(workspace, { recursive: true });
     mixed = mixCode(code, workspace, failed);
     const hasOwnPush = mixed.own.includes(PUSH_STEP) && isOwnWork?.(PUSH_STEP);
-    child = start({ ...place, id, badge, hasOwnPush, code: join(workspace, fileOf(STEPS.at(-1)!)) });
+    child = start({ ...place, id, badge, hasOwnPush, code: join(workspace, fileOf(CLUSTER_STEP)) });
     return mixed;
   };
   const start = (config: MemberConfig): MemberProcess<MemberCommand> => {
@@ -92,17 +93,17 @@ export function joinWithOwnCode(
   const fallBackToReference = (fault: CodeFault): void => {
     const learnerSteps = [...mixed.own, ...mixed.begun].toSorted((a, b) => a - b);
     const [unloadable] = learnerSteps.flatMap((step) => {
-      const sentence = whyNotLoaded(code, STEPS[step - 1]!);
+      const sentence = whyNotLoaded(code, stepAt(step));
       return sentence === undefined ? [] : [{ step, sentence, line: undefined }];
     });
     const blamed = unloadable ?? blameStep(fault, learnerSteps);
-    if (blamed === undefined || solutionIfGiven(ROOT, STEPS[blamed.step - 1]!) === undefined) {
+    if (blamed === undefined || solutionIfGiven(ROOT, stepAt(blamed.step)) === undefined) {
       return onChanged(`Your node has stopped: ${fault.sentence}.`);
     }
     const { step, line } = blamed;
     failed.add(step);
     const where =
-      line === undefined ? '' : ` (line ${line} of ${slashed(relative(ROOT, code))}/${fileOf(STEPS[step - 1]!)})`;
+      line === undefined ? '' : ` (line ${line} of ${slashed(relative(ROOT, code))}/${fileOf(stepAt(step))})`;
     onChanged(`Switched to the reference solution for step 0${step}: ${(unloadable ?? fault).sentence}${where}.`);
     buildAndStart();
   };

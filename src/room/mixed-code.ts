@@ -7,7 +7,8 @@ import { helpersOf, isFile } from '../course/source/imported-files.ts';
 import { solutionOf } from '../course/content/material.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { readPartialStep, isBegun } from '../course/source/partial-step.ts';
-import { fileOf, STEPS, type Step } from '../course/content/steps.ts';
+import { stepAt, STEPS } from '../course/content/course-steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { misnamedIn, diagnoseForCopy } from '../course/source/diagnose.ts';
 import { buildWorkspace } from '../course/source/workspace.ts';
 import { describeDiagnosis } from '../course/source/diagnosis.ts';
@@ -43,7 +44,7 @@ export function mixCode(from: string, into: string, excluded: ReadonlySet<number
 }
 
 export function isComplete(from: string, step: number): boolean {
-  return readLearnerStep(from, STEPS[step - 1]!)?.isComplete === true;
+  return readLearnerStep(from, stepAt(step))?.isComplete === true;
 }
 
 /** For each step, the modification times of its file and its helper files. */

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { loadClusterCode } from '../cluster/code.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { Refusal } from '../platform/refusal.ts';
-import { fileOf, STEPS } from '../course/content/steps.ts';
+import { CLUSTER_STEP } from '../course/content/course-steps.ts';
+import { fileOf } from '../course/content/step.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { Want } from '../host/watchdog/cpu-starvation.ts';
 import { addressesOf, isHere } from '../wire/own-addresses.ts';
@@ -72,7 +73,7 @@ export interface Room {
 /** Opens the room on the instructor's machine: the projector node, its page, and the servers for laptops and phones. */
 export async function openRoom({ host, session, summary, alone, open }: RoomOptions): Promise<Room> {
   const { port, secret, nodeId: projectorId, projectorKey: key } = session;
-  const code = await loadClusterCode(join(ROOT, 'solutions', fileOf(STEPS.at(-1)!)));
+  const code = await loadClusterCode(join(ROOT, 'solutions', fileOf(CLUSTER_STEP)));
   const [joinPage, projectorPage] = await Promise.all([buildJoinPage(), buildProjectorPage()]);
   const relay = await openRelay({ host, port });
   const closers = [() => relay.close()];

@@ -1,8 +1,9 @@
-/** Builds the room's own pages, each as one HTML document. None contains step code, or anything from the course. */
+/** Builds the room's own pages, each as one HTML document. None contains step code, or anything from a lesson. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { ROOT } from '../platform/fs/root.ts';
+import { BUNDLED_COURSE } from '../course/declarations/bundled-course.ts';
 
 const PAGE_FOLDER = join(import.meta.dirname, 'page');
 
@@ -31,6 +32,7 @@ async function buildPage(page: string, script: string, styles: readonly string[]
     target: 'es2022',
     charset: 'utf8',
     tsconfigRaw: {},
+    plugins: [BUNDLED_COURSE],
   });
   const css = styles.map((file) => readFileSync(file, 'utf8')).join('\n');
   return readFileSync(join(PAGE_FOLDER, page), 'utf8')

@@ -167,7 +167,7 @@ export function knobRow(name: keyof Knobs): Knob<unknown> {
 
 export const KNOB_DEFAULTS = Object.fromEntries(KNOB_NAMES.map((name) => [name, KNOBS[name].default])) as Knobs;
 
-const NODE_KNOBS = KNOB_NAMES.filter((name) => KNOBS[name].to === 'node');
+export const NODE_KNOBS = KNOB_NAMES.filter((name) => KNOBS[name].to === 'node');
 
 /** Those of the knobs that a node is set up with. */
 export function nodeKnobs(knobs: Knobs): NodeKnobs {

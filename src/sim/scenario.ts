@@ -2,8 +2,8 @@ import { deepFreeze } from '../platform/deep-freeze.ts';
 import type { NodeId } from '../gossip/types.ts';
 import { DEFAULT_KEY } from '../host/node/notation.ts';
 import { noOtherFields, object, oneOf, probability, refuse, wholeNumber } from './checks.ts';
-import { NONE } from './kinds.ts';
-import { checkKnobs, KNOB_DEFAULTS, MOST_MS, type Knobs } from './knobs.ts';
+import { NONE, UNLIMITED } from './kinds.ts';
+import { checkKnobs, KNOB_DEFAULTS, KNOB_NAMES, knobRow, MOST_MS, type Knobs } from './knobs.ts';
 
 /** A client's write. It takes place at the start of its round, before anybody acts. */
 export interface Write {
@@ -120,6 +120,12 @@ export type TypedWrite = Omit<Write, 'version'> & { readonly version: number | u
 /** Numbers the writes by round, except for those that state their own version. */
 export function withDefaultVersions(writes: readonly TypedWrite[]): Write[] {
   return numberVersions(writes).map((write, i) => ({ ...write, version: writes[i]!.version ?? write.version }));
+}
+
+/** JSON has no number for infinity, so a scenario in a file has the word that flags use. */
+export function withUnlimited(stored: object): Partial<Scenario> {
+  const unlimited = KNOB_NAMES.filter((name) => Reflect.get(stored, name) === UNLIMITED && knobRow(name).kind.read(UNLIMITED) === Infinity);
+  return { ...stored, ...Object.fromEntries(unlimited.map((name) => [name, Infinity])) };
 }
 
 /** Fills in the defaults. Throws a {@link ScenarioError} if the result cannot be played. */

@@ -1,7 +1,7 @@
 /** Adds, replaces and removes the files that a course provides, as its edition's history says. */
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative } from 'node:path';
-import { ALL_STEPS } from '../course/content/steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
 import { helpersOf, isFile } from '../course/source/imported-files.ts';
 import { isOwnTest } from '../course/source/test-names.ts';
 import { readIfThere } from '../platform/fs/files.ts';

@@ -5,7 +5,9 @@ import { describeMissingFile } from '../platform/fs/missing-file.js';
 import { starterOf, todosOf } from '../course/content/gaps.ts';
 import { record } from '../runner/recording/record.ts';
 import { ROOT } from '../platform/fs/root.ts';
-import { fileOf, standardScenario, ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { COURSE_STEPS } from '../course/content/course-steps.ts';
+import { standardScenario } from '../course/content/step-runs.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { isDone } from '../runner/tests/outcome.ts';
 import { TestRunner } from '../runner/tests/runner.ts';
 import { checkSections } from '../deck/check-sections.ts';
@@ -39,7 +41,7 @@ export async function checkAll(onStep: (check: StepCheck) => void): Promise<read
   const runner = await TestRunner.open({ root: ROOT, code: join(ROOT, 'solutions') });
   const checks: StepCheck[] = [];
   try {
-    for (const step of ALL_STEPS) {
+    for (const step of COURSE_STEPS) {
       const check = await checkStep(runner, step);
       checks.push(check);
       onStep(check);
@@ -119,7 +121,7 @@ function checkHandout(step: Step, starter: string): string[] {
       : `has been edited, so a clone or package of this folder would include that work. To test it, run: node rumor check ${step.number}`;
     problems.push(`${name} ${advice}`);
   }
-  for (const page of ['README.md', 'hints.md']) {
+  for (const page of step.isOwn === true ? ['README.md'] : ['README.md', 'hints.md']) {
     const file = join(ROOT, 'steps', step.folder, page);
     if (!existsSync(file)) problems.push(describeMissingFile(ROOT, file));
   }

@@ -3,7 +3,7 @@ import { describeUnpaired, locateTest } from '../course/content/declared-tests.t
 import { readerOf } from '../course/content/test-files.ts';
 import { fillGaps, gapsIn, starterOf } from '../course/content/gaps.ts';
 import { solutionOf } from '../course/content/material.ts';
-import { testFileOf, type Step } from '../course/content/steps.ts';
+import { testFileOf, type Step } from '../course/content/step.ts';
 import { mistakesOf } from '../course/content/variants.ts';
 import { idleOf } from '../grade/scoring/judge.ts';
 import { IDLE_ANSWERS } from '../grade/scoring/rubric-score.ts';

@@ -9,7 +9,7 @@ export function tellFinding({ where, problem }: Finding): string {
   return `${where}: ${problem}`;
 }
 
-export type GeneratedPart = 'starters' | 'diagrams' | 'commands' | 'messages' | 'quotes' | 'snapshots' | 'images';
+export type GeneratedPart = 'starters' | 'declarations' | 'diagrams' | 'commands' | 'messages' | 'quotes' | 'snapshots' | 'images';
 
 /** The one command that findings and file headers name for a kind of generated file. */
 export function regenerateCommand(part: GeneratedPart): string {

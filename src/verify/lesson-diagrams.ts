@@ -5,7 +5,8 @@ import { walkthroughsIn } from '../walkthrough/script.ts';
 import { traceWalkthrough } from '../walkthrough/trace.ts';
 import { loadClusterCode } from '../cluster/code.ts';
 import { readText, solutionOf } from '../course/content/material.ts';
-import { ALL_STEPS, CLUSTER_STEP, fileOf, type Step } from '../course/content/steps.ts';
+import { CLUSTER_STEP, stepAt } from '../course/content/course-steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { loadCode } from '../course/source/load-code.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
 import { regenerateCommand, type Finding } from './finding.ts';
@@ -25,7 +26,7 @@ export async function checkDiagram(root: string, step: Step, update: boolean): P
     if (script === undefined) return [];
     const { nodes, rows } = await traceWalkthrough(
       script,
-      (run) => loadCode(join(root, 'solutions'), ALL_STEPS[run.step - 1]!),
+      (run) => loadCode(join(root, 'solutions'), stepAt(run.step)),
       () => loadClusterCode(join(root, 'solutions', fileOf(CLUSTER_STEP))),
     );
     const solution = solutionOf(root, step);

@@ -6,7 +6,8 @@ import type { Document } from '../course/content/markdown.ts';
 import { readText } from '../course/content/material.ts';
 import { PLACES } from '../course/content/questions.ts';
 import { questionIn } from '../course/content/read-questions.ts';
-import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import type { Finding } from './finding.ts';
 
 /** What a lesson has, in this order. Its review question can go anywhere. */
@@ -26,6 +27,7 @@ const NOT_ALWAYS = ['In the wild'];
 const numberOf = (step: Step): string => String(step.number).padStart(2, '0');
 
 export function checkLesson(step: Step, lesson: Document): Finding[] {
+  if (step.isOwn === true) return checkQuestions(step, lesson);
   return [
     ...checkTitle(lesson, `Step ${numberOf(step)}: ${step.title}`),
     ...checkParts(lesson),
@@ -72,8 +74,11 @@ function checkParts({ where, headings }: Document): Finding[] {
 }
 
 function checkQuestions(step: Step, lesson: Document): Finding[] {
-  const places = step === ALL_STEPS[0] ? (['guess'] as const) : (['last', 'guess'] as const);
-  return places
+  // An instructor's own lesson needs no question, but one that it has must be readable.
+  const isExpected = (place: keyof typeof PLACES): boolean =>
+    step.isOwn === true ? lesson.headings.some(({ text }) => text === PLACES[place].heading) : place === 'guess' || step.number > 1;
+  return (['last', 'guess'] as const)
+    .filter(isExpected)
     .filter((place) => questionIn(lesson, place) === undefined)
     .map((place) => {
       const { heading, summary } = PLACES[place];
@@ -85,10 +90,10 @@ function checkQuestions(step: Step, lesson: Document): Finding[] {
 }
 
 export function checkHints(step: Step, hints: Document): Finding[] {
-  const findings = checkTitle(hints, `Hints for step ${numberOf(step)}`);
+  const findings = step.isOwn === true ? [] : checkTitle(hints, `Hints for step ${numberOf(step)}`);
   const all = hints.headings.filter(({ level }) => level === 2);
   const parts = all.filter(({ text }) => text !== WHY);
-  if (all.at(-1)?.text !== WHY) {
+  if (step.isOwn !== true && all.at(-1)?.text !== WHY) {
     const problem = 'should end with “## Why”: the reasoning behind the reference solution, and one tempting mistake';
     findings.push({ where: hints.where, problem });
   }

@@ -66,8 +66,11 @@ function linkProblem(root: string, document: Document, target: string): string |
   return known.includes(anchor) ? undefined : `links to ${target}, but ${file} has no such heading`;
 }
 
+/** The manual names the files of this example by the paths that they are copied to. */
+const EXAMPLE_STEP = 'docs/example-step';
+
 function pathProblem(root: string, path: string): string | undefined {
-  return existsSync(join(root, path)) ? undefined : `names \`${path}\`, which does not exist`;
+  return [path, `${EXAMPLE_STEP}/${path}`].some((each) => existsSync(join(root, each))) ? undefined : `names \`${path}\`, which does not exist`;
 }
 
 async function commandProblem(text: string, scripts: Scripts, commands: Commands): Promise<string | undefined> {

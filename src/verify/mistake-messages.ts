@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { readText } from '../course/content/material.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
-import { fileOf, type Step } from '../course/content/steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { mistakesFile, mistakesOf, type Mistake } from '../course/content/variants.ts';
 import type { TestOutcome } from '../runner/tests/outcome.ts';
 import { describeCycle } from '../runner/tests/render-outcome.ts';

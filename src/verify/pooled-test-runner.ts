@@ -1,5 +1,5 @@
 import { availableParallelism } from 'node:os';
-import type { Step } from '../course/content/steps.ts';
+import type { Step } from '../course/content/step.ts';
 import type { StepOutcome } from '../runner/tests/outcome.ts';
 import { TestRunner } from '../runner/tests/runner.ts';
 import type { WarmProcess } from '../runner/jobs/warm-process.ts';

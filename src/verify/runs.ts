@@ -1,7 +1,7 @@
 import { starterOf, todosOf } from '../course/content/gaps.ts';
 import { parsePartialStep } from '../course/source/partial-step.ts';
 import { solutionOf } from '../course/content/material.ts';
-import { fileOf, type Step } from '../course/content/steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { alternativesOf, mistakesOf, type Mistake, type Variant } from '../course/content/variants.ts';
 import type { StepOutcome } from '../runner/tests/outcome.ts';
 import type { Finding } from './finding.ts';

@@ -1,4 +1,4 @@
-import { fileOf, type Step } from '../course/content/steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { Runners } from './pooled-test-runner.ts';
 import { runSolution } from './runs.ts';
 import type { Report } from './verify.ts';

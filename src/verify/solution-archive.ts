@@ -9,14 +9,15 @@ import { gapsIn } from '../course/content/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../course/content/material.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
-import { fileOf, type Step } from '../course/content/steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { regenerateCommand, type Finding } from './finding.ts';
 
 const LIST = 'test/earlier/today.txt';
 
 /** Has a solution changed since the list was written? */
 export function checkArchive(root: string, step: Step): Finding[] {
-  if (idsIn(root).get(step.folder) === idOf(root, step)) return checkRewordedTasks(root, step);
+  // A student edition keeps the earlier starters of an instructor's own step.
+  if (step.isOwn === true || idsIn(root).get(step.folder) === idOf(root, step)) return checkRewordedTasks(root, step);
   const problem = `has changed; run ${regenerateCommand('starters')}, which also archives the previous version`;
   return [{ where: `solutions/${fileOf(step)}`, problem }];
 }

@@ -2,7 +2,8 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { filesIn, readText } from '../course/content/material.ts';
-import type { Step } from '../course/content/steps.ts';
+import { findStep, isBefore } from '../course/content/course-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import { findImports } from '../course/source/imports.ts';
 import { isOwnTest } from '../course/source/test-names.ts';
 import type { Finding } from './finding.ts';
@@ -19,7 +20,11 @@ export function checkStepImports(root: string, { folder, number }: Step, inSteps
         if (specifier === undefined) continue;
         const target = specifier.startsWith('.') ? posix.join(parent, specifier) : specifier;
         const [place, stepFolder = ''] = target.split('/');
-        if (target.startsWith('src/gossip/') || (place === top && parseInt(stepFolder) <= number)) continue;
+        if (
+          target.startsWith('src/gossip/') ||
+          (place === top && !isBefore(number, parseInt(stepFolder)) && findStep(parseInt(stepFolder)) !== undefined)
+        )
+          continue;
         const problem = `imports ${target}; a step may import only src/gossip and earlier steps`;
         findings.push({ where: `${file}:${line}`, problem });
       }

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { Step } from '../course/content/steps.ts';
+import type { Step } from '../course/content/step.ts';
 import type { Finding } from './finding.ts';
 import type { Document } from '../course/content/markdown.ts';
 import { findCompiler } from '../course/source/compiler.ts';

@@ -1,4 +1,4 @@
-import { testFileOf, type Step } from '../course/content/steps.ts';
+import { testFileOf, type Step } from '../course/content/step.ts';
 import { refuseUnsupportedTests } from '../distribution/unsupported-tests.ts';
 import { UnsupportedTestError } from '../grade/sandbox/unsupported-test.ts';
 import { Refusal } from '../platform/refusal.ts';

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { Document } from '../course/content/markdown.ts';
 import { readDocument } from '../course/content/read-document.ts';
 import { filesIn } from '../course/content/material.ts';
-import { ALL_STEPS, labelOf, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
+import { labelOf, type Step } from '../course/content/step.ts';
 import { reuseRecorder } from '../runner/recording/recorder-process.ts';
 import type { Commands } from '../terminal/usage.ts';
 import { checkClaims, keptSolutions } from './claims/check-claims.ts';
@@ -34,6 +36,7 @@ import { checkKeys } from './keys.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import { unsupportedTests } from './unsupported-tests.ts';
+import { ORIGINAL_COURSE, readRecordedCourse } from '../course/declarations/recorded-course.ts';
 
 export interface VerifyOptions {
   /** The folder of the repository. */
@@ -100,6 +103,8 @@ interface Staff {
   readonly inSteps: boolean;
   readonly runners: Runners | undefined;
   readonly printer: Printer;
+  /** The manual's examples describe the course as it was released. */
+  readonly manualPrinter: Printer;
   readonly smallWorlds: Promise<VariantSearch>;
   readonly tasks: Tasks;
 }
@@ -110,10 +115,13 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
   if (options.update) for (const step of steps) addMissingStarter(root, step);
   const inSteps = options.compareSteps ?? stepsAreUntouched(root);
   const isWhole = runners !== 0 && options.wanted === undefined;
+  const printer = new Printer(root);
+  const isAdapted = !isDeepStrictEqual(ALL_STEPS, readRecordedCourse(ROOT).steps);
   const staff: Staff = {
     inSteps,
     runners: runners === 0 ? undefined : new Runners(root, runners),
-    printer: new Printer(root),
+    printer,
+    manualPrinter: isAdapted ? new Printer(root, ORIGINAL_COURSE) : printer,
     smallWorlds: searchVariants(root, isWhole ? steps : []),
     tasks: new Tasks(options.onProgress),
   };
@@ -127,6 +135,7 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
     for (const report of reports) yield await report;
   } finally {
     staff.printer.close();
+    staff.manualPrinter.close();
     for (const close of recorders) close();
     await staff.runners?.close();
   }
@@ -135,9 +144,9 @@ export async function* verify(options: VerifyOptions): AsyncGenerator<Report> {
 /** The share is checked over the whole course: in a single step, one mistake moves it by several points. */
 async function withHintShare(whole: Promise<Report>, steps: readonly Promise<Report>[]): Promise<Report> {
   const [report, ...others] = await Promise.all([whole, ...steps]);
-  const caught = others.flatMap((step) => step.caught ?? []);
+  const caught = others.flatMap(({ step, caught }) => (step?.isOwn === true ? [] : (caught ?? [])));
   return {
-    findings: [...report.findings, ...checkHintShare(caught)],
+    findings: [...report.findings, ...(ALL_STEPS.some(({ isLeftOut }) => isLeftOut) ? [] : checkHintShare(caught))],
     checked: [...report.checked, ...describeHintShare(caught)],
   };
 }
@@ -214,13 +223,13 @@ async function verifyLesson(step: Step, { printer }: Staff, { root, quotes, comm
   return { findings: findings.flat(), checked: [quoted, `${snippets.length} code blocks`] };
 }
 
-async function verifyWhole({ inSteps, printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
+async function verifyWhole({ inSteps, manualPrinter: printer }: Staff, { root, steps, quotes, commands, update }: VerifyOptions): Promise<Report> {
   const documents = await readDocuments(generalPages(root), root, update && quotes ? printer : undefined);
   const findings = await Promise.all([
     ...documents.map((document) => checkLinks(root, document, commands)),
     ...[...generalPages(root), ...slidePages(root)].map((name) => checkKeys(name, readIfThere(join(root, name)) ?? '')),
     steps.flatMap((step) => checkArchive(root, step)),
-    findStrayFolders(root, steps, { inSteps }),
+    findStrayFolders(root, [...new Set([...steps, ...ALL_STEPS.filter(({ isLeftOut }) => isLeftOut)])], { inSteps }),
     ...(quotes ? documents.map((document) => checkQuotes(document, printer)) : []),
   ]);
   const count = documents.reduce((sum, document) => sum + countLinks(document), 0);

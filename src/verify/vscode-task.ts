@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { ALL_STEPS, type Step } from '../course/content/steps.ts';
+import { COURSE_STEPS } from '../course/content/course-steps.ts';
+import type { Step } from '../course/content/step.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
 import { regenerateCommand, type Finding } from './finding.ts';
@@ -16,8 +17,9 @@ export function checkVsCodeTask(root: string, step: Step, update: boolean): Find
   const offered = STEP_OPTIONS.exec(text)?.[0];
   if (offered === undefined || offered.includes(`"${step.number}"`)) return [];
   const problem = `does not offer step ${step.number}; run ${regenerateCommand('starters')}`;
-  if (!update) return [{ where: TASKS_FILE, problem }];
-  const numbers = ALL_STEPS.map(({ number }) => `"${number}"`);
+  // The task is only a shortcut, so an instructor's own step can do without it.
+  if (!update) return step.isOwn === true ? [] : [{ where: TASKS_FILE, problem }];
+  const numbers = COURSE_STEPS.map(({ number }) => `"${number}"`);
   replaceFile(file, text.replace(offered, `"options": [${numbers.join(', ')}]`));
   return [];
 }

@@ -1,5 +1,5 @@
 /** Records a walkthrough's run: every event, what caused it, and the cards after it. */
-import { ALL_STEPS } from '../course/content/steps.ts';
+import { findStep } from '../course/content/course-steps.ts';
 import type { CreateNode, NodeId } from '../gossip/types.ts';
 import type { TraceEvent } from '../host/node/trace.ts';
 import { withoutRoutine, type Card, type CardField } from '../recording/cards/card.ts';
@@ -87,7 +87,7 @@ export function recordRun(attributes: Attributes, cues: readonly Cue[], createNo
 function fieldsOf(attributes: Attributes, cues: readonly Cue[]): CardField[] {
   // The one-file protocols store no membership updates.
   const isStandalone = attributes.getAttribute('standalone') !== null;
-  const declared = isStandalone ? (['belief'] as const) : (ALL_STEPS[readSettings(attributes).step - 1]?.card ?? []);
+  const declared = isStandalone ? (['belief'] as const) : (findStep(readSettings(attributes).step)?.card ?? []);
   const implied: CardField[] = cues.some(({ event }) => event === 'cooled') ? ['update', 'heat'] : ['update'];
   return [...new Set([...implied, ...declared])];
 }

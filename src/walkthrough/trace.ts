@@ -8,6 +8,7 @@ import { describeEntry, describeRead } from './labels.ts';
 import { recordRun, type Entry } from './record.ts';
 import { recordMembers, type Runtime } from './record-members.ts';
 import type { Cue, Script } from './script.ts';
+import { findStep } from '../course/content/course-steps.ts';
 
 /** Beside those that the script names. A row that would need more skips time instead. */
 const MAX_EVENTS = 5;
@@ -47,10 +48,15 @@ export async function traceWalkthrough(
   return { nodes: readSettings(attributes).nodes, rows };
 }
 
+/** The last step that this one builds on, or else itself. */
+function previousStep(number: number): number {
+  return findStep(number)?.imports.at(-1) ?? number;
+}
+
 /** `problem-NAME` replaces the attribute `NAME`. */
 function problemAttributes(attributes: Attributes): Attributes {
   const inherited = (name: string): string | null =>
-    name === 'step' ? String(Math.max(1, readSettings(attributes).step - 1)) : attributes.getAttribute(name);
+    name === 'step' ? String(previousStep(readSettings(attributes).step)) : attributes.getAttribute(name);
   return { getAttribute: (name) => attributes.getAttribute(`problem-${name}`) ?? inherited(name) };
 }
 

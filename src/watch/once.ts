@@ -1,7 +1,9 @@
 import { join as joinPath } from 'node:path';
 import { codeFolder } from '../course/source/code-folder.ts';
 import { ROOT } from '../platform/fs/root.ts';
-import { ALL_STEPS, featuredScenario, nextStep, REQUIRED_STEPS, type Step } from '../course/content/steps.ts';
+import { COURSE_STEPS, indexOfStep, nextStep, REQUIRED_STEPS, stepAt } from '../course/content/course-steps.ts';
+import { featuredScenario } from '../course/content/step-runs.ts';
+import type { Step } from '../course/content/step.ts';
 import { takeawayOf } from '../course/content/takeaways.ts';
 import { createSandboxCheck } from '../grade/hand-in/sandbox-check.ts';
 import { record } from '../runner/recording/record.ts';
@@ -52,11 +54,11 @@ async function findCurrent(code: string, progress: Progress, chosen?: Step): Pro
   const tested: Record<number, Tested> = { ...progress.tested };
   const run = async (step: Step): Promise<StepOutcome> => {
     const outcome = await runner.run(step, { onBusy: tellBusy });
-    tested[step.number] = { of: files[step.number - 1]!.fingerprint, passed: isDone(outcome) };
+    tested[step.number] = { of: files[indexOfStep(step.number)]!.fingerprint, passed: isDone(outcome) };
     return outcome;
   };
   try {
-    let current = chosen ?? ALL_STEPS[progress.current - 1]!;
+    let current = chosen ?? stepAt(progress.current);
     let outcome = await run(current);
     while (chosen === undefined && isDone(outcome) && nextStep(current) !== undefined) {
       current = nextStep(current)!;
@@ -100,7 +102,7 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
   const open = REQUIRED_STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);
   return [
     [],
-    ...ALL_STEPS.filter((each) => each.optional === true && each !== step).map((each) => line(describeOffer(each))),
+    ...COURSE_STEPS.filter((each) => each.optional === true && each !== step).map((each) => line(describeOffer(each))),
     line(
       open.length === 0
         ? 'You have finished all the steps.'

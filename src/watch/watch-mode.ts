@@ -7,7 +7,8 @@ import { experimentsOf } from '../course/content/experiments.ts';
 import { nextTodoLine } from '../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../course/content/hints.ts';
 import { questionsOf } from '../course/content/read-questions.ts';
-import { ALL_STEPS, fileOf, nextStep, type Step } from '../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep, nextStep, stepAt } from '../course/content/course-steps.ts';
+import { fileOf, type Step } from '../course/content/step.ts';
 import { takeawaysOf } from '../course/content/takeaways.ts';
 import { styledSolution } from '../course/content/variants.ts';
 import type { RunRequest } from '../course/scenario/wanted-run.ts';
@@ -222,7 +223,7 @@ class WatchMode implements Host {
     signal: AbortSignal,
     onMeasured?: (measurement: Measurement) => void,
   ): Promise<readonly Measurement[]> {
-    const runs = requests.map((request) => ({ ...request, step: ALL_STEPS[request.step - 1]!, conditions }));
+    const runs = requests.map((request) => ({ ...request, step: stepAt(request.step), conditions }));
     return measureRuns(requests[0]!.code, runs, signal, onMeasured);
   }
 
@@ -410,7 +411,7 @@ class WatchMode implements Host {
     watchFiles(present, this.#options.poll, (changed) => {
       const step = stepOf(this.#session.state);
       // Several files at once are an update or a git command, not a learner's save.
-      if (changed.length > 1 || changed[0] !== solutions[step.number - 1]) return;
+      if (changed.length > 1 || changed[0] !== solutions[indexOfStep(step.number)]) return;
       const file = fileOf(step);
       this.#session.notify(
         `You saved solutions/${file}, which is the solution. Undo that edit, and work in steps/${file}.`,

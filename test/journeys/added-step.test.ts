@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';
 
 const NUMBER = ALL_STEPS.length + 1;

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, checksFileOf, fileOf, testFileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { checksFileOf, fileOf, testFileOf } from '../../src/course/content/step.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { Workshop } from './workshop.ts';
 

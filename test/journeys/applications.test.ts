@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { learnerTestFiles } from '../../src/learner/progress/vitest-selection.ts';
 import { findUnreadableStep } from '../../src/runner/tests/source-problems.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';

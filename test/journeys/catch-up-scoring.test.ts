@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf, REQUIRED_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { alternativesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { temporaryFolder } from '../unit/support/code-folder.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { overwritingMistakes, watchfulSolution } from '../unit/support/intercepted-code.ts';
 import { HAS_TERMINAL, Workshop } from './workshop.ts';

@@ -1,17 +1,22 @@
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../../src/deck/browser.ts';
 import { leakFinder } from '../../src/distribution/handout/leaks.ts';
 import { filesAt } from '../../src/distribution/repository-files.ts';
 import { filesIn } from '../../src/course/content/material.ts';
-import { ALL_STEPS, CLUSTER_STEP, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, CLUSTER_STEP } from '../../src/course/content/course-steps.ts';
+import { releasedUpTo } from '../../src/course/content/released-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { unzip } from '../unit/distribution/unzip.ts';
 import { ROOT, rumor } from '../unit/support/cli.ts';
-import { temporaryFolder } from '../unit/support/code-folder.ts';
+import { copyAsDownload, temporaryFolder } from '../unit/support/code-folder.ts';
 import { Workshop } from './workshop.ts';
+import { removeFolder } from '../../src/platform/fs/remove.js';
+import { truePath } from '../../src/platform/fs/true-path.js';
 
 /** A marker says where it was planted. It is put together here, because a handout can contain this file. */
 const marker = (place: string) => `planted-${place}`;
@@ -24,8 +29,8 @@ const ISOLATED = [process.getuid?.() === 0 ? '-n' : '-rn', 'sh', '-c', 'ip link 
 const CAN_PRINT = findBrowser() !== undefined && spawnSync('unshare', [...ISOLATED, 'true']).status === 0;
 
 /** A clone with something in each place that a handout must respect. */
-function plantMarkers(): Workshop {
-  const workshop = Workshop.fresh().withWebTools();
+function plantMarkers(workshop = Workshop.fresh()): Workshop {
+  workshop.withWebTools();
   const change = (file: string, edit: (text: string) => string) => workshop.write(file, edit(workshop.read(file)));
   const statement = `if (bytes.length < 0) throw new Error('${marker('solution')}');`;
   change(`solutions/${fileOf(CLUSTER_STEP)}`, (code) =>
@@ -117,9 +122,17 @@ test('a package starts its learner on the starters, although its maker has rehea
   expect(list()).toMatch(/^01 .* caught up /m);
 });
 
-test('every handout has what is released, and no marker that should stay', async () => {
-  const instructor = plantMarkers();
-  const students = temporaryFolder();
+// Each test continues the course of the one before it. As one test, they would reach the time limit on a slow machine.
+describe('every handout has what is released, and no marker that should stay', () => {
+  let instructor: Workshop;
+  let students: string;
+  beforeAll(() => {
+    const folder = truePath(mkdtempSync(join(tmpdir(), 'rumor-')));
+    copyAsDownload(join(folder, 'instructor'));
+    instructor = plantMarkers(new Workshop(join(folder, 'instructor')));
+    students = join(folder, 'students');
+    return () => removeFolder(folder);
+  });
   const run = async (...args: string[]) => {
     const { code, stdout, stderr } = await instructor.run(...args);
     expect(code, stdout + stderr).toBe(0);
@@ -127,16 +140,18 @@ test('every handout has what is released, and no marker that should stay', async
   };
   const built = (file: string) => unpacked(readFileSync(join(instructor.root, 'dist', file)));
 
-  await run('slides', 'build');
-  expect(markersIn([built('slides/index.html')])).toEqual(['excluded', 'solution']);
-  const exclusions = ['docs/exam.md', 'slides/content/exam.md', 'incidents/exam'].flatMap((path) => [
-    '--exclude',
-    path,
-  ]);
-  const first = await run('publish', students, '--hints', 'none', ...exclusions);
-  expect(first).toContain('Removed dist/slides/index.html');
+  test('the first publication removes an earlier build', async () => {
+    await run('slides', 'build');
+    expect(markersIn([built('slides/index.html')])).toEqual(['excluded', 'solution']);
+    const exclusions = ['docs/exam.md', 'slides/content/exam.md', 'incidents/exam'].flatMap((path) => [
+      '--exclude',
+      path,
+    ]);
+    const first = await run('publish', students, '--hints', 'none', ...exclusions);
+    expect(first).toContain('Removed dist/slides/index.html');
+  });
 
-  for (const released of [0, 3, ALL_STEPS.length]) {
+  test.for([0, 3, ALL_STEPS.length])('with the solutions up to step %i', async (released) => {
     const isAll = released === ALL_STEPS.length;
     if (released > 0) await run('publish', students, '--solutions', String(released));
     await run('web', 'build');
@@ -158,7 +173,7 @@ test('every handout has what is released, and no marker that should stay', async
     for (const each of texts) expect(markersIn(each)).toEqual(isAll ? ['hint', 'solution', 'syllabus'] : ['syllabus']);
     expect(markersIn([page])).toEqual(isAll ? ['hint', 'solution'] : []);
     expect(markersIn([deck])).toEqual(isAll ? ['solution'] : []);
-    const findLeak = leakFinder(ROOT, released);
+    const findLeak = leakFinder(ROOT, releasedUpTo(released));
     expect([...texts.flat(), page, deck].flatMap((text) => findLeak(text) ?? [])).toEqual([]);
 
     expect(page.includes(`solutions/${fileOf(ALL_STEPS[2]!)}`)).toBe(released >= 3);
@@ -171,14 +186,16 @@ test('every handout has what is released, and no marker that should stay', async
       execFileSync('unshare', [...ISOLATED, ...print], { cwd: instructor.root });
       // The PDF is printed from the deck that the command has just built.
       expect(built('slides/index.html')).toBe(deck);
-      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-0-none/);
+      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-none/);
     }
-  }
+  });
 
-  await run('publish', students, '--solutions', '3');
-  expect(filesAt(join(instructor.root, 'dist'), ['workshop.html', 'rumor-kit.zip', 'slides/index.html'])).toEqual([]);
-  await run('slides', 'build', '--private');
-  expect(markersIn([built('private-slides/index.html')])).toEqual(['excluded', 'notes', 'solution']);
+  test('withdrawing solutions removes the builds, and the private deck has everything', async () => {
+    await run('publish', students, '--solutions', '3');
+    expect(filesAt(join(instructor.root, 'dist'), ['workshop.html', 'rumor-kit.zip', 'slides/index.html'])).toEqual([]);
+    await run('slides', 'build', '--private');
+    expect(markersIn([built('private-slides/index.html')])).toEqual(['excluded', 'notes', 'solution']);
+  });
 });
 
 test('a kit whose browser edition cannot be built is an error', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';
 import { drive } from '../unit/support/terminal.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { ENTRIES } from '../../src/course/content/menu-entries.ts';
 import { readText, solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { packSteps } from '../../src/grade/hand-in/pack.ts';
 import { stepFiles } from '../../src/learner/take-home/step-files.ts';
 import { ROOT } from '../unit/support/cli.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { escapeRegExp } from '../../src/course/content/declared-tests.ts';
-import { ALL_STEPS, REQUIRED_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf, mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../unit/support/cli.ts';

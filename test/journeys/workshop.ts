@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileOf, type Step } from '../../src/course/content/steps.ts';
+import { fileOf, type Step } from '../../src/course/content/step.ts';
 import { ROOT, rumor, type Finished } from '../unit/support/cli.ts';
 import { copyAsDownload, temporaryFolder } from '../unit/support/code-folder.ts';
 import { drive, type Drive } from '../unit/support/terminal.ts';

@@ -7,7 +7,7 @@ import { repositoryFiles } from '../../src/distribution/repository-files.ts';
 import { COURSE_FILE } from '../../src/distribution/course.ts';
 import { addedFiles } from '../../src/distribution/release-files.ts';
 import { validateCourse } from '../../src/distribution/validate-course.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { Refusal, UsageError } from '../../src/platform/refusal.ts';

@@ -17,8 +17,11 @@ import { generalPages, stepPages } from '../../src/verify/verify.ts';
 import { checkVsCodeTask } from '../../src/verify/vscode-task.ts';
 import { COMMANDS } from '../../src/cli/cli.ts';
 import { readDocument } from '../../src/course/content/read-document.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { RUBRICS } from '../../src/course/declarations/declared-course.ts';
+import { formatRecordedCourse, RECORDED_COURSE_FILE } from '../../src/course/declarations/recorded-course.ts';
+import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 
 const MAX_PRINTERS = 4;
 
@@ -29,6 +32,7 @@ const requested = args.filter((arg) => !namedSteps.some(({ number }) => number =
 /** In the order in which they run: later parts show the starters and the diagrams. */
 const PARTS: Record<GeneratedPart, () => Finding[] | Promise<Finding[]>> = {
   starters: writeStarters,
+  declarations: recordDeclarations,
   diagrams: drawDiagrams,
   commands: () => checkCommandReference(ROOT, COMMANDS, true),
   messages: recordAllMessages,
@@ -48,6 +52,13 @@ function writeStarters(): Finding[] {
     console.log('The code in steps/ has edits, so the starters were not rewritten.');
   }
   return ALL_STEPS.flatMap((step) => checkVsCodeTask(ROOT, step, true));
+}
+
+/** Only the maintainer records the steps, because the tool's own tests run on that record. */
+function recordDeclarations(): Finding[] {
+  const steps = ALL_STEPS.map(({ isOwn: _isOwn, ...step }) => step);
+  replaceFile(join(ROOT, RECORDED_COURSE_FILE), formatRecordedCourse({ steps, rubrics: RUBRICS }));
+  return [];
 }
 
 async function drawDiagrams(): Promise<Finding[]> {
@@ -104,7 +115,7 @@ if (namedSteps.length > 0 && !requested.includes('messages')) {
 }
 
 for (const [name, regenerate] of Object.entries(PARTS)) {
-  if (requested.length > 0 && !requested.includes(name)) continue;
+  if ((requested.length > 0 || name === 'declarations') && !requested.includes(name)) continue;
   const started = performance.now();
   const findings = await regenerate();
   console.log(`${name}: ${Math.round((performance.now() - started) / 1000)} s`);

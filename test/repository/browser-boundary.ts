@@ -5,6 +5,7 @@ import type { Module } from './modules.ts';
 /** The rest of `web` builds the page, in Node. */
 const RUNS_IN_BROWSER = /^web\/(?!build\/)/;
 const NEEDS_TERMINAL = /^(node:|src\/terminal\/)/;
+const REPLACED_IN_BUNDLES = 'src/course/declarations/declared-course.ts';
 
 export function checkBrowserBoundary(modules: readonly Module[]): Finding[] {
   const byName = new Map(modules.map((module) => [module.where, module]));
@@ -17,7 +18,7 @@ export function checkBrowserBoundary(modules: readonly Module[]): Finding[] {
       if (NEEDS_TERMINAL.test(target)) {
         const through = importer === undefined ? '' : ` (through ${importer})`;
         findings.push({ where: `${where}:${line}`, problem: `imports ${target}, but runs in the browser${through}` });
-      } else if (!importers.has(target)) {
+      } else if (!importers.has(target) && target !== REPLACED_IN_BUNDLES) {
         importers.set(target, where);
       }
     }

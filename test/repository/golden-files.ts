@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../../src/course/content/material.ts';
-import { standardScenario, STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../src/course/content/step-runs.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 import { record } from '../../src/runner/recording/record.ts';
 import { movingSvg } from '../../src/terminal-viewer/export.ts';

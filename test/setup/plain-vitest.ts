@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { afterEach, type TestError } from 'vitest';
 import { gapsWithBonusCode } from '../../src/course/content/gap-functions.ts';
-import { fileOf } from '../../src/course/content/steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { classifyTodo } from '../../src/host/failure/failure.ts';
 import { readIfThere } from '../../src/platform/fs/files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';

@@ -5,7 +5,8 @@ import { deckOf, pathIn, SECTIONS } from '../../slides/sections.ts';
 import { minutesOf, slidesOf, textOf, type Path } from '../../slides/slides.ts';
 import { repositoryOf } from '../../src/distribution/repository.ts';
 import { questionsOf } from '../../src/course/content/read-questions.ts';
-import { fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const folder = `${root}slides/content/`;

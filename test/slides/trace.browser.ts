@@ -4,7 +4,7 @@ import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { loadCode } from '../../src/course/source/load-code.ts';
 import { RUN_FLAGS } from '../../src/course/scenario/wanted-run.ts';
 import { wantedRun } from '../../src/course/scenario/command-line.ts';
-import { STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
 import { simulate } from '../../src/sim/simulate.ts';
 import { parse } from '../../src/terminal/usage.ts';
 import { openBrowser, openDeck, SKIP } from './open.ts';

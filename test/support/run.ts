@@ -4,7 +4,9 @@ import { defineScenario, type Scenario } from '../../src/sim/scenario.ts';
 import { Simulation } from '../../src/sim/simulate.ts';
 import type { TraceEvent } from '../../src/host/node/trace.ts';
 import { replayCommand, type Spot } from '../../src/course/scenario/replay.ts';
-import { ALL_STEPS, standardScenario, type Step } from '../../src/course/content/steps.ts';
+import { findStep } from '../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../src/course/content/step-runs.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { seed } from './seed.ts';
 import { noteReplay } from './test-input.ts';
@@ -64,9 +66,9 @@ export function scenarioOf(stepNumber: number, changes: Partial<Scenario> = {}):
 }
 
 function registeredStep(stepNumber: number): Step {
-  const step = ALL_STEPS[stepNumber - 1];
+  const step = findStep(stepNumber);
   if (step === undefined) {
-    throw new Error(`The test runs step ${stepNumber}, which is not in ALL_STEPS (src/course/content/steps.ts).`);
+    throw new Error(`The test runs step ${stepNumber}, which course-order.txt does not name.`);
   }
   return step;
 }

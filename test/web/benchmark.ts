@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { copyWorkshop, openVitest, VITEST_FINISHED } from '../../bench/watchers.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
 import { pickStep } from '../../src/course/content/pick-step.ts';
-import { fileOf } from '../../src/course/content/steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildInto, choose, launch, replaceCode } from './support.ts';

@@ -1,7 +1,7 @@
 import { afterAll, expect, inject, test } from 'vitest';
 import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';
 import { expectText } from './expect-text.ts';

@@ -1,7 +1,7 @@
 /** Step 08 on a learner's code, from its run to the findings, with a reload after each result. */
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, inject, test } from 'vitest';
-import { CLUSTER_STEP } from '../../src/course/content/steps.ts';
+import { CLUSTER_STEP } from '../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, faultsIn } from '../slides/axe.ts';

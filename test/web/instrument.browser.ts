@@ -2,7 +2,7 @@ import { runInThisContext, Script } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { instrumentFrames, instrumentLines, instrumentLoops } from '../../web/worker/instrument.ts';
 

@@ -5,7 +5,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { fillGaps } from '../../src/course/content/gaps.ts';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, CHALLENGE, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, CHALLENGE } from '../../src/course/content/course-steps.ts';
+import { releasedUpTo } from '../../src/course/content/released-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { buildRunner } from '../../web/build/build.ts';
@@ -36,7 +38,7 @@ class HandoutWithIncident extends Handout {
 }
 
 // Step 09 is withheld, as in a course that has not released it yet.
-const handout = new HandoutWithIncident(ROOT, { ...limitsOf(ROOT), released: 8 });
+const handout = new HandoutWithIncident(ROOT, { ...limitsOf(ROOT), released: releasedUpTo(8) });
 const url = await buildInto(folder, handout);
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' });

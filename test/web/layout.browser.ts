@@ -1,6 +1,7 @@
 import { afterAll, expect, inject, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { mistakesOf } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { Handout } from '../../src/distribution/handout/handout.ts';

@@ -1,7 +1,7 @@
 /** Work that completes late acts on what it was started for, or not at all. */
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { solutionOf } from '../../src/course/content/material.ts';
-import { STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import type { Page } from '../slides/driver.ts';
 import { expectText } from './expect-text.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, inject, onTestFinished, test } from 'vitest';
-import { STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { removeFolder } from '../../src/platform/fs/remove.js';
 import { ROOT } from '../../src/platform/fs/root.ts';

@@ -1,6 +1,7 @@
 import { afterAll, expect, inject, test } from 'vitest';
 import { fillGaps } from '../../src/course/content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { styledSolution } from '../../src/course/content/variants.ts';
 import { standingsOf } from '../../src/learner/model/standing.ts';
 import { withSavedResults } from '../../src/learner/progress/listed-results.ts';

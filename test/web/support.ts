@@ -12,6 +12,7 @@ import { LATE_WORKERS } from '../../web/page/late-parts.ts';
 import type { PageRecording, Reply, RunnerApi } from '../../web/protocol.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../slides/driver.ts';
 import { withTimeLimits } from '../slides/time-limits.ts';
+import { releasedUpTo } from '../../src/course/content/released-steps.ts';
 
 /** The page's text, with its compressed parts unpacked. */
 export function contentsOf(page: string): string {
@@ -23,8 +24,8 @@ export function launch(): Promise<Browser> {
   return chromium.launch({ executablePath: testBrowser(), args: browserFlags() }).then(withTimeLimits);
 }
 
-export function releasedThrough(released: number): Handout {
-  return new Handout(ROOT, { ...limitsOf(ROOT), released });
+export function releasedThrough(last: number): Handout {
+  return new Handout(ROOT, { ...limitsOf(ROOT), released: releasedUpTo(last) });
 }
 
 /** Returns the page's file URL. */

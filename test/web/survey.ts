@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { ALL_STEPS, fileOf, labelOf, REQUIRED_STEPS } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf, labelOf } from '../../src/course/content/step.ts';
 import { buildInto, launch, replaceCode, seedStorage } from './support.ts';
 
 /** Long enough for the other steps' tests to end, as they do while a learner watches the run. */

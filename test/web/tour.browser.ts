@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
-import { ALL_STEPS, fileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { mistakesOf, styledSolution } from '../../src/course/content/variants.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { axeIn, contrastIn, faultsIn } from '../slides/axe.ts';

@@ -2,7 +2,8 @@
 import { afterAll, expect, inject, test } from 'vitest';
 import { isDecision } from '../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../src/course/content/experiments.ts';
-import { REQUIRED_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { takeawayOf } from '../../src/course/content/takeaways.ts';
 import { alternativesOf } from '../../src/course/content/variants.ts';
 import { isRequired } from '../../src/learner/model/flow.ts';

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../src/course/content/steps.ts';
+import { STEPS } from '../../src/course/content/course-steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 import { nodeVersion, putCheckout, readThere, whyNot, windows } from './wine.ts';
 
 const RUMOR = 'rumor';

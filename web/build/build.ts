@@ -5,7 +5,8 @@ import { transformSync } from 'esbuild';
 import type { Handout } from '../../src/distribution/handout/handout.ts';
 import { stampOf } from '../../src/distribution/handout/limits.ts';
 import { readText } from '../../src/course/content/material.ts';
-import { ALL_STEPS, testFileOf } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../src/course/content/course-steps.ts';
+import { testFileOf } from '../../src/course/content/step.ts';
 import { testedExports } from '../../src/course/content/test-files.ts';
 import { refuseUnsupportedTests } from '../../src/distribution/unsupported-tests.ts';
 import { TEST_SCOPE } from '../../src/runner/quick/test-scope.ts';
@@ -32,7 +33,7 @@ const BEST_COMPRESSION = { level: 9, memLevel: 9 };
 
 /** The whole browser edition, as one HTML document. */
 export async function buildHtml(handout: Handout): Promise<string> {
-  await refuseUnsupportedTests(ALL_STEPS);
+  await refuseUnsupportedTests(COURSE_STEPS);
   const reference = new Reference(handout);
   const [runner, language, intake] = await Promise.all(
     [buildRunner(handout), buildLanguageService(handout), bundle(handout, 'worker/intake.ts', {})].map(async (script) =>

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import type { Handout } from '../../src/distribution/handout/handout.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
+import { BUNDLED_COURSE } from '../../src/course/declarations/bundled-course.ts';
 
 /** Bundles a file in web/ into one script. `generated` holds the source of each `generated:` module. */
 export async function bundle(
@@ -20,7 +21,7 @@ export async function bundle(
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
     define: { global: 'globalThis', 'process.env': '{}', 'process.platform': '"browser"' },
-    plugins: [virtualModules(generated)],
+    plugins: [virtualModules(generated), BUNDLED_COURSE],
   });
   // An input with a colon in its name is not a file.
   handout.checkBundled(Object.keys(metafile.inputs).filter((name) => !name.includes(':')));

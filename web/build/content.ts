@@ -7,7 +7,8 @@ import { EXPERIMENT, parseExperiments } from '../../src/course/content/experimen
 import { parseIncident, SIZING_FILE } from '../../src/course/content/incidents.ts';
 import { hasSolutions } from '../../src/course/content/material.ts';
 import { questionsOf } from '../../src/course/content/read-questions.ts';
-import { CLUSTER_STEP, fileOf, ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, CLUSTER_STEP, OFFERS, stepAt } from '../../src/course/content/course-steps.ts';
+import { fileOf, idOf, type Step } from '../../src/course/content/step.ts';
 import { parseTakeaway } from '../../src/course/content/takeaways.ts';
 import { EXAMPLES_FILE } from '../../src/course/source/own-test-files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -58,7 +59,7 @@ export async function lessonOf(handout: Handout, step: Step): Promise<Lesson> {
 
 export function articlesIn(handout: Handout): Article[] {
   const sizing = handout.has(SIZING_FILE) ? handout.text(SIZING_FILE) : '';
-  return handout.names
+  return (OFFERS.incidents ? handout.names : [])
     .flatMap((name) => ARTICLE.exec(name)?.[1] ?? [])
     .map((id, index) => {
       const markdown = handout.text(`${id}/README.md`);
@@ -110,14 +111,14 @@ function withDiagram(handout: Handout, markdown: string, hasWalkthrough: boolean
 
 /** The walkthrough in the deck's section for this step: slides/content/push.md for 02-push. */
 async function walkthroughOf(handout: Handout, step: Step): Promise<Walkthrough | undefined> {
-  const section = `slides/content/${step.folder.replace(/^\d+-/, '')}.md`;
+  const section = `slides/content/${idOf(step)}.md`;
   const [script] = handout.has(section) ? walkthroughsIn(handout.text(section)) : [];
   // A student edition has neither the deck nor the solution, but it has the data that was generated from them.
   if (script === undefined || !hasSolutions(ROOT, step.number)) return readWalkthrough(ROOT, step);
   // Only the recorded cards go into the page, so it does not matter whether the solution is released.
   return traceWalkthrough(
     script,
-    (run) => loadCode(join(ROOT, 'solutions'), ALL_STEPS[run.step - 1]!),
+    (run) => loadCode(join(ROOT, 'solutions'), stepAt(run.step)),
     () => loadClusterCode(join(ROOT, 'solutions', fileOf(CLUSTER_STEP))),
   );
 }

@@ -3,7 +3,8 @@ import type { Handout } from '../../src/distribution/handout/handout.ts';
 import { recordDemos } from '../../src/distribution/publish/record-demos.ts';
 import { whyOf, parseHints, type Hint } from '../../src/course/content/hints.ts';
 import { earlierSolutionsOf, hasSolutions, STANDALONE_FILES } from '../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../src/course/content/steps.ts';
+import { ALL_STEPS, stepsRunBy } from '../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../src/course/content/step.ts';
 import { styledSolution, workedAnswerFile } from '../../src/course/content/variants.ts';
 import { helpersOf, isFile, solutionHelpers } from '../../src/course/source/imported-files.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
@@ -42,7 +43,8 @@ export class Reference {
   }
 
   hints(step: Step): Hint[] {
-    return parseHints(this.#handout.text(`steps/${step.folder}/hints.md`));
+    const name = `steps/${step.folder}/hints.md`;
+    return step.isOwn === true && !this.#handout.has(name) ? [] : parseHints(this.#handout.text(name));
   }
 
   plainSolution(step: Step): string | undefined {
@@ -64,7 +66,7 @@ export class Reference {
 
   /** A module whose `solutions` has the `createNode` of each of these steps that is released. */
   nodesModule(steps: readonly Step[]): string {
-    const released = steps.filter((step) => this.solution(step) !== undefined);
+    const released = steps.filter((step) => stepsRunBy(step).every((each) => this.solution(each) !== undefined));
     const imports = released.map(
       (step) => `import { createNode as step${step.number} } from './solutions/${fileOf(step)}';`,
     );

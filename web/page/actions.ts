@@ -10,7 +10,8 @@ import type { Code, Work } from '../../src/learner/model/record/record.ts';
 import { confirmingButton } from '../../src/browser-viewer/confirming-button.ts';
 import { isStorageRefusing } from './storage.ts';
 import { passingWork, testResults, tryStep, writtenSteps } from './testing.ts';
-import { prerequisitesOf, type Step } from '../../src/course/content/steps.ts';
+import { prerequisitesOf } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../src/learner/model/catch-up.ts';
 
 const BACKUP_NOTE = 'Your current code is backed up, and Undo restores it.';

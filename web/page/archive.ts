@@ -11,7 +11,7 @@ import { activityForZip } from '../../src/learner/model/record/activity-file.ts'
 import { activityStore } from '../record-storage.ts';
 import { storedId } from './storage.ts';
 import { allWork, lessonAt } from './store.ts';
-import { fileOf } from '../../src/course/content/steps.ts';
+import { fileOf } from '../../src/course/content/step.ts';
 
 export function exportZip(name: string): Blob {
   const files: Record<string, Uint8Array> = {};

@@ -1,7 +1,8 @@
 /** The header's map of the course, and the pages that open from it. */
 import { lessons } from 'generated:page';
 import { el } from '../../src/browser-viewer/controls.ts';
-import { labelOf } from '../../src/course/content/steps.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import { courseMap, type MapRow } from '../../src/learner/model/course-map.ts';
 import { pageAt } from '../../src/learner/pages/flow-pages.ts';
 import type { Experiment } from '../../src/course/content/experiments.ts';
@@ -18,7 +19,7 @@ import { on } from './events.ts';
 import { linkTo } from './destination-link.ts';
 
 on('pageChosen', (to) => {
-  const lesson = lessons[to.kind === 'decision' ? Number(to.decision.run[0]) - 1 : 0]!;
+  const lesson = lessons[to.kind === 'decision' ? indexOfStep(Number(to.decision.run[0])) : 0]!;
   // The dialog has a heading of its own.
   let heading = '';
   const open: OpenPage = (host) => {
@@ -44,7 +45,8 @@ function renderRow({ title, note, isNested, to }: MapRow): HTMLElement {
   const row = linkTo(to, to.kind === 'step' && isNested !== true ? `${labelOf(to.step.number)} ${title}` : title);
   row.append(' ', el('small', { class: 'dim' }, note));
   if (isNested === true) row.className = 'nested';
-  else if (to.kind === 'step') row.className = `${shownStanding(lessons[to.step.number - 1]!).replace(' ', '-')} step`;
+  else if (to.kind === 'step')
+    row.className = `${shownStanding(lessons[indexOfStep(to.step.number)]!).replace(' ', '-')} step`;
   if (isNested !== true && row.getAttribute('href') === `#${currentRoute().page}`) row.ariaCurrent = 'step';
   return row;
 }

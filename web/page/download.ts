@@ -1,13 +1,12 @@
 /** The Download dialog, with its preview of the points. */
-import { lessons } from 'generated:page';
 import { button, el } from '../../src/browser-viewer/controls.ts';
-import { labelOf } from '../../src/course/content/steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import { isDone } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../protocol.ts';
 import { applyChanges } from './actions.ts';
 import { exportZip } from './archive.ts';
 import { closeDialog, isShown, saveFile, showDialog, table } from './dom.ts';
-import { currentFiles, isCaughtUp, isPreviewed, unreadableSteps, workOn } from './store.ts';
+import { courseLessons, currentFiles, isCaughtUp, isPreviewed, unreadableSteps, workOn } from './store.ts';
 import type { Work } from '../../src/learner/model/record/record.ts';
 import { passingWork, testStep } from './testing.ts';
 import { savePage } from './saved-page.ts';
@@ -29,7 +28,9 @@ export function download(): void {
     ({ file }) => `Your saved ${file} could not be read, so the zip contains what the editor shows instead.`,
   );
   const warnings = el('div', { role: 'status' });
-  const results = lessons.filter(isPreviewed).map((lesson) => ({ lesson, cell: el('span', { class: 'dim' }, '…') }));
+  const results = courseLessons
+    .filter(isPreviewed)
+    .map((lesson) => ({ lesson, cell: el('span', { class: 'dim' }, '…') }));
   const rows = results.map(({ lesson, cell }) => [`${labelOf(lesson.number)} ${lesson.title}`, cell]);
   const uses = 'Hand in the zip, import it in another browser, or continue in the terminal:';
   const command = el('pre', {}, 'node rumor update --from NAME.zip');

@@ -3,7 +3,8 @@
 import './original-document.ts';
 import { restoreSavedWork, savePage } from './saved-page.ts';
 import { articles, lessons } from 'generated:page';
-import { labelOf } from '../../src/course/content/steps.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import type { Article, Lesson } from '../protocol.ts';
 import { catchUp, reset, undo } from './actions.ts';
 import { closeFailureEvents } from './debugger/failure-events.ts';
@@ -24,7 +25,7 @@ import { setUpRoom } from './room.ts';
 import { currentRoute, historyState, WELCOME, type Route } from './route.ts';
 import { play, resetSimulation, setUpSimulation } from './simulation/simulation.ts';
 import { load, save } from './storage.ts';
-import { hasUnsavedWork, keepSaving, workOn } from './store.ts';
+import { courseLessons, hasUnsavedWork, keepSaving, workOn } from './store.ts';
 import { cancelTests, runTests, scheduleTests } from './test-loop.ts';
 import { showCaughtUpNotice } from './caught-up.ts';
 import { surveySteps } from './testing.ts';
@@ -49,10 +50,10 @@ function openRoute(): void {
   // The tour has its own script, which has already seen this address.
   if (document.body.classList.contains('touring')) return openTour(route);
   const place = historyState() as Place | null;
-  const lastStep = lessons[load('step', 0) - 1];
+  const lastStep = courseLessons[indexOfStep(load('step', 0))];
   const wanted = route.page || load('article', '') || String(lastStep?.number);
   const article = articles.find(({ id }) => id === wanted);
-  const step = article ? stepOf(article) : lessons[Number(wanted) - 1];
+  const step = article ? stepOf(article) : courseLessons[indexOfStep(Number(wanted))];
   const previous = page;
   page = article?.id ?? String(step?.number ?? WELCOME);
   // Remove the section from the address, so that a reload keeps the reader's place.
@@ -108,7 +109,7 @@ function showSection(section: string): void {
 /** The latest step that an article runs. */
 function stepOf({ markdown }: Article): Lesson {
   const numbers = [...markdown.matchAll(/node rumor play (\d+)/g)].map(([, number]) => Number(number));
-  return lessons[Math.max(1, ...numbers) - 1] ?? lessons[0]!;
+  return lessons[indexOfStep(Math.max(1, ...numbers))] ?? lessons[0]!;
 }
 
 function openPage(step: Lesson, article: Article | undefined): void {
@@ -155,7 +156,7 @@ function openTour(route: Route): void {
   save('article', WELCOME);
   closeDialog();
   closePage();
-  const { title, walkthrough } = lessons[Number(route.page) - 1]!;
+  const { title, walkthrough } = lessons[indexOfStep(Number(route.page))]!;
   if (route.showsWalkthrough !== true || walkthrough === undefined) return;
   const figure = renderWalkthrough(walkthrough, { onward: { label: 'Done', run: closeDialog } });
   showDialog(title, figure);

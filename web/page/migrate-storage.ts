@@ -1,7 +1,7 @@
 /** Converts what earlier releases stored, so that the rest of the page reads only today's items. */
 import { articles, lessons } from 'generated:page';
 import * as v from 'valibot';
-import { dependenciesOf } from '../../src/course/content/steps.ts';
+import { dependenciesOf } from '../../src/course/content/course-steps.ts';
 import type { Activity } from '../../src/learner/model/record/activity.ts';
 import { activityInItems } from '../../src/learner/model/record/earlier-formats.ts';
 import type { Backup } from '../../src/learner/model/record/record.ts';

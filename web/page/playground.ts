@@ -6,7 +6,8 @@ import type { Round, RoundInput } from '../../src/playground/cluster.ts';
 import { CONTROLS } from '../../src/playground/dares.ts';
 import type { Playground } from '../../src/playground/playground.ts';
 import { codeOf, describeCode, stepToRun, type CodeAuthor } from '../../src/playground/step-code.ts';
-import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
+import { dependenciesOf, indexOfStep } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { on } from './events.ts';
@@ -51,10 +52,10 @@ export function setUpPlayground(openLesson: () => Lesson | undefined): void {
 function start(open: Step): void {
   const step = stepToRun(open);
   const written = writtenSteps();
-  const { fingerprint, codeId } = written[step.number - 1]!;
+  const { fingerprint, codeId } = written[indexOfStep(step.number)]!;
   if (running?.open.number === open.number && running.fingerprint === fingerprint) return;
   const isCaughtUp = (each: Step): boolean =>
-    written[each.number - 1]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
+    written[indexOfStep(each.number)]!.file === 'reference' && workOn(lessonOf(each)).caughtUp === true;
   const caughtUp = [...dependenciesOf(step), step].filter(isCaughtUp).map(({ number }) => number);
   running = { open, fingerprint, codeId: codeId(), caughtUp, files: currentFiles() };
   setText(byId('playground-code'), playground?.state.isPaused === true ? 'Resume to load this code.' : 'Loading…');

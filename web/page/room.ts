@@ -18,13 +18,13 @@ import { byId } from './dom.ts';
 import { on } from './events.ts';
 import { isServedByRoom } from './route.ts';
 import { savePage } from './saved-page.ts';
-import { isCaughtUp, isStarter, workOn } from './store.ts';
+import { courseLessons, isCaughtUp, isStarter, workOn } from './store.ts';
 import { hasPassed, standingOfStep } from './testing.ts';
 import { download } from './download.ts';
 import { load, save } from './storage.ts';
 
 const FAILURES_UNTIL_LOST = 3;
-const DECISIONS = lessons.flatMap(({ experiments }) => experiments.filter(isDecision));
+const DECISIONS = courseLessons.flatMap(({ experiments }) => experiments.filter(isDecision));
 
 let device: Device;
 const tracker = new StatusTracker();

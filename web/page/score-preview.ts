@@ -1,10 +1,11 @@
 /** Scores saved work by the grader's rules. */
 import { workers } from 'generated:page';
-import { dependenciesOf, type Step } from '../../src/course/content/steps.ts';
+import { dependenciesOf } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
+import { RUBRICS } from '../../src/course/declarations/declared-course.ts';
 import { isCopyOf } from '../../src/course/source/starter-origin.ts';
 import { isDoneHere, mark } from '../../src/grade/result.ts';
 import type { Marked, TestResult } from '../../src/grade/result-format.ts';
-import { RUBRICS } from '../../src/grade/scoring/rubrics.ts';
 import { scoreAttempt } from '../../src/grade/scoring/gap-credit.ts';
 import type { Trouble } from '../../src/runner/tests/outcome.ts';
 import type { Files, Lesson, RunnerApi } from '../protocol.ts';

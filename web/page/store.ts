@@ -1,7 +1,8 @@
 /** The code and the backups of the learner's record, as this browser stores them. */
 import * as v from 'valibot';
 import { lessons } from 'generated:page';
-import type { Step } from '../../src/course/content/steps.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { continuesSolution } from '../../src/course/source/resembles-attempt.ts';
 import { restoreComments } from '../../src/course/source/withheld-comments.ts';
 import { RETRY_MS } from '../../src/learner/model/record/activity-store.ts';
@@ -106,8 +107,11 @@ export function isStarter(lesson: Lesson, source: string): boolean {
 }
 
 export function lessonOf({ number }: Step): Lesson {
-  return lessons[number - 1]!;
+  return lessons[indexOfStep(number)]!;
 }
+
+/** The lessons that the page shows. It still keeps, imports and downloads the work on the others. */
+export const courseLessons: readonly Lesson[] = lessons.filter(({ isLeftOut }) => isLeftOut !== true);
 
 export function lessonAt(path: string): Lesson | undefined {
   return lessons.find((lesson) => lesson.path === path);

@@ -1,6 +1,7 @@
 /** Tests steps, and keeps the results from which the shared model tells their standings. */
 import { lessons, workers } from 'generated:page';
-import type { Step } from '../../src/course/content/steps.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import {
   classifyFile,
   isFinished,
@@ -17,7 +18,7 @@ import { fnvHash } from '../../src/platform/text/fnv-hash.ts';
 import type { Files, Lesson, RunnerApi, TestReport } from '../protocol.ts';
 import { emit } from './events.ts';
 import { load, save } from './storage.ts';
-import { allWork, copyId, currentFiles, isCaughtUp, lessonAt, sourcesOf, startersOf } from './store.ts';
+import { allWork, copyId, courseLessons, currentFiles, isCaughtUp, lessonAt, sourcesOf, startersOf } from './store.ts';
 import { codeIdOf } from '../../src/learner/model/record/code-id.ts';
 import type { Work } from '../../src/learner/model/record/record.ts';
 import { notePasses, passingVersions } from '../../src/learner/model/record/step-activity.ts';
@@ -38,11 +39,11 @@ export function isPatient(): boolean {
 
 /** Tests a step and records whether it passed. */
 export async function testStep(lesson: Lesson, runner = background): Promise<TestReport> {
-  const { fingerprint } = writtenSteps()[lesson.number - 1]!;
+  const { fingerprint } = writtenSteps()[indexOfStep(lesson.number)]!;
   const report = await tryStep(lesson, currentFiles(), runner);
   const passed = isDone(report.outcome);
   // A slow result must not replace one about newer code.
-  if (fingerprint !== writtenSteps()[lesson.number - 1]!.fingerprint) return report;
+  if (fingerprint !== writtenSteps()[indexOfStep(lesson.number)]!.fingerprint) return report;
   save(`tested:${lesson.number}`, { of: fingerprint, passed } satisfies Tested);
   addActivity(notePasses(activityStore.read(), copyId(), writtenSteps(), testResults()));
   emit('resultsChanged', lesson, report.outcome, report.gap);
@@ -76,9 +77,9 @@ export function passingWork(lesson: Lesson): Work[] {
 /** Tests the steps whose results are out of date, until `stopSurvey` or the next survey. */
 export async function surveySteps(except?: Lesson): Promise<void> {
   const survey = ++latestSurvey;
-  for (const lesson of lessons) {
+  for (const lesson of courseLessons) {
     if (survey !== latestSurvey) return;
-    const standing = standingOf(writtenSteps()[lesson.number - 1]!, storedResult(lesson));
+    const standing = standingOf(writtenSteps()[indexOfStep(lesson.number)]!, storedResult(lesson));
     if (lesson !== except && standing === 'unknown') await testStep(lesson);
   }
 }
@@ -88,11 +89,11 @@ export function stopSurvey(): void {
 }
 
 export function standingOfStep({ number }: Step): Standing {
-  return standingOf(writtenSteps()[number - 1]!, testResults()[number]);
+  return standingOf(writtenSteps()[indexOfStep(number)]!, testResults()[number]);
 }
 
 export function shownStanding(step: Step): Standing {
-  return lastKnownStanding(writtenSteps()[step.number - 1]!, testResults()[step.number]);
+  return lastKnownStanding(writtenSteps()[indexOfStep(step.number)]!, testResults()[step.number]);
 }
 
 export function hasPassed(step: Step): boolean {

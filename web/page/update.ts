@@ -11,6 +11,7 @@ import { on } from './events.ts';
 import { bestRun } from './score-preview.ts';
 import { currentFiles, isStarter, rememberStarter, startersOf, workOn } from './store.ts';
 import type { Work } from '../../src/learner/model/record/record.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
 
 const TITLE = 'Update the provided code';
 const banner = el('div', { id: 'update', class: 'notice', role: 'status' });
@@ -88,7 +89,7 @@ async function harmOf(lesson: Lesson, before: Files, after: Files): Promise<stri
   const known = (await language.call('problems', before, lesson.path)).map(({ message }) => message);
   const problem = (await language.call('problems', after, lesson.path)).find(({ message }) => !known.includes(message));
   if (problem !== undefined) return `it would have a new error (${problem.message})`;
-  for (const later of lessons.slice(lesson.number - 1)) {
+  for (const later of lessons.slice(indexOfStep(lesson.number))) {
     if (isStarter(later, before[later.path]!)) continue;
     const { passed, of } = (await bestRun(later, after)).required;
     if (of > 0 && passed === of) continue;

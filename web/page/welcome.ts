@@ -1,10 +1,12 @@
 /** The first screen's list of steps. */
-import { articles, lessons } from 'generated:page';
+import { articles } from 'generated:page';
 import { el } from '../../src/browser-viewer/controls.ts';
-import { labelOf } from '../../src/course/content/steps.ts';
+import { FIRST_STEP } from '../../src/course/content/course-steps.ts';
+import { labelOf } from '../../src/course/content/step.ts';
 import type { Lesson } from '../protocol.ts';
 import { byId } from './dom.ts';
 import { shownStanding } from './testing.ts';
+import { courseLessons } from './store.ts';
 
 const STANDINGS = { done: '✓ done', 'caught up': '» caught up', open: '', unknown: '' };
 
@@ -15,13 +17,13 @@ export function setUpWelcome(): void {
 
 /** `resume` is the step that the learner had open last. */
 export function showWelcome(resume: Lesson | undefined): void {
-  byId<HTMLAnchorElement>('start').href = `#${resume?.number ?? 1}`;
+  byId<HTMLAnchorElement>('start').href = `#${(resume ?? FIRST_STEP).number}`;
   byId('start').textContent = resume ? `Continue with step ${resume.number}` : 'Start coding';
   showStepCards();
 }
 
 export function showStepCards(): void {
-  const cards = lessons.map((lesson) => {
+  const cards = courseLessons.map((lesson) => {
     const note = STANDINGS[shownStanding(lesson)] || (lesson.optional ? 'optional' : '');
     return card(String(lesson.number), lesson.title, lesson.markdown, labelOf(lesson.number), note);
   });

@@ -8,7 +8,7 @@ import { ALL_DARES, type Control } from '../../src/playground/dares.ts';
 import type { Dare } from '../../src/playground/state.ts';
 import type { Playground } from '../../src/playground/playground.ts';
 import { standInFor } from '../../src/playground/stand-in.ts';
-import { ALL_STEPS } from '../../src/course/content/steps.ts';
+import { stepAt } from '../../src/course/content/course-steps.ts';
 import { storageOfPlayground } from '../record-storage.ts';
 
 interface Opened {
@@ -23,7 +23,7 @@ export function playgroundFor(attributes: Attributes): Opened {
   const { id, step = 7, controls, dares, rumors = Infinity } = attributes;
   if (opened.has(id)) return opened.get(id)!;
   const element = el('div');
-  const { number, features = [] } = ALL_STEPS[Number(step) - 1]!;
+  const { number, features = [] } = stepAt(Number(step));
   const cluster = new LiveCluster(solutions[number] ?? standInFor(features));
   const playground = mountPlayground(element, {
     playRound: (input) => cluster.play(input),

@@ -11,6 +11,7 @@ import { TourFigure } from './figure.ts';
 import { playgroundFor } from './playgrounds.ts';
 import { runFor, trialsOf } from './runs.ts';
 import { onSwipe } from './swipe.ts';
+import { FIRST_STEP } from '../../src/course/content/course-steps.ts';
 
 const SCREENS = parseTour(markdown, decisions);
 /** A clicker sends Page Up and Page Down, or arrows. */
@@ -44,7 +45,7 @@ let shown: Showing | undefined;
 
 export function setUpTour(): void {
   byId('tour-back').onclick = () => (currentScreen() === SCREENS[0] ? location.assign('#home') : move(-1));
-  byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(1)) : goOn());
+  byId('tour-next').onclick = () => (isLast(currentScreen()) ? location.assign(linkToTask(FIRST_STEP.number)) : goOn());
   byId('tour-replay').onclick = replay;
   slider.oninput = choose;
   onSwipe(byId('tour'), (direction) => (direction > 0 ? goOn() : move(-1)));

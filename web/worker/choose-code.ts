@@ -1,5 +1,6 @@
 /** Decides whose code a simulation or an experiment runs. */
-import { dependenciesOf, fileOf, labelOf, type Step } from '../../src/course/content/steps.ts';
+import { dependenciesOf } from '../../src/course/content/course-steps.ts';
+import { fileOf, labelOf, type Step } from '../../src/course/content/step.ts';
 import { readPartialStep, isBegun, type PartialStep } from '../../src/course/source/partial-step.ts';
 import { filledSource } from '../../src/runner/tests/verdict.ts';
 import { readText, replaceFile } from './files.ts';

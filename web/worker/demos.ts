@@ -1,5 +1,5 @@
 /** Plays the recordings that replace unreleased solutions. */
-import type { Step } from '../../src/course/content/steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { demoFile, replayNodes } from '../../src/course/source/recorded-nodes.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';
 import type { Scenario } from '../../src/sim/scenario.ts';

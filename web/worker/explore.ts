@@ -1,6 +1,7 @@
 /** The `lab`, `hunt` and `scorecard` commands. */
 import { onlyStep } from '../../src/course/content/pick-step.ts';
-import { ALL_STEPS, type Step } from '../../src/course/content/steps.ts';
+import { stepAt } from '../../src/course/content/course-steps.ts';
+import type { Step } from '../../src/course/content/step.ts';
 import { MAX_STATES } from '../../src/explore/hunt/find-counterexample.ts';
 import { coverageLines, violationLines } from '../../src/explore/hunt/render.ts';
 import { runHunt } from '../../src/explore/hunt/run-hunt.ts';
@@ -56,7 +57,7 @@ async function lab(args: Arguments): Promise<Exploration> {
   const wanted = readLabRequest(args);
   const steps = stepsOf(experimentOf(wanted));
   // An experiment that compares several steps is useful as soon as the first one is written.
-  const { code, author } = chooseCode(ALL_STEPS[steps[0]! - 1]!, args.text('code'));
+  const { code, author } = chooseCode(stepAt(steps[0]!), args.text('code'));
   const request = { ...wanted, code };
   const columns: Column[] = [];
   const findings = { kind: 'lab', request, columns } as const;

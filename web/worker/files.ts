@@ -4,6 +4,7 @@ import { versions } from 'generated:tests';
 import type { WorkshopFiles } from '../../src/course/source/workshop-files.ts';
 import type { Files } from '../protocol.ts';
 import { normalize } from '../../src/course/source/import-candidates.ts';
+import { indexOfStep } from '../../src/course/content/course-steps.ts';
 
 let files = new Map<string, string>();
 
@@ -18,9 +19,9 @@ export const WORKSHOP: WorkshopFiles = {
     const path = file.startsWith('file:') ? new URL(file).pathname : file;
     return path.startsWith(`${folder}/`) ? normalize(path) : undefined;
   },
-  solution: ({ number }) => versions[number - 1]!.solutions[0],
-  solutions: ({ number }) => versions[number - 1]!.solutions,
-  starters: ({ number }) => versions[number - 1]!.starters,
+  solution: ({ number }) => versions[indexOfStep(number)]!.solutions[0],
+  solutions: ({ number }) => versions[indexOfStep(number)]!.solutions,
+  starters: ({ number }) => versions[indexOfStep(number)]!.starters,
 };
 
 export function readText(path: string): string {

@@ -2,7 +2,8 @@
 import { LiveCluster, PLACES, type Round, type RoundInput } from '../../src/playground/cluster.ts';
 import { codeOf, type CodeAuthor } from '../../src/playground/step-code.ts';
 import { pushingTo, standInFor } from '../../src/playground/stand-in.ts';
-import { ALL_STEPS, kindOf } from '../../src/course/content/steps.ts';
+import { stepAt } from '../../src/course/content/course-steps.ts';
+import { kindOf } from '../../src/course/content/step.ts';
 import { NodeFault } from '../../src/host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded } from '../../src/runner/jobs/guard.ts';
 import type { RunFault } from '../../src/runner/jobs/job.ts';
@@ -14,7 +15,7 @@ import { BROWSER } from './runtime.ts';
 let loaded: { readonly cluster: LiveCluster; readonly step: number; readonly code: string } | undefined;
 
 export async function loadPlayground(number: number): Promise<CodeAuthor> {
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   // With a recording on offer, an unstarted step whose solution is withheld is reported instead of refused.
   const { code, author, isRecorded } = chooseCode(step, 'steps', true);
   loaded = undefined;

@@ -11,7 +11,9 @@ import type { Figure } from '../../src/course/claims/measures.ts';
 import type { NodeHistory } from '../../src/recording/events/history.ts';
 import type { Inspection } from '../../src/recording/session.ts';
 import type { Flight, Frame, Gain, Motion, ViewName } from '../../src/recording/recording.ts';
-import { ALL_STEPS, viewsOf, kindOf, type Step } from '../../src/course/content/steps.ts';
+import { stepAt } from '../../src/course/content/course-steps.ts';
+import { viewsOf } from '../../src/course/content/step-runs.ts';
+import { kindOf, type Step } from '../../src/course/content/step.ts';
 import type { Spot } from '../../src/course/scenario/replay.ts';
 import {
   LEVEL_FLAGS,
@@ -103,7 +105,7 @@ export async function measure(text: string, readings: readonly Reading[]): Promi
   const { step, request, loadDemo: demo } = planOf(text);
   const { scenario } = request;
   const { createNode, applications } = await loadRun(BROWSER, step, request, demo);
-  const workload = workloadOf(request.app ?? step.topic, applications);
+  const workload = workloadOf(request.app ?? step.view, applications);
   return measureRun({ step, scenario, conditions: readings }, createNode, guardFor(step, scenario), workload);
 }
 
@@ -130,11 +132,7 @@ function guardFor({ number }: Step, { nodes, rounds }: Scenario): Guard {
 /** Until the learner has begun a withheld step, the figures are those that were published. */
 export async function trial(decision: Decision, value: string, seed: number): Promise<Figure[]> {
   const file = trialsFile(decision, value);
-  const { isRecorded } = chooseCode(
-    ALL_STEPS[Number(decision.run[0]) - 1]!,
-    'steps',
-    WORKSHOP.read(file) !== undefined,
-  );
+  const { isRecorded } = chooseCode(stepAt(Number(decision.run[0])), 'steps', WORKSHOP.read(file) !== undefined);
   if (isRecorded) return (readDemo(file) as Figure[][])[SEEDS.indexOf(seed)]!;
   return measure(trialArguments(decision, value, seed).join(' '), conditionsOf(decision));
 }
@@ -158,7 +156,7 @@ function planOf(text: string): Plan {
   if (scenario.nodes > MAX_NODES) {
     throw new UsageError(`the page draws at most ${MAX_NODES} nodes; use the terminal for more`);
   }
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   if (request.isObvious) return { request, step, author: 'obvious', spot };
   const { code, author, isRecorded } = chooseCode(step, args.text('code'), hasDemo(step, scenario));
   const plan = { request: { ...request, code }, step, author, spot };

@@ -1,6 +1,7 @@
 /** The only place where learner code runs. */
 import { stepExports, versions } from 'generated:tests';
-import { ALL_STEPS, fileOf, kindOf, testFileOf, type Step } from '../../src/course/content/steps.ts';
+import { indexOfStep, stepAt } from '../../src/course/content/course-steps.ts';
+import { fileOf, kindOf, testFileOf, type Step } from '../../src/course/content/step.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../src/course/source/shuffled-hints.ts';
 import { findModuleProblem } from '../../src/course/source/module-problems.ts';
 import { placeIn } from '../../src/course/source/stack-location.ts';
@@ -103,7 +104,7 @@ function withFiles<A extends unknown[], R>(
 
 async function testAsWritten(files: Files, number: number, options: Trial): Promise<StepOutcome> {
   begin(files);
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   trustIfReference(step);
   return runStep(step, options);
 }
@@ -123,14 +124,22 @@ async function runStep(step: Step, options: Trial): Promise<StepOutcome> {
 async function test(files: Files, number: number, untilFailure = false, isPatient = false): Promise<TestReport> {
   if (isPatient) allowMoreTime();
   begin(files);
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   trustIfReference(step);
   const path = `steps/${fileOf(step)}`;
   const source = files[path]!;
   const [given, partial] = [givenCode(WORKSHOP, step) ?? source, readPartialStep(WORKSHOP, 'steps', step)];
   const findObjection = (): Trouble | undefined =>
     findModuleProblem(path, (name) => files[name] ?? WORKSHOP.read(name), SUCRASE);
-  const file = { step: number, path, source, given, partial, exports: stepExports[number - 1]!, findObjection };
+  const file = {
+    step: number,
+    path,
+    source,
+    given,
+    partial,
+    exports: stepExports[indexOfStep(number)]!,
+    findObjection,
+  };
   const outcome = await judgeFile(file, (filled) => {
     replaceFile(path, filled ?? source);
     return runStep(step, { untilFailure });
@@ -154,7 +163,7 @@ function textOf(outcome: StepOutcome): ResultText {
 }
 
 async function inspectTest(number: number, input: string): Promise<readonly NodeHistory[]> {
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   fillOpenGaps(step);
   process.env[INSPECT_VARIABLE] = withCard(input, step.card);
   return historiesIn(await runTests(WORKSHOP, step, createTestLoader(), {}));
@@ -162,7 +171,7 @@ async function inspectTest(number: number, input: string): Promise<readonly Node
 
 async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
   begin(files);
-  const step = ALL_STEPS[outcome.step - 1]!;
+  const step = stepAt(outcome.step);
   const gap = await findFaultyGap(WORKSHOP, 'steps', step, outcome, async (source) => {
     const trial = await test({ ...files, [`steps/${fileOf(step)}`]: source }, step.number, true);
     return isCancelled ? undefined : trial.outcome;
@@ -171,10 +180,16 @@ async function locate(files: Files, outcome: StepOutcome): Promise<GapHints> {
 }
 
 function hintsFor(files: Files, outcome: StepOutcome, gap: string | undefined): GapHints {
-  const step = ALL_STEPS[outcome.step - 1]!;
+  const step = stepAt(outcome.step);
   const shuffled = shuffledGaps(WORKSHOP.read(`plain/${fileOf(step)}`) ?? '');
   const isWritten = outcome.gaps === undefined;
-  const ordered = orderHints(versions[step.number - 1]!.hints, shuffled, gap, isWritten, kindOf(step).hasLevels);
+  const ordered = orderHints(
+    versions[indexOfStep(step.number)]!.hints,
+    shuffled,
+    gap,
+    isWritten,
+    kindOf(step).hasLevels,
+  );
   return { gap, hints: hintsForFile(ordered, files[`steps/${fileOf(step)}`]!) };
 }
 

@@ -1,6 +1,6 @@
 /** Loads step code from the folder in memory, and limits its loops. */
 import { withPrivateModules } from '../../src/course/challenge/private-modules.ts';
-import { exportsOf, fileOf, kindOf, type Step } from '../../src/course/content/steps.ts';
+import { exportsOf, fileOf, kindOf, type Step } from '../../src/course/content/step.ts';
 import { nodesOf } from '../../src/course/source/step-nodes.ts';
 import { storeCode } from '../../src/course/source/store-code.ts';
 import type { CreateNode } from '../../src/gossip/types.ts';

@@ -1,5 +1,5 @@
 import { scripts, shared, sourceLines } from 'generated:tests';
-import { fileOf, exportsOf, isIsolated, testFileOf } from '../../src/course/content/steps.ts';
+import { exportsOf, fileOf, isIsolated, testFileOf } from '../../src/course/content/step.ts';
 import type { TestLoader } from '../../src/runner/quick/run-tests.ts';
 import { VITEST } from '../../src/runner/quick/vitest-module.ts';
 import { collectFile, registered } from '../../src/runner/quick/vitest-shim.ts';

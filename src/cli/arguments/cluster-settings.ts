@@ -8,7 +8,8 @@ import { codeFolder } from '../../course/source/code-folder.ts';
 import { nameOf } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import type { NodeId } from '../../gossip/types.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -107,7 +108,7 @@ function isPlace(text: string): boolean {
 
 /** Which code each member runs. */
 async function codesOf(args: Arguments, folder: string, nodes: number): Promise<(id: NodeId) => string> {
-  const step = STEPS.at(-1)!;
+  const step = CLUSTER_STEP;
   const bundled = async (code: string, flag?: string): Promise<string> => {
     const from = codeFolder(code, step, flag);
     try {
@@ -127,6 +128,6 @@ async function codesOf(args: Arguments, folder: string, nodes: number): Promise<
 
 /** What a look at the files says better than whoever tried to run them. */
 function unreadableIn(folder: string, error: unknown): UsageError | undefined {
-  const why = firstUnreadable(folder, STEPS.at(-1)!) ?? missingStep(folder, error);
+  const why = firstUnreadable(folder, CLUSTER_STEP) ?? missingStep(folder, error);
   return why === undefined ? undefined : new UsageError(`${nameOf(folder)}/${why}`);
 }

@@ -12,7 +12,8 @@ import { survey } from '../../../bench/survey/survey.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
-import { fileOf, STEPS } from '../../course/content/steps.ts';
+import { CLUSTER_STEP, STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
 import type { Command } from '../../terminal/usage.ts';
 import type { Arguments } from '../../platform/arguments.ts';
@@ -41,7 +42,7 @@ const SECTIONS: Readonly<Record<string, Section>> = {
     return measured;
   },
   async wire(args, code, write) {
-    const step = STEPS.at(-1)!;
+    const step = CLUSTER_STEP;
     const siege = besiege(await loadClusterCode(join(code, fileOf(step))), args.wholeNumber('datagrams', 1, MOST_DATAGRAMS) ?? DATAGRAMS, args.wholeNumber('seed', 0, 1e9) ?? 1);
     write(renderSiege(siege));
     if (!siege.answers) throw new Error('the member stopped responding');

@@ -3,7 +3,8 @@ import { catchUp as putSolutions, readBasis } from '../../learner/progress/repla
 import { lookAt } from '../../learner/progress/written-files.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS, prerequisitesOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, indexOfStep, prerequisitesOf } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { describeKept, tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -22,7 +23,7 @@ export const catchUp: Command = {
     'node rumor catch-up 4 --all     backs up steps 01 to 03 and replaces them with the solutions',
   ],
   async run(args) {
-    const step = onlyStep(args.positionals, ALL_STEPS);
+    const step = onlyStep(args.positionals, COURSE_STEPS);
     if (args.on('keep') && args.on('all')) throw new UsageError('--keep and --all cannot be used together');
     const basis = readBasis(ROOT, prerequisitesOf(step));
     const kept = args.on('all') ? [] : await findPassing(step);
@@ -32,7 +33,7 @@ export const catchUp: Command = {
     const then = `To continue with step ${step.number}, run ${start} or node rumor step ${step.number}`;
     if (kept.length > 0 && change.changed.length === 0) process.stdout.write(`${then}\n`);
     else tellChange(change, 'now the reference solution', { then });
-    if (lookAt(ROOT, 'steps')[step.number - 1]!.file === 'reference') {
+    if (lookAt(ROOT, 'steps')[indexOfStep(step.number)]!.file === 'reference') {
       process.stdout.write(`That step also contains the solution. Run node rumor reset ${step.number} to restore the starter.\n`);
     }
     return 0;

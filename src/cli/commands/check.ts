@@ -12,7 +12,8 @@ import { courseWarnings, problemsOfHandouts } from '../../distribution/handout/c
 import { readCourse } from '../../distribution/course.ts';
 import { validateCourse } from '../../distribution/validate-course.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { findPastedCode } from '../../course/content/pasted-code.ts';
 import { currentStarter, readManifest } from '../../course/source/edition.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
@@ -27,6 +28,7 @@ import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { refuseUnsupportedTests } from '../../distribution/unsupported-tests.ts';
+import { describeOwnTimetables } from '../../deck/own-timetables.ts';
 
 /** Raised when a reader of the old shape would misread the new one. */
 const VERSION = 1;
@@ -60,7 +62,7 @@ export const check: Command = {
     };
     const words = args.positionals.map((word) => ownStepAt(word)?.folder ?? word);
     const work = words.filter((word) => !namesSteps(word));
-    const ranges = words.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, ALL_STEPS).number));
+    const ranges = words.filter(namesSteps).map((word) => (RANGE.test(word) ? word : pickStep(word, COURSE_STEPS).number));
     const pasted = work.length === 1 ? readPastedFile(work[0]!) : undefined;
     const steps = [...ranges, args.text('steps') ?? []].flat().join(',') || String(pasted?.step.number ?? '');
     const flags = ['tests', 'json'].filter((flag) => args.on(flag)).map((flag) => `--${flag}`);
@@ -141,7 +143,7 @@ async function checkCourse(json: boolean): Promise<number> {
     throw new UsageError('name the step or the work to check, for example: node rumor check 3');
   }
   validateCourse(ROOT);
-  await refuseUnsupportedTests(ALL_STEPS);
+  await refuseUnsupportedTests(COURSE_STEPS);
   const display = displayOf({ plain: true });
   const say = (text: string): void => void (json || process.stdout.write(text));
   say('Checking solutions, starters, lessons and demo runs:\n\n');
@@ -155,6 +157,8 @@ async function checkCourse(json: boolean): Promise<number> {
   const warnings = [lacksCloneAddress(ROOT) ? NO_CLONE_ADDRESS : [], page.warning ?? [], course ? courseWarnings(ROOT, course) : []].flat();
   const findings = { schema: 'rumor-has-it/check', version: VERSION, node: process.version, ready, steps: checks };
   if (json) process.stdout.write(`${JSON.stringify({ ...findings, slides, handouts, warnings }, null, 2)}\n`);
+  const timetables = slides === undefined && existsSync(join(ROOT, 'slides')) ? await describeOwnTimetables(ROOT) : [];
+  if (timetables.length > 0) say(`\n${timetables.join('\n')}\n`);
   if (slides !== undefined) say(`\nThe slides have a problem: ${slides}\n`);
   for (const problem of handouts) say(`\nProblem: ${problem}\n`);
   if (course !== undefined && handouts.length === 0) say(`\n${NO_LEAKS}\n`);

@@ -22,7 +22,7 @@ import { UsageError } from '../../platform/refusal.ts';
 import { Recorder } from '../../recording/recorder.ts';
 import { addressesOf, isHere, tellLostHost } from '../../wire/own-addresses.ts';
 import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../arguments/cluster-settings.ts';
-import { CLUSTER_STEP } from '../../course/content/steps.ts';
+import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
 import { duringActivity } from '../../terminal/activity.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */

@@ -19,7 +19,7 @@ import { userName } from '../arguments/user-name.ts';
 import { ACTIVITY_IN_ZIP, RECORD_FILE } from '../../course/content/submission-record.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { parseStepRanges } from '../../grade/step-ranges.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { checkRepository } from '../../update/git/repository-state.ts';
 import { duringActivity } from '../../terminal/activity.ts';
 

@@ -13,7 +13,8 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { hintsForFile, lastHint, orderHints, shuffledGaps } from '../../course/source/shuffled-hints.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
-import { ALL_STEPS, fileOf, kindOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { fileOf, kindOf, type Step } from '../../course/content/step.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
@@ -34,13 +35,13 @@ export const hint: Command = {
   usage: '[step]',
   flags: { again: { type: 'boolean', help: 'repeat the hints you have seen without revealing a new one' } },
   async run(args) {
-    const step = onlyStep(orCurrentStep(ROOT, args.positionals), ALL_STEPS);
+    const step = onlyStep(orCurrentStep(ROOT, args.positionals), COURSE_STEPS);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
     const file = join(ROOT, STATE_FILE);
     const { progress: saved, found, writable } = loadProgress(file);
     const why = whyOf(ROOT, step);
     const files = lookAt(ROOT, 'steps');
-    const written = files[step.number - 1]!;
+    const written = files[indexOfStep(step.number)]!;
     const known = reusableResults(ROOT, files, saved.tested).get(step.number);
     const hasNotes = why !== undefined && !args.on('again');
     const isKnownDone = ['done', 'caught up'].includes(standingOf(written, known));

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { huntInChild } from '../../explore/hunt/run-in-child.ts';
 import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
 import { coverageLines, failureLines } from '../../explore/hunt/render.ts';

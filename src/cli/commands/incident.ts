@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { readIncidents, type Incident } from '../../course/content/incidents.ts';
-import { ALL_STEPS, dependenciesOf, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import {
   investigate,
   NOT_PUBLISHED,

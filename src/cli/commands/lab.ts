@@ -14,7 +14,7 @@ import { plainTable, renderTable } from '../../explore/lab/render.ts';
 import { SOURCE } from '../../explore/lab/tables.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -58,7 +58,7 @@ async function run(args: Arguments): Promise<number> {
   const { trials, seed } = request;
   const experiment = experimentOf(request);
   const { name, title, about, nodes, notes } = experiment;
-  const code = codeFolder(args.text('code') ?? 'steps', ALL_STEPS[stepsOf(experiment).at(-1)! - 1]!);
+  const code = codeFolder(args.text('code') ?? 'steps', stepAt(stepsOf(experiment).at(-1)!));
   const isPaper = request.experiment === undefined;
   const head = once([...(isPaper ? [] : [`${title}.`]), ...about, measuredLine(code, nodes, trials, seed)]);
   const printSheet = (sheet: Sheet): void => print([...head(), '', ...render(sheet, isPaper, isPlain(args))]);

@@ -9,7 +9,8 @@ import { reusableResults, saveResults, type TestRun } from '../../learner/progre
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS, FIRST_STEP } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -23,7 +24,7 @@ export const list: Command = {
   flags: { code: codeFlag },
   async run(args) {
     const code = args.text('code') ?? 'steps';
-    const folder = codeFolder(code, ALL_STEPS[0]!);
+    const folder = codeFolder(code, FIRST_STEP);
     if (code === 'steps') process.stderr.write(checkRepository(ROOT));
     announceRenumbering(ROOT);
     const files = lookAt(ROOT, folder);
@@ -48,7 +49,7 @@ export const list: Command = {
     if (offers.length > 0) process.stdout.write(`\n${offers.join('\n')}\n`);
     // If a file was saved during the tests, a result may belong to either version.
     for (const [index, { fingerprint }] of lookAt(ROOT, folder).entries()) {
-      if (fingerprint !== files[index]!.fingerprint) delete tested[index + 1];
+      if (fingerprint !== files[index]!.fingerprint) delete tested[ALL_STEPS[index]!.number];
     }
     if (code === 'steps') saveResults(ROOT, files, runs);
     if (code === 'steps') remember(tested);

@@ -17,7 +17,9 @@ import { runLink } from '../../course/scenario/link.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import { LEVEL_FLAGS, RUN_FLAGS, type RunRequest } from '../../course/scenario/wanted-run.ts';
 import { wantedRun } from '../../course/scenario/command-line.ts';
-import { ALL_STEPS, featuredArguments, featuredScenario, fileOf, labelOf, reportedViewOf, standardScenario, STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS, DECK_STEPS, findStep, FIRST_STEP, isBefore, REQUIRED_STEPS, stepAt } from '../../course/content/course-steps.ts';
+import { featuredArguments, featuredScenario, reportedViewOf, standardScenario } from '../../course/content/step-runs.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/step.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { castOf, movingSvg, stillSvg, type Wanted } from '../../terminal-viewer/export.ts';
 import { strayCopyProblem } from '../../runner/tests/source-problems.ts';
@@ -30,7 +32,7 @@ import { demoFile } from '../../course/source/recorded-nodes.ts';
 import { wantsAccessible } from '../../terminal/colour.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 
-const FIRST_RUMOR = ALL_STEPS.find(({ topic }) => topic === 'rumor')!;
+const FIRST_RUMOR = REQUIRED_STEPS.find(({ view }) => view === 'rumor') ?? FIRST_STEP;
 
 export const play: Command = {
   name: 'play',
@@ -59,7 +61,7 @@ export const play: Command = {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
     const { request, spot } = chooseRun(args);
-    for (const warning of describeIdleFlags(ALL_STEPS[request.step - 1]!, request.scenario, args)) {
+    for (const warning of describeIdleFlags(stepAt(request.step), request.scenario, args)) {
       process.stderr.write(`${warning}\n`);
     }
     const isUnfinished = trace || (request.isPreview !== true && !isKnownToPass(ROOT, args.text('code') ?? 'steps', request.step));
@@ -68,13 +70,13 @@ export const play: Command = {
     const files = filesOf(args);
     if (files.length > 0 && (trace || plain)) throw new UsageError('--svg and --cast cannot be combined with --json or --plain');
     const check = ({ fault }: RecordedRun): void => {
-      const beside = fault && strayCopyProblem(ROOT, relative(ROOT, request.code), ALL_STEPS[request.step - 1]!);
+      const beside = fault && strayCopyProblem(ROOT, relative(ROOT, request.code), stepAt(request.step));
       if (beside !== undefined) throw new UsageError(beside.message);
     };
     if (files.length === 0 && !trace) {
       let { scenario } = request;
       const onClose = (shown: Recording): void => void (scenario = shown.scenario);
-      const view = about === undefined ? undefined : reportedViewOf(ALL_STEPS[request.step - 1]!, scenario);
+      const view = about === undefined ? undefined : reportedViewOf(stepAt(request.step), scenario);
       const { fault } = await recordAndShow({ ...request, isUnfinished, view }, { plain, keys: true, ...spot, about, check, onClose });
       if (fault === undefined) offerFeatured(request, args.text('code'));
       if (fault?.failure?.kind === 'todo') adviseOnTodo(request, fault.failure);
@@ -96,12 +98,12 @@ function chooseRun(args: Arguments): { request: RunRequest; spot: Spot } {
   const runOf = (positionals: readonly string[], code: string) => wantedRun({ ...args, positionals }, code, { allowRecorded: true });
   const positionals = orCurrentStep(ROOT, args.positionals);
   const code = args.text('code');
-  const current = onlyStep(positionals, ALL_STEPS);
+  const current = onlyStep(positionals, code === undefined ? COURSE_STEPS : ALL_STEPS);
   if (code !== undefined || args.on('json') || args.text('design') === 'obvious' || !isUntouched(current)) {
     return runOf(positionals, code ?? 'steps');
   }
   // A visitor came to see a rumor spread, and the first step has none.
-  const isVisitor = args.positionals.length === 0 && current.number < FIRST_RUMOR.number && isUntouched(FIRST_RUMOR);
+  const isVisitor = args.positionals.length === 0 && isBefore(current.number, FIRST_RUMOR.number) && isUntouched(FIRST_RUMOR);
   const step = isVisitor ? FIRST_RUMOR : current;
   const { request, spot } = runOf([String(step.number)], 'steps');
   const isStandard = isDeepStrictEqual(request.scenario, standardScenario(step)) && args.text('seed') === undefined;
@@ -122,14 +124,14 @@ function tellPreview({ step }: RunRequest): void {
 }
 
 function offerFeatured({ step: number, scenario }: RunRequest, code: string | undefined): void {
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   if (step.featuredWrite === undefined || !isDeepStrictEqual(scenario, standardScenario(step))) return;
   const folder = code === undefined ? '' : ` --code ${/\s/.test(code) ? `"${code}"` : code}`;
   process.stdout.write(`To follow a rumor through this run: node rumor play ${featuredArguments(step)}${folder}\n`);
 }
 
 function adviseOnTodo(request: RunRequest, todo: { readonly step: number; readonly text: string }): void {
-  const step = ALL_STEPS[todo.step - 1];
+  const step = findStep(todo.step);
   const advice = step && adviceOnTodo(todo.text, readGaps(readIfThere(join(request.code, fileOf(step))) ?? '', givenCode(WORKSHOP, step) ?? ''));
   if (advice === undefined) offerFinished(request);
   else process.stderr.write(`${advice}\n`);
@@ -137,13 +139,13 @@ function adviseOnTodo(request: RunRequest, todo: { readonly step: number; readon
 
 function offerFinished({ step }: RunRequest): void {
   // A student edition has recordings of the required steps only.
-  if (ALL_STEPS[step - 1]!.optional === true && !hasSolutions(ROOT, step)) return;
+  if (stepAt(step).optional === true && !hasSolutions(ROOT, step)) return;
   process.stderr.write(`To watch the finished version, run: node rumor play ${step} --code solutions\n`);
 }
 
 /** For people only: whoever reads a pipe asked for the run, and for nothing else. */
 function tellLink({ step, scenario, code }: RunRequest): void {
-  const inDeck = STEPS[step - 1];
+  const inDeck = DECK_STEPS.find(({ number }) => number === step);
   const folder = relative(ROOT, code);
   // The deck cannot load any other folder.
   if (folder !== 'steps' && folder !== 'solutions') return;

@@ -13,14 +13,15 @@ import {
   PATH_FLAGS,
   refuseAlwaysPacked,
 } from '../../distribution/handout/path-flags.ts';
-import { COURSE_FILE, readCourse, saveCourse, describeRelease } from '../../distribution/course.ts';
-import { parseHintLimit, stillReleased } from '../../distribution/course.ts';
+import { COURSE_FILE, readCourse, saveCourse } from '../../distribution/course.ts';
+import { parseHintLimit } from '../../distribution/course.ts';
 import { describeChangedTests } from '../../distribution/publish/changed-tests.ts';
 import { editionFiles, previousFolderOf } from '../../distribution/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../distribution/publish/write-edition.ts';
 import type { HintLimit } from '../../course/content/hints.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
+import { describeRelease, isReleased } from '../../course/content/released-steps.ts';
 import { changeTogether } from '../../platform/fs/change-together.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -28,6 +29,7 @@ import { UsageError } from '../../platform/refusal.ts';
 import { describeStarterGains } from '../../distribution/publish/starter-changes.ts';
 import { validateCourse } from '../../distribution/validate-course.ts';
 import { readManifest, type Manifest } from '../../course/source/edition.ts';
+import { chooseRelease, describeReleaseChange, releasedIn } from '../../distribution/publish/choose-release.ts';
 
 const NO_ADDRESS =
   'Publish again once that folder has a git remote, so that forks and template copies find the course.';
@@ -43,7 +45,11 @@ export const publish: Command = {
   summary: 'Write or update the student edition: a copy of the workshop without the unreleased solutions.',
   usage: '<folder> [flags]',
   flags: {
-    solutions: { type: 'string', value: 'N', help: 'release the solutions up to step N (default: as before, or none)' },
+    solutions: {
+      type: 'string',
+      value: 'N',
+      help: "release the solutions up to step N, in the course's order (default: as before, or none)",
+    },
     hints: {
       type: 'string',
       value: 'WHICH',
@@ -59,12 +65,12 @@ export const publish: Command = {
     }
     refuseUnmerged(ROOT);
     validateCourse(ROOT);
-    if (!hasSolutions(ROOT, ALL_STEPS.length)) throw new UsageError('publish needs a copy with all the solutions');
+    if (!ALL_STEPS.every(({ number }) => hasSolutions(ROOT, number)))
+      throw new UsageError('publish needs a copy with all the solutions');
     const folder = resolve(named);
     const previous = inspectTarget(ROOT, folder);
-    const publishedSteps = Object.keys(previous?.steps ?? {});
-    const released =
-      args.wholeNumber('solutions', 0, ALL_STEPS.length) ?? stillReleased(previous?.released ?? 0, publishedSteps);
+    const releasedBefore = releasedIn(previous);
+    const released = chooseRelease(releasedBefore, args.text('solutions'));
     const saved = readCourse(ROOT);
     const isFirst = saved === undefined || !hasCourseRules(ROOT);
     const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;
@@ -84,7 +90,8 @@ export const publish: Command = {
     const withdrawn = withdrawBuilds(ROOT, handout.limits);
 
     const lines = [`${named} has ${describeRelease(released)}. Files changed: ${changed.length}.`];
-    if (released < ALL_STEPS.length) lines.push(HINT_NOTES[hints ?? 'all']);
+    lines.push(...describeReleaseChange(releasedBefore, released));
+    if (COURSE_STEPS.some((step) => !isReleased(released, step))) lines.push(HINT_NOTES[hints ?? 'all']);
     const { repository } = readManifest(folder)!;
     if (repository !== undefined) lines.push(`Students' updates come from ${repository}.`);
     if (previous === undefined && repository === undefined) {
@@ -95,7 +102,6 @@ export const publish: Command = {
     if (repository === undefined) lines.push(NO_ADDRESS);
     if (isFirst)
       lines.push(`Every other handout now has these limits too. Commit ${COURSE_FILE} and ${PACKAGE_RULES}.`);
-    if (released < (previous?.released ?? 0)) lines.push('Warning: withdrawn solutions remain in any git history.');
     if (previous !== undefined) lines.push(...changedTests, ...describeMovedSteps(previous));
     lines.push(...describeRemoved(removed));
     lines.push(...handoutNotes(handout));

@@ -1,7 +1,8 @@
-import { pickStep } from '../../course/content/pick-step.ts';
+import { describeNumbers, pickStep } from '../../course/content/pick-step.ts';
 import { reset as putStarters, restoreTests } from '../../learner/progress/replace-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { describeTestSource } from '../../course/source/edited-tests.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -16,9 +17,9 @@ export const reset: Command = {
   examples: ['node rumor reset 2', 'node rumor reset all'],
   async run(args) {
     const { positionals } = args;
-    if (positionals.length !== 1) throw new UsageError(`expected one step from 1 to ${ALL_STEPS.length}, or all`);
-    const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], ALL_STEPS)];
-    if (args.on('tests')) resetTests(positionals[0] === 'all' ? ALL_STEPS : steps);
+    if (positionals.length !== 1) throw new UsageError(`expected one step from ${describeNumbers(COURSE_STEPS)}, or all`);
+    const steps = positionals[0] === 'all' ? activeSteps(lookAt(ROOT, 'steps')) : [pickStep(positionals[0], COURSE_STEPS)];
+    if (args.on('tests')) resetTests(positionals[0] === 'all' ? COURSE_STEPS : steps);
     else tellChange(putStarters(ROOT, steps, new Date()), 'reset to the starter');
     return 0;
   },

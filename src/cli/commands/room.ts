@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
 import { BLOCKED_PORTS } from '../arguments/browser-ports.ts';
 import { chooseClass } from '../room/choose-class.ts';
 import { joinRoom } from '../room/join-room.ts';
@@ -80,7 +80,7 @@ async function hostRoom(args: Arguments): Promise<number> {
   }
   if (secret !== undefined && /^(-|$)/.test(secret))
     throw new UsageError('--secret must not be empty or start with a dash');
-  const unreadable = firstUnreadable(join(ROOT, 'solutions'), STEPS.at(-1)!);
+  const unreadable = firstUnreadable(join(ROOT, 'solutions'), CLUSTER_STEP);
   if (unreadable !== undefined) throw new UsageError(`solutions/${unreadable}`);
   if (!hasSolutions(ROOT))
     throw new UsageError("hosting a room needs all the solutions: use the instructor's copy, or restore solutions/");

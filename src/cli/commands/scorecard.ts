@@ -1,4 +1,4 @@
-import { CHALLENGE } from '../../course/content/steps.ts';
+import { CHALLENGE } from '../../course/content/course-steps.ts';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { measureScorecard, scorecardLines } from '../../explore/scorecard/scorecard.ts';
 import { displayOf } from '../../terminal/display.ts';

@@ -3,8 +3,7 @@ import { findBrokenSimulations } from '../../deck/broken-simulations.ts';
 import { enforceCourse } from '../../distribution/handout/builds.ts';
 import { Handout } from '../../distribution/handout/handout.ts';
 import { describeUndeclared } from '../../distribution/handout/notes.ts';
-import { describeRelease } from '../../distribution/course.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { describeRelease, withheldSteps } from '../../course/content/released-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { parentGone } from '../../platform/process/background-command.ts';
 import type { Command } from '../../terminal/usage.ts';
@@ -95,7 +94,7 @@ async function print(handout: Handout | undefined, path: string): Promise<number
 function describeLimits(handout: Handout | undefined): void {
   if (handout === undefined) return say('It has every solution and every slide, so keep it to yourself.');
   const { released } = handout.limits;
-  if (released < ALL_STEPS.length) say(`It is for students, and has ${describeRelease(released)}. For a deck to present from, add --private.`);
+  if (withheldSteps(released).length > 0) say(`It is for students, and has ${describeRelease(released)}. For a deck to present from, add --private.`);
   describeUndeclared(handout, (name) => /^slides\/content\/[^/]+\.md$/.test(name)).forEach(say);
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { onlyStep } from '../../course/content/pick-step.ts';
-import { ALL_STEPS, STEPS } from '../../course/content/steps.ts';
+import { COURSE_STEPS, FIRST_STEP } from '../../course/content/course-steps.ts';
 import { showOnce } from '../../watch/once.ts';
 import { commandWords } from '../../learner/editor/editor-call.ts';
 import { refreshStarters } from '../../update/starters/refresh-starters.ts';
@@ -26,9 +26,9 @@ export const start: Command = {
     'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
   async run(args) {
-    const step = args.positionals.length > 0 ? onlyStep(args.positionals, ALL_STEPS) : undefined;
+    const step = args.positionals.length > 0 ? onlyStep(args.positionals, COURSE_STEPS) : undefined;
     const named = args.text('code') ?? 'steps';
-    const folder = codeFolder(named, STEPS[0]!);
+    const folder = codeFolder(named, FIRST_STEP);
     const code = existsSync(resolve(ROOT, named)) ? named : slashed(relative(ROOT, folder));
     refreshStarters(ROOT);
     const display = displayOf({ plain: args.on('plain') });

@@ -5,7 +5,9 @@ import { onlyStep } from '../../course/content/pick-step.ts';
 import { announceRenumbering } from '../../update/starters/renumbered-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isBegun } from '../../course/source/partial-step.ts';
-import { ALL_STEPS, dependenciesOf, featuredScenario, kindOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, dependenciesOf, indexOfStep } from '../../course/content/course-steps.ts';
+import { featuredScenario } from '../../course/content/step-runs.ts';
+import { kindOf, type Step } from '../../course/content/step.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { debugFirstFailure } from '../../learner/editor/debug-test.ts';
 import { checkLanguage } from '../../learner/language/check-language.ts';
@@ -49,7 +51,7 @@ export const step: Command = {
   async run(args) {
     if ((args.text('code') ?? 'steps') === 'steps') process.stderr.write(checkRepository(ROOT));
     announceRenumbering(ROOT);
-    const wanted = onlyStep(orCurrentStep(ROOT, args.positionals), ALL_STEPS);
+    const wanted = onlyStep(orCurrentStep(ROOT, args.positionals), COURSE_STEPS);
     if (args.on('debug')) return (await debugFirstFailure(wanted, codeFolder(args.text('code') ?? 'steps', wanted))) ? 0 : 1;
     const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') });
     if (args.text('code') === undefined) syncHistory(ROOT);
@@ -117,7 +119,7 @@ async function firstBroken(
   if (failure === undefined || failure.failure?.kind === 'todo') return undefined;
   const known = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
   for (const earlier of dependenciesOf(step)) {
-    if (files[earlier.number - 1]!.file !== 'own') continue;
+    if (files[indexOfStep(earlier.number)]!.file !== 'own') continue;
     if (!(known.get(earlier.number)?.passed ?? isDone(await runner.run(earlier, { onBusy: tellBusy })))) return earlier;
   }
   return undefined;

@@ -6,7 +6,8 @@ import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal, UsageError } from '../../platform/refusal.ts';
-import { APPLICATIONS_STEP, exportsOf, STEPS } from '../../course/content/steps.ts';
+import { APPLICATIONS_STEP, CLUSTER_STEP, indexOfStep, STEPS } from '../../course/content/course-steps.ts';
+import { exportsOf } from '../../course/content/step.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { refuseMisnamed } from '../../learner/progress/replace-files.ts';
 import { reusableResults } from '../../learner/progress/listed-results.ts';
@@ -129,14 +130,20 @@ async function stepsToKeep(code: string): Promise<Selection> {
 async function passingSteps(): Promise<Selection> {
   for (const step of STEPS) refuseMisnamed(ROOT, step);
   // Otherwise the reference would quietly take the place of work that may be finished.
-  const unreadable = firstUnreadable(join(ROOT, 'steps'), STEPS.at(-1)!);
+  const unreadable = firstUnreadable(join(ROOT, 'steps'), CLUSTER_STEP);
   if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
   const own = new Set<number>();
-  const allFiles = lookAt(ROOT, 'steps');
-  const files = allFiles.slice(0, STEPS.length);
-  const known = reusableResults(ROOT, allFiles, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
-  for await (const { step, status, far } of lookThrough(ROOT, 'steps', files, createSandboxCheck('steps'), known)) {
-    const isOwn = files[step.number - 1]!.file === 'own';
+  const files = lookAt(ROOT, 'steps');
+  const known = reusableResults(ROOT, files, loadProgress(join(ROOT, STATE_FILE)).progress.tested);
+  for await (const { step, status, far } of lookThrough(
+    ROOT,
+    'steps',
+    files,
+    createSandboxCheck('steps'),
+    known,
+    STEPS,
+  )) {
+    const isOwn = files[indexOfStep(step.number)]!.file === 'own';
     const passes = status === 'done' || (isOwn && (await passesOnReference(ROOT, step, own, createSandboxCheck)));
     if (passes) own.add(step.number);
     const unfinished = hasSolutions(ROOT, step.number) ? `${far}: using the reference solution` : far;
@@ -155,7 +162,7 @@ async function passingSteps(): Promise<Selection> {
 /** Whose step 10 to export, if any. A class stops after the counter, so the other applications may be unwritten. */
 async function checkApplications(isKnownToPass: boolean): Promise<'own' | 'reference' | undefined> {
   const step = APPLICATIONS_STEP;
-  const { file } = lookAt(ROOT, 'steps')[step.number - 1]!;
+  const { file } = lookAt(ROOT, 'steps')[indexOfStep(step.number)]!;
   if (file === 'starter' || file === 'missing') return undefined;
   const report = (text: string): void => void process.stdout.write(`${rowOf(step, text)}\n`);
   if (file === 'reference' && hasSolutions(ROOT, step.number)) {

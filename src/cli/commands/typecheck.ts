@@ -8,7 +8,7 @@ import { hasSolutions } from '../../course/content/material.ts';
 import { NPM } from '../../platform/process/npm-command.js';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { COURSE_STEPS } from '../../course/content/course-steps.ts';
 import { beginActivity } from '../../terminal/activity.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -36,7 +36,7 @@ export const typecheck: Command = {
   usage: '',
   flags: {},
   async run() {
-    const unreadable = firstUnreadable(join(ROOT, 'steps'), ALL_STEPS.at(-1)!);
+    const unreadable = COURSE_STEPS.map((step) => firstUnreadable(join(ROOT, 'steps'), step)).find(Boolean);
     if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const { command, args } = await workingCompiler();
     if (!isFile(join(ROOT, 'steps', 'tsconfig.json'))) {

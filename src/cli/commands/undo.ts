@@ -4,7 +4,7 @@ import { undo as walkBack, undoTo, wayBack } from '../../learner/progress/undo.t
 import { restorablePasses } from '../../learner/progress/passing-versions.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';

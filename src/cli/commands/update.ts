@@ -9,7 +9,9 @@ import { isFile } from '../../course/source/imported-files.ts';
 import { unpackSteps } from '../../update/import/unpack-steps.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import { describeRelease } from '../../course/content/released-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { importWork, type Imported } from '../../update/import/import-work.ts';
 import { redoUndoneUpdates } from '../../update/git/redo-update.ts';
@@ -27,7 +29,7 @@ import { inspectRepository } from '../../update/git/repository-state.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
-import { COURSE_FILE, describeRelease, importCourse } from '../../distribution/course.ts';
+import { COURSE_FILE, importCourse } from '../../distribution/course.ts';
 import { enforceCourse } from '../../distribution/handout/builds.ts';
 import { isShipped } from '../../distribution/release-files.ts';
 import { refuseUnmerged } from '../../distribution/unmerged-files.ts';
@@ -41,6 +43,7 @@ import { deliverHelpers, describeDelivery, removeWithdrawn, supersededIn } from 
 import { importSession } from '../../room/session.ts';
 import { IS_WEB_PAGE, WEB_PAGE } from '../../grade/submissions/part.ts';
 import { outdatedPackages } from '../bootstrap/packages.js';
+import { convertDeclarations } from '../../update/convert-declarations.ts';
 
 /** Tells the new release's `update` that it continues one which has already changed files. */
 const CONTINUED_VARIABLE = 'RUMOR_UPDATE_CONTINUED';
@@ -78,13 +81,14 @@ export const update: Command = {
     // Helpers come first, because the merged steps are tested with them.
     report([...deliverHelpers(ROOT, backUp), ...followRenumbering(ROOT)]);
     const imported = from === undefined ? undefined : await importFrom(from);
+    report(await convertDeclarations(ROOT));
     const { left, spared, converted, ...change } = await putGivenCode(ROOT, ALL_STEPS, new Date());
     report(addMissingStarters(ROOT).map((file) => describeDelivery(ROOT, file)));
     report(removeWithdrawn(ROOT, backUp));
     if (readManifest(ROOT) !== undefined) syncHistory(ROOT);
     report(converted.map((file) => `Converted ${file} to UTF-8; the original is in ${BEFORE_UTF8}.`));
     if (change.changed.length > 0) tellChange(change, 'up to date around your gaps');
-    const hasStarters = ALL_STEPS.every((step) => step.optional === true || knownStarters(ROOT, step).length > 0);
+    const hasStarters = REQUIRED_STEPS.every((step) => knownStarters(ROOT, step).length > 0);
     if (!hasStarters) report(['This copy lacks some solutions, so those steps cannot be updated: ask your instructor for them.']);
     report([...spared.map(tellSpared), ...left.map(tellLeft)]);
     if (from !== undefined) {

@@ -7,12 +7,12 @@ import { workingCompiler } from '../../course/source/compiler.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { pickStep } from '../../course/content/pick-step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { progressBar, type Progress } from '../../terminal/progress.ts';
 import type { Command, Commands } from '../../terminal/usage.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { numberingProblems } from '../../course/content/step-problems.ts';
 
 const MOST_SEEDS = 99_999;
 const MOST_CLAIM_SEEDS = 1000;
@@ -35,8 +35,6 @@ export const verify: Command = {
   examples: ['node rumor verify --static', 'node rumor verify --step 4 --update', 'node rumor verify --soak 200', 'node rumor verify --claims 20 --code steps'],
   async run(args, commands) {
     const started = performance.now();
-    const [misnumbered] = numberingProblems(ALL_STEPS);
-    if (misnumbered !== undefined) throw new UsageError(`${misnumbered.where}: ${misnumbered.problem}`);
     // What is missing is said once, before many processes stumble over it.
     for (const step of ALL_STEPS) solutionOf(ROOT, step);
     await workingCompiler();
@@ -61,7 +59,7 @@ export const verify: Command = {
 
 function reportsFor(args: Arguments, commands: Commands, progress: Progress): AsyncGenerator<Report> {
   const one = args.text('step');
-  const steps = one === undefined ? ALL_STEPS : [pickStep(one, ALL_STEPS)];
+  const steps = one === undefined ? COURSE_STEPS : [pickStep(one, ALL_STEPS)];
   const isStatic = args.on('static');
   if (isStatic && (args.text('claims') ?? args.text('seeds') ?? args.text('soak')) !== undefined) {
     throw new UsageError('--static cannot be combined with --claims, --seeds or --soak');

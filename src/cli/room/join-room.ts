@@ -2,7 +2,7 @@ import { transform } from 'esbuild';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { STEPS } from '../../course/content/steps.ts';
+import { indexOfStep, STEPS } from '../../course/content/course-steps.ts';
 import { joinWithOwnCode, type RoomConnection } from '../../room/join-room.ts';
 import { joinHosted } from '../../room/join-hosted.ts';
 import { sanitizeName, validateName } from '../../room/badge.ts';
@@ -52,7 +52,9 @@ export async function joinRoom(args: Arguments): Promise<number> {
     projector,
     onNews: (news) => relay.show(news),
     isOwnWork: (step) =>
-      lookAt(ROOT, code).some(({ file, isCaughtUp }, index) => index === step - 1 && file === 'own' && !isCaughtUp),
+      lookAt(ROOT, code).some(
+        ({ file, isCaughtUp }, index) => index === indexOfStep(step) && file === 'own' && !isCaughtUp,
+      ),
     onPeerCounts: (beliefs) => reporter.reportPeers(beliefs, relay.hasNews),
     onChanged: (sentence) => reporter.say(sentence),
   });

@@ -6,7 +6,7 @@ import type { CreateNode, GossipNode } from '../../gossip/types.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { Refusal } from '../../platform/refusal.ts';
-import { kindOf, type Step } from '../content/steps.ts';
+import { kindOf, type Step } from '../content/step.ts';
 import { EvidenceCollector } from '../incidents/evidence.ts';
 import type { Evidence } from '../incidents/tables.ts';
 import { MeasuredRun, MEASURES, type Figure, type Measure } from './measures.ts';

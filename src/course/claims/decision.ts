@@ -1,7 +1,7 @@
 /** A decision is an experiment in which the learner picks a setting, and twenty runs judge it. */
 import { capitalized } from '../../platform/text/sentence.ts';
 import { counted } from '../../recording/story/moment.ts';
-import { labelOf } from '../content/steps.ts';
+import { labelOf } from '../content/step.ts';
 import { isMet, type Condition } from './claims.ts';
 import type { Figure, Measure } from './measures.ts';
 

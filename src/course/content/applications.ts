@@ -8,7 +8,7 @@ import { OBVIOUS_DESIGNS } from '../../sim/clients/obvious.ts';
 import type { ApplicationName } from '../../sim/clients/workloads.ts';
 import type { Move } from '../../sim/histories/history.ts';
 import { add, cartRules, counterRules, edit, like, profileRules, remove, view } from '../../sim/histories/rules.ts';
-import { APPLICATIONS_STEP } from './steps.ts';
+import { APPLICATIONS_STEP } from './course-steps.ts';
 
 export interface Application {
   readonly name: ApplicationName;

@@ -1,5 +1,5 @@
 /** What every runner knows about a step's tests: where each is declared, and the rules that they run under. */
-import { checksFileOf, testFileOf, type Step } from './steps.ts';
+import { checksFileOf, testFileOf, type Step } from './step.ts';
 
 const DECLARATION =
   /^[ \t]*(?:test|it|property|check|further)(\.(?!each)\w+)?(?:\.each\([^]*?\))?\(\s*(['"`])((?:\\.|(?!\2).)*)\2/gm;

@@ -14,7 +14,9 @@ import { pickStep } from './pick-step.ts';
 import { PLACES } from './questions.ts';
 import { parseQuestion } from './read-questions.ts';
 import { plain } from './markdown.ts';
-import { ALL_STEPS, featuredArguments, type Step } from './steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from './course-steps.ts';
+import { featuredArguments } from './step-runs.ts';
+import type { Step } from './step.ts';
 import { PLACEHOLDER, type Prediction } from '../claims/prediction.ts';
 
 export type Experiment = Prediction | Decision;
@@ -40,7 +42,7 @@ export function decisionsOf(root: string): Record<number, Decision> {
 
 /** Every decision of the course, in its order. */
 export function allDecisions(root: string): Decision[] {
-  return ALL_STEPS.flatMap((step) => experimentsOf(root, step).filter(isDecision));
+  return COURSE_STEPS.flatMap((step) => experimentsOf(root, step).filter(isDecision));
 }
 
 /** A lesson that the learner has deleted or damaged has no experiments. */

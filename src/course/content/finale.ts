@@ -1,7 +1,7 @@
 /** The run that answers the course's opening question: how does one update reach every node, despite faults? */
 import { liveNodes } from '../../recording/reading.ts';
 import type { Recording } from '../../recording/recording.ts';
-import { STORE_STEP } from './steps.ts';
+import { stepWith, STORE_STEP } from './course-steps.ts';
 
 /** With a higher k, rumors alone often reach every node, and anti-entropy has nothing to repair. */
 const CLUSTER = '--nodes 100 --fanout 1 --k 1 --rounds 25 --seed 11 --write 0=a@1';
@@ -14,7 +14,7 @@ export const FINALE = {
     'messages. A real cluster may have a thousand nodes; this one has 100, so that it plays at once.',
   /** The arguments of `play`, for the whole protocol and for the previous step, which lacks only anti-entropy. */
   run: `${STORE_STEP.number} ${CLUSTER} ${FAULTS}`,
-  baseline: `${STORE_STEP.number - 1} ${CLUSTER} ${FAULTS}`,
+  baseline: `${stepWith('suspicion').number} ${CLUSTER} ${FAULTS}`,
 } as const;
 
 export function concludeFinale(run: Recording, baseline: Recording | undefined): string {

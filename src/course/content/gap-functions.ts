@@ -3,7 +3,7 @@ import { memoize } from '../../platform/text/memoize.ts';
 import { classifyTodo } from '../../host/failure/failure.ts';
 import { bodiesOf, bodyAround } from './code-outline.ts';
 import { gapsIn, lineAt, type Gap } from './gaps.ts';
-import { ALL_STEPS } from './steps.ts';
+import { findStep } from './course-steps.ts';
 import { blankText, withoutComments } from './without-comments.ts';
 
 const BONUS = 'Bonus task';
@@ -66,7 +66,7 @@ export function gapsWithBonusCode(code: string): string[] {
 
 export function inWritingOrder<T extends { readonly name: string; readonly todo: string }>(open: readonly T[]): T[] {
   const number = classifyTodo(open[0]?.todo ?? '')?.step;
-  const order = ALL_STEPS.find((step) => step.number === number)?.gapOrder ?? [];
+  const order = findStep(number ?? 0)?.gapOrder ?? [];
   const rank = ({ name }: T): number => (order.includes(name) ? order.indexOf(name) : order.length);
   return open.toSorted((a, b) => rank(a) - rank(b));
 }

@@ -1,5 +1,5 @@
 import { filesIn, readText } from './material.ts';
-import { labelOf, type Step } from './steps.ts';
+import { labelOf, type Step } from './step.ts';
 
 export const HINTS_FILE = /^hints\.md(\.txt)?$/i;
 const NUMBERED = /^\d+\. (.*)/;

@@ -2,7 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decode } from '../../platform/text/encoding.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
-import { ALL_STEPS, fileOf, STEPS, type Step } from './steps.ts';
+import { CLUSTER_STEP, stepAt, stepsRunBy } from './course-steps.ts';
+import { fileOf, type Step } from './step.ts';
 
 /** The protocol in one file. It gives away the steps up to `step`, so it is released with that step's solution. */
 export const STANDALONE = { file: 'solutions/rumor-mongering.ts', step: 4 } as const;
@@ -24,9 +25,9 @@ export function solutionIfGiven(root: string, step: Step): string | undefined {
   return existsSync(join(root, 'solutions', fileOf(step))) ? solutionOf(root, step) : undefined;
 }
 
-/** Are the solutions there, up to this step? */
-export function hasSolutions(root: string, upTo: number = STEPS.length): boolean {
-  return ALL_STEPS.slice(0, upTo).every((step) => existsSync(join(root, 'solutions', fileOf(step))));
+/** Whether this copy can run a step's reference solution, or by default the whole protocol's. */
+export function hasSolutions(root: string, step: number = CLUSTER_STEP.number): boolean {
+  return stepsRunBy(stepAt(step)).every((each) => existsSync(join(root, 'solutions', fileOf(each))));
 }
 
 /** The solutions of earlier versions, letter for letter. Some end in `.txt`, so that nobody lays them out anew. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { plain, type Document } from './markdown.ts';
 import { readDocument } from './read-document.ts';
-import type { Step } from './steps.ts';
+import type { Step } from './step.ts';
 import { PLACES, type Question, type Questions } from './questions.ts';
 
 /** The fallback if a learner has deleted or edited a lesson so that its question cannot be parsed. */

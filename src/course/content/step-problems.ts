@@ -1,7 +1,7 @@
 /** Finds the mistakes in a course's steps that would give away a solution or produce a wrong grade. */
 import { gapsIn, starterOf, type Gap } from './gaps.ts';
 import { solutionIfGiven } from './material.ts';
-import { fileOf, labelOf, type Step } from './steps.ts';
+import { fileOf, type Step } from './step.ts';
 import { withoutComments } from './without-comments.ts';
 
 export interface Problem {
@@ -11,7 +11,6 @@ export interface Problem {
   readonly problem: string;
 }
 
-const STEP_LIST = 'src/course/content/steps.ts';
 const START_MARKER = '// --- your code starts here: the task ---';
 const END_MARKER = '// --- your code ends here ---';
 const MARKER = /^\s*\/\/ --- your code (starts here(: ?.*| *-*\s*)|ends here *-*\s*)$/;
@@ -26,33 +25,10 @@ const MIN_TELLING_LENGTH = 30;
 
 /** Solutions that a student edition lacks are skipped. */
 export function stepProblems(root: string, steps: readonly Step[]): Problem[] {
-  const inSolutions = steps.flatMap((step) => {
+  return steps.flatMap((step) => {
     const solution = solutionIfGiven(root, step);
     return solution === undefined ? [] : solutionProblems(step, solution);
   });
-  return [...numberingProblems(steps), ...inSolutions];
-}
-
-/** Reports only the first problem, because it shifts every later step. */
-export function numberingProblems(steps: readonly Step[]): Problem[] {
-  for (const [index, step] of steps.entries()) {
-    const problem = numberingProblem(step, steps.slice(0, index));
-    if (problem !== undefined) return [{ where: STEP_LIST, problem }];
-  }
-  return [];
-}
-
-function numberingProblem({ number, folder }: Step, earlier: readonly Step[]): string | undefined {
-  const expected = earlier.length + 1;
-  const rename = `rename its folders and test files to begin with ${labelOf(expected)}-, in imports too`;
-  const twin = earlier.find((step) => step.number === number);
-  if (twin !== undefined) {
-    const fix = `Put your own step last with the number ${expected}, and ${rename}`;
-    return `${twin.folder} and ${folder} both have the number ${number}. ${fix}`;
-  }
-  if (number !== expected) return `${folder} has the number ${number}. Give it the number ${expected}, and ${rename}`;
-  if (!folder.startsWith(`${labelOf(number)}-`)) return `${folder} is step ${number}, so ${rename}`;
-  return undefined;
 }
 
 export function solutionProblems(step: Step, solution: string): Problem[] {

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { plain, blocksOf, sectionsOf } from './markdown.ts';
-import { ALL_STEPS, WHOLE_NODE, type Step } from './steps.ts';
+import { ALL_STEPS, WHOLE_NODE } from './course-steps.ts';
+import type { Step } from './step.ts';
 
 export interface Takeaway {
   /** Names the idea, and says in a few words what it means. */

@@ -3,9 +3,10 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { ALL_STEPS, checksFileOf, fileOf, isIsolated, testFileOf, type Step } from './steps.ts';
+import { ALL_STEPS } from './course-steps.ts';
+import { checksFileOf, fileOf, isIsolated, testFileOf, type Step } from './step.ts';
+import { importGraph, type FileReader } from '../source/import-graph.ts';
 import { findImports } from '../source/imports.ts';
-import { importGraph, type FileReader } from '../source/imported-files.ts';
 
 /** Vitest loads these before each test file. */
 export const SETUP_FILES = ['test/setup/loading.ts', 'test/setup/early-pass.ts', 'test/setup/rejections.ts'];

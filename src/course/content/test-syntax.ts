@@ -1,6 +1,6 @@
 import { transformSync, type TransformFailure } from 'esbuild';
 import type { Problem } from './step-problems.ts';
-import { checksFileOf, testFileOf, type Step } from './steps.ts';
+import { checksFileOf, testFileOf, type Step } from './step.ts';
 import { readerOf } from './test-files.ts';
 
 /** The first syntax error in a step's specification, and in its checks. */

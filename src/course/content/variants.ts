@@ -5,7 +5,7 @@ import { fillGaps, gapsIn, withoutMarks } from './gaps.ts';
 import type { Document, Fence } from './markdown.ts';
 import { readDocument } from './read-document.ts';
 import { filesIn, readText, solutionIfGiven, solutionOf } from './material.ts';
-import { fileOf, type Step } from './steps.ts';
+import { fileOf, type Step } from './step.ts';
 
 /** The lines of a `diff` code block. */
 export type Edit = readonly string[];
@@ -70,7 +70,7 @@ export interface Mistake extends Variant {
   readonly reads: Fence | undefined;
 }
 
-export const mistakesFile = (step: Step): string => `test/mistakes/${step.folder}.md`;
+export const mistakesFile = (step: Pick<Step, 'folder'>): string => `test/mistakes/${step.folder}.md`;
 
 /** Why a mistake has no source. Mistakes are kept as changes to single lines of the solution. */
 export function describeStaleMistakes(step: Step): string {
@@ -100,7 +100,7 @@ export function alternativesOf(root: string, step: Step): Variant[] {
   return [...alternativeSections(root, step).map((section) => variantOf(root, step, section)), ...whole];
 }
 
-export const workedAnswerFile = (step: Step): string => `solutions/${step.folder}/README.md`;
+export const workedAnswerFile = (step: Pick<Step, 'folder'>): string => `solutions/${step.folder}/README.md`;
 
 /** The worked answer comes first, as the plain alternative, unless an instructor has written their own. */
 function alternativeSections(root: string, step: Step): Section[] {

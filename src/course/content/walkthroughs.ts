@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as v from 'valibot';
 import { readIfThere } from '../../platform/fs/files.ts';
 import type { Walkthrough } from '../../recording/walkthrough.ts';
-import type { Step } from './steps.ts';
+import type { Step } from './step.ts';
 import { readJson } from '../../platform/schema.ts';
 import { blocksOf, plain, sectionsOf } from './markdown.ts';
 

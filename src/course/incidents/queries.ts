@@ -1,7 +1,8 @@
 /** Turns what an investigation wants to see into a scenario. Both editions and `publish` share it. */
 import type { NodeId } from '../../gossip/types.ts';
 import type { Fault, Scenario } from '../../sim/scenario.ts';
-import { ALL_STEPS, type Step } from '../content/steps.ts';
+import { stepAt } from '../content/course-steps.ts';
+import type { Step } from '../content/step.ts';
 import { demoFile } from '../source/recorded-nodes.ts';
 import type { Query } from './investigation.ts';
 import { swapped, type Swap } from './variants.ts';
@@ -18,7 +19,7 @@ export function planRun(
 ): PlannedRun {
   const { step, scenario: written } = runFor(run).request;
   const scenario = withSwappedNodes(written, swap);
-  const planned = { step: ALL_STEPS[step - 1]!, scenario, conditions, hasEvidence, omitsLog };
+  const planned = { step: stepAt(step), scenario, conditions, hasEvidence, omitsLog };
   if (target === undefined) return planned;
   const symptom = withSwappedNodes(runFor(target.symptom).request.scenario, swap);
   return { ...planned, scenario: withTarget(scenario, symptom, target.node) };

@@ -1,5 +1,6 @@
 /** Combines the rules with the compiler's errors. Nothing here does I/O, so both editions share it. */
-import { ALL_STEPS, isIsolated } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { isIsolated } from '../content/step.ts';
 import { blankText } from '../content/without-comments.ts';
 import { translateSyntax } from './foreign-names.ts';
 import type { Problem } from './problem.ts';

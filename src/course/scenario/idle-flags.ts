@@ -1,7 +1,8 @@
 import { KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import type { Arguments } from '../../platform/arguments.ts';
-import { labelOf, standardScenario, type Step } from '../content/steps.ts';
+import { standardScenario } from '../content/step-runs.ts';
+import { labelOf, type Step } from '../content/step.ts';
 
 /** The first step whose nodes read each setting. */
 const FIRST_STEP: Partial<Record<keyof Knobs, number>> = {
@@ -27,6 +28,9 @@ export function describeIdleFlags(step: Step, scenario: Scenario, args: Argument
     if (name === 'valueBytes' && !hasSteadyWrites(scenario)) return [`${warning} without --write-rate.`];
     if (name === 'fastClock' && ['given', 'counter'].includes(scenario.versions))
       return [`${warning} without --versions clock or hybrid.`];
-    return step.number < firstStep ? [`${warning} before step ${labelOf(firstStep)}.`] : [];
+    return (step.isOwn === true ? Math.max(1, ...step.imports) : step.number) < firstStep &&
+      !step.settings.some((each) => each === name)
+      ? [`${warning} before step ${labelOf(firstStep)}.`]
+      : [];
   });
 }

@@ -1,7 +1,7 @@
 import { refuse } from '../../sim/checks.ts';
 import { workOf } from '../../sim/membership-load.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { kindOf, type Step } from '../content/steps.ts';
+import { kindOf, type Step } from '../content/step.ts';
 import { busiestRound } from './busiest-round.ts';
 
 type Writes = Scenario['writes'];

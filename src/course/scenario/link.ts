@@ -1,6 +1,7 @@
 import { KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import { numberVersions, type Scenario, type Write } from '../../sim/scenario.ts';
-import { standardScenario, type Step } from '../content/steps.ts';
+import { standardScenario } from '../content/step-runs.ts';
+import type { Step } from '../content/step.ts';
 import { FAULT_FLAGS, faultFlags, flagNames } from './fault-flags.ts';
 
 /** The default address of `node rumor slides`. */

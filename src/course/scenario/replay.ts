@@ -1,7 +1,8 @@
 import type { NodeId } from '../../gossip/types.ts';
 import { KNOB_NAMES, knobRow } from '../../sim/knobs.ts';
 import type { Scenario } from '../../sim/scenario.ts';
-import { standardScenario, type Step } from '../content/steps.ts';
+import { standardScenario } from '../content/step-runs.ts';
+import type { Step } from '../content/step.ts';
 import { faultFlags } from './fault-flags.ts';
 
 /** Where a replay stops, and which node it marks. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import type { Step } from '../content/steps.ts';
+import type { Step } from '../content/step.ts';
 
 /** Saves a scenario file, and returns its path from the root. */
 export function saveReplay(step: Step, text: string, root: string = ROOT): string {

@@ -1,12 +1,13 @@
 import { ScenarioError } from '../../sim/checks.ts';
-import { UNLIMITED } from '../../sim/kinds.ts';
 import { checkKnobs, KNOB_NAMES, knobRow, type Knobs } from '../../sim/knobs.ts';
-import { defineScenario, hasSteadyWrites, withDefaultVersions, changesMembership, isJoinOrLeave, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
+import { defineScenario, hasSteadyWrites, withDefaultVersions, withUnlimited, changesMembership, isJoinOrLeave, type Fault, type Scenario, type TypedWrite } from '../../sim/scenario.ts';
 import { COUNT, describeRefusal, ROUNDS } from '../../platform/text/read-number.ts';
 import { existing, FAULT_FLAGS, flagNames, readFaults, REPLACE_FLAG, type FaultFlag } from './fault-flags.ts';
 import { describeIdleEvents } from './idle-events.ts';
 import { checkNodeRange, checkSize } from './size-limits.ts';
-import { kindOf, labelOf, standardScenario, CLUSTER_STEP, type Step } from '../content/steps.ts';
+import { CLUSTER_STEP } from '../content/course-steps.ts';
+import { standardScenario } from '../content/step-runs.ts';
+import { kindOf, labelOf, type Step } from '../content/step.ts';
 import type { Arguments, Flag, Flags } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { readSchedule } from './node-schedule.ts';
@@ -165,14 +166,7 @@ export function scenarioIn(scenario: unknown, file: string): Partial<Scenario> {
   if (typeof scenario !== 'object' || scenario === null || Array.isArray(scenario)) {
     throw new UsageError(`--scenario ${file}: the file must contain a JSON object`);
   }
-  // JSON has no number for this, so files say it as flags do.
-  const read = (name: string, value: unknown): unknown =>
-    value === UNLIMITED && isKnob(name) && knobRow(name).kind.read(value) === Infinity ? Infinity : value;
-  return Object.fromEntries(Object.entries(scenario).map(([name, value]) => [name, read(name, value)]));
-}
-
-function isKnob(name: string): name is (typeof KNOB_NAMES)[number] {
-  return (KNOB_NAMES as readonly string[]).includes(name);
+  return withUnlimited(scenario);
 }
 
 function writesOf(text: string, nodes: number): TypedWrite[] {

@@ -4,7 +4,8 @@ import { MOST_NODES } from '../../sim/knobs.ts';
 import { firstRoundOver, workOf } from '../../sim/membership-load.ts';
 import { hasSteadyWrites, type Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { kindOf, labelOf, standardScenario, type Step } from '../content/steps.ts';
+import { standardScenario } from '../content/step-runs.ts';
+import { kindOf, labelOf, type Step } from '../content/step.ts';
 import { busiestRound } from './busiest-round.ts';
 import { checkKeys } from './key-limits.ts';
 

@@ -1,5 +1,6 @@
 import type { Decay, CreateNode, Message } from '../../gossip/types.ts';
-import { labelOf, kindOf, type Step } from '../content/steps.ts';
+import { STORE_STEP } from '../content/course-steps.ts';
+import { kindOf, labelOf, type Step } from '../content/step.ts';
 import { SeededRandom } from '../../host/node/random.ts';
 import { DEFAULTS } from '../../sim/scenario.ts';
 import { MAX_MEMBERS_WITH_RUNTIME } from '../../sim/members/member-host.ts';
@@ -27,7 +28,7 @@ export function unwrittenNote(decay: Decay): string {
 /** Undefined if a simulation runs the step's own code. */
 export function simulatedNote(step: Step, nodes: number): string | undefined {
   if (!kindOf(step).hasRuntime || nodes <= MAX_MEMBERS_WITH_RUNTIME) return undefined;
-  return `With more than ${MAX_MEMBERS_WITH_RUNTIME} nodes, this simulates only step ${labelOf(step.number - 1)}'s node.`;
+  return `With more than ${MAX_MEMBERS_WITH_RUNTIME} nodes, this simulates only step ${labelOf(STORE_STEP.number)}'s node.`;
 }
 
 export const NO_BUDGET = 'This code does not limit its deltas yet (a bonus task in step 07), so --budget has no effect.';

@@ -7,7 +7,8 @@ import { onlyStep } from '../content/pick-step.ts';
 import type { Spot } from './replay.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from './scenario-flags.ts';
 import { createLevel, LEVEL_COUNT } from '../challenge/levels.ts';
-import { ALL_STEPS, CHALLENGE, kindOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS, CHALLENGE } from '../content/course-steps.ts';
+import { kindOf, type Step } from '../content/step.ts';
 import { isApplication, type ApplicationName } from '../../sim/clients/workloads.ts';
 import { checkMinRounds } from './size-limits.ts';
 
@@ -68,14 +69,14 @@ function withLevel(step: Step, args: Arguments): Step {
   const level = args.wholeNumber('level', 1, LEVEL_COUNT);
   if (level === undefined) return step;
   const seed = args.wholeNumber('seed', 0, Number.MAX_SAFE_INTEGER) ?? 1;
-  return { ...step, scenario: createLevel(level, seed).scenario };
+  return { ...step, run: createLevel(level, seed).scenario };
 }
 
 function applicationIn(step: Step, args: Arguments): Pick<RunRequest, 'app' | 'isObvious'> {
   const flag = ['app', 'design'].find((name) => args.text(name) !== undefined);
   if (flag === undefined) return {};
   if (!kindOf(step).hasApplications) throw new UsageError(`--${flag} applies only to step 10`);
-  const app = args.text('app') ?? step.topic;
+  const app = args.text('app') ?? step.view;
   const design = args.text('design') ?? 'own';
   if (!isApplication(app)) throw new UsageError(`--app ${app}: expected counter, cart or profile`);
   if (design !== 'own' && design !== 'obvious') throw new UsageError(`--design ${design}: expected own or obvious`);

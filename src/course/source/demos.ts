@@ -6,7 +6,7 @@ import type { CreateNode } from '../../gossip/types.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import type { Step } from '../content/steps.ts';
+import type { Step } from '../content/step.ts';
 import { notReleased } from './workshop-files.ts';
 import { demoFile, replayNodes } from './recorded-nodes.ts';
 

@@ -1,6 +1,6 @@
 /** An editor's undo, or Git, can bring back a learner's code after a catch-up without leaving a backup. */
 import { earlierSolutionsOf, solutionIfGiven } from '../content/material.ts';
-import type { Step } from '../content/steps.ts';
+import type { Step } from '../content/step.ts';
 import { resemblesAttempt } from './resembles-attempt.ts';
 
 export function resumesAttempt(root: string, step: Step, text: string, attempt: string): boolean {

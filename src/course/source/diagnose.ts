@@ -3,11 +3,12 @@ import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { encodingOf, decode } from '../../platform/text/encoding.ts';
-import { helpersOf, isFile } from './imported-files.ts';
+import { helpersOf, isFile, stepsLoadedBy } from './imported-files.ts';
 import { plainName } from './misnamed-steps.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
 import { jsonIn } from './read-json.ts';
 import { withoutComments } from '../content/without-comments.ts';
 import { tryTransform } from './esbuild.ts';
@@ -126,7 +127,7 @@ export function diagnoseImportError(error: unknown): Diagnosis | undefined {
 
 /** Describes the first file up to `last` that cannot be loaded. */
 export function firstUnreadable(folder: string, last: Step): string | undefined {
-  for (const step of [...prerequisitesOf(last), last]) {
+  for (const step of stepsLoadedBy(folder, last)) {
     const diagnosis = diagnoseStep(folder, step);
     if (diagnosis !== undefined) return describeDiagnosis(diagnosis, fileOf(step));
   }

@@ -6,7 +6,8 @@ import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
-import { ALL_STEPS, checksFileOf, testFileOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { checksFileOf, testFileOf, type Step } from '../content/step.ts';
 import { CHECKSUMS_FILE, editionChecksums, releaseFiles } from './file-lists.ts';
 
 /** A download has no history to restore a test from. */

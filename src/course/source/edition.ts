@@ -9,10 +9,14 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { starterOf } from '../content/gaps.ts';
 import { earlierSolutionsOf, readText, solutionIfGiven, solutionOf } from '../content/material.ts';
-import { fileOf, ALL_STEPS, type Step } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { isReleased } from '../content/released-steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
 import { restoreComments } from './withheld-comments.ts';
 import { Integer, isNewerThan, listOf, readJson, readValue, type Shape } from '../../platform/schema.ts';
 import { EDITION_FOLDER } from './workshop-files.ts';
+import { ReleaseInManifest } from './manifest-release.ts';
+import type { Released } from '../content/released-steps.ts';
 
 export const MANIFEST_FILE = `${EDITION_FOLDER}/edition.json`;
 export const MANIFEST_SCHEMA = 'rumor-has-it/student-edition';
@@ -33,14 +37,14 @@ export type PublishedStep = Shape<typeof PublishedStep>;
 const Manifest = v.object({
   schema: v.literal(MANIFEST_SCHEMA),
   version: v.optional(v.literal(MANIFEST_VERSION), MANIFEST_VERSION),
-  /** Solutions are included up to this step; 0 means none. */
+  /** Every step up to this number is released. Read `solutions` instead, which has all of them. */
   released: Integer,
   /** Where `update --pull` fetches the course from. Absent until the edition's folder has a remote. */
   repository: v.optional(v.string()),
   /** By step folder. */
   steps: v.record(v.string(), PublishedStep),
 });
-export type Manifest = Shape<typeof Manifest>;
+export type Manifest = Shape<typeof Manifest> & { readonly solutions: Released };
 
 class ManifestError extends Refusal {}
 
@@ -60,7 +64,8 @@ function parseManifest(text: string): Manifest {
     throw new ManifestError(`${MANIFEST_FILE} was written by a newer version of the workshop: use that version`);
   }
   const manifest = readValue(Manifest, stored);
-  if (manifest !== undefined) return manifest;
+  const solutions = readValue(ReleaseInManifest, stored);
+  if (manifest !== undefined && solutions !== undefined) return { ...manifest, solutions };
   throw new ManifestError(`${MANIFEST_FILE} is damaged: restore it from git, or download the workshop again`);
 }
 
@@ -91,7 +96,7 @@ export function currentStarter(root: string, step: Step): string {
 /** The step files whose solutions this student edition contains. Undefined in a complete copy. */
 export function releasedSolutions(root: string): string[] | undefined {
   const manifest = readManifest(root);
-  return manifest && ALL_STEPS.slice(0, manifest.released).map(fileOf);
+  return manifest && ALL_STEPS.filter((step) => isReleased(manifest.solutions, step)).map(fileOf);
 }
 
 /** Is `folder` this edition's `solutions/`, without the solution for `step`? */

@@ -1,4 +1,5 @@
-import { transformSync, type Message, type TransformFailure, type TransformOptions } from 'esbuild';
+import type { Message, TransformFailure, TransformOptions } from 'esbuild';
+import { esbuild } from '../../platform/loader/cache.js';
 import { NPM } from '../../platform/process/npm-command.js';
 import type { ModuleCompiler } from './module-problems.ts';
 
@@ -21,7 +22,12 @@ export interface Transformed {
 /** Throws if esbuild itself does not run, as when security software blocks it: that says nothing about the text. */
 export function tryTransform(text: string, options: TransformOptions = {}): Transformed {
   try {
-    const { code, warnings } = transformSync(text, { loader: 'ts', logLevel: 'silent', tsconfigRaw: {}, ...options });
+    const { code, warnings } = esbuild().transformSync(text, {
+      loader: 'ts',
+      logLevel: 'silent',
+      tsconfigRaw: {},
+      ...options,
+    });
     return { code, complaints: warnings };
   } catch (error) {
     const { errors } = error as Partial<TransformFailure>;

@@ -1,67 +1,14 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { posix, relative, resolve, sep } from 'node:path';
+import { relative, resolve, sep } from 'node:path';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { decode } from '../../platform/text/encoding.ts';
 import { importCandidates } from './import-candidates.ts';
-import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
-import { findImports } from './imports.ts';
+import { ALL_STEPS, stepsBefore, stepsRunBy } from '../content/course-steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
+import { importGraph } from './import-graph.ts';
 
 /** Files in `steps/` that ship with the workshop. */
-export const PROVIDED_FILES = /^((README|hints)\.md|tsconfig\.json|console\.d\.ts)$/;
-
-/** Returns a file's text, or undefined if there is no such file. Names use forward slashes. */
-export type FileReader = (name: string) => string | undefined;
-
-export interface ImportGraph {
-  /** The entries, then the files that they load, directly or not. The text of a missing file is undefined. */
-  readonly files: ReadonlyMap<string, string | undefined>;
-  /** False if a file computes the name of an import or gives an absolute one, and so may load any other file. */
-  readonly isComplete: boolean;
-}
-
-interface Scan {
-  readonly text: string;
-  /** For each relative import that loads a file, the names that it may resolve to. */
-  readonly targets: readonly (readonly [string, ...string[]])[];
-  readonly isComplete: boolean;
-}
-
-const scanned = new Map<string, Scan>();
-
-/** The steps share most of their files, so each version of a file is scanned once. */
-function scan(importer: string, text: string): Scan {
-  const known = scanned.get(importer);
-  if (known?.text === text) return known;
-  const imports = findImports(text);
-  const isComplete = imports.every(({ specifier }) => specifier !== undefined && !/^(\/|file:)/.test(specifier));
-  const targets = imports.flatMap(({ specifier, isTypeOnly }) => {
-    if (isTypeOnly || !specifier?.startsWith('.')) return [];
-    // A query such as `?raw` is for Vite. The leading slashes of a Windows network path must stay.
-    const path = (importer.startsWith('//') ? '/' : '') + posix.join(importer, '..', specifier.replace(/\?.*/, ''));
-    return [importCandidates(path)];
-  });
-  scanned.set(importer, { text, targets, isComplete });
-  return scanned.get(importer)!;
-}
-
-/** Follows relative imports to the files that `isFollowed` accepts. Imports of types load nothing. */
-export function importGraph(
-  entries: readonly string[],
-  read: FileReader,
-  isFollowed: (name: string) => boolean,
-): ImportGraph {
-  const files = new Map(entries.map((name) => [name, read(name)]));
-  let isComplete = true;
-  for (const [importer, text] of files) {
-    const found = scan(importer, text ?? '');
-    isComplete &&= found.isComplete;
-    for (const candidates of found.targets) {
-      const name = candidates.find((each) => files.has(each) || read(each) !== undefined) ?? candidates[0];
-      if (!files.has(name) && isFollowed(name)) files.set(name, read(name));
-    }
-  }
-  return { files, isComplete };
-}
+export const PROVIDED_FILES = /^((README|hints)\.md|(step|tsconfig)\.json|console\.d\.ts)$/;
 
 /** A `FileReader` for absolute paths, in whichever encoding the learner's editor saved. */
 export function readSource(path: string): string | undefined {
@@ -76,6 +23,15 @@ export function helpersOf(folder: string, step: Step, within = folder): string[]
     isHelper(resolve(name)),
   );
   return [...files.keys()].slice(1).map((name) => resolve(name));
+}
+
+/** The steps whose files a run of the code in `folder` loads, ending with `step`. A learner may have added imports. */
+export function stepsLoadedBy(folder: string, step: Step): Step[] {
+  const pathOf = (each: Step): string => slashed(resolve(folder, fileOf(each)));
+  const isInFolder = (name: string): boolean => resolve(name).startsWith(resolve(folder) + sep);
+  const { files } = importGraph([pathOf(step)], readUnlessLocked, isInFolder);
+  const needed = stepsRunBy(step);
+  return [...stepsBefore(step).filter((each) => needed.includes(each) || files.has(pathOf(each))), step];
 }
 
 /** The helper files that these steps' reference solutions import, by names such as `02-push/helpers.ts`. */

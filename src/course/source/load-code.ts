@@ -6,7 +6,7 @@ import { brief } from '../../platform/text/brief.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { describeEsbuildFailure } from './esbuild.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, exportsOf, kindOf, type Step } from '../content/steps.ts';
+import { exportsOf, fileOf, kindOf, type Step } from '../content/step.ts';
 import { firstUnreadable, missingStep, diagnose, diagnoseImportError } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
 import { loadIsolated } from '../challenge/load-isolated.ts';

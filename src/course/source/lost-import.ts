@@ -1,6 +1,7 @@
 import type { MissingName } from '../../host/failure/failure.ts';
 import { withoutComments } from '../content/without-comments.ts';
-import { ALL_STEPS, fileOf, labelOf } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf, labelOf } from '../content/step.ts';
 import { findImports } from './imports.ts';
 import type { WorkshopFiles } from './workshop-files.ts';
 

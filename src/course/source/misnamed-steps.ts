@@ -1,4 +1,5 @@
-import { ALL_STEPS, fileOf } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf } from '../content/step.ts';
 
 /**
  * The step file that a path resembles: `02-push/push.ts` for `02-push (1)/Push.ts.txt`. Several files may match, so a

@@ -5,7 +5,8 @@ import { isFile } from './imported-files.ts';
 import { filesIn, readText } from '../content/material.ts';
 import { nearMiss, plainName } from './misnamed-steps.ts';
 import { liveTodos } from '../content/gap-state.ts';
-import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
 
 /** Finds a step file that was renamed (`push.ts.txt`, `Push.ts`) or moved to another folder. */
 export function insteadOf(folder: string, step: Step): string | undefined {

@@ -2,7 +2,7 @@
 import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { filesIn } from '../content/material.ts';
-import type { Step } from '../content/steps.ts';
+import type { Step } from '../content/step.ts';
 import { helpersOf, isFile } from './imported-files.ts';
 import { isOwnTest } from './test-names.ts';
 import { checksum } from '../../platform/fs/checksum.ts';

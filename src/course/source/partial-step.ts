@@ -3,7 +3,7 @@ import { memoize } from '../../platform/text/memoize.ts';
 import { inWritingOrder, namedGaps } from '../content/gap-functions.ts';
 import { readGaps } from '../content/gap-state.ts';
 import { gapsIn, starterOf, type Gap } from '../content/gaps.ts';
-import { fileOf, type Step } from '../content/steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
 import { fallbackNeeds, withOwnTimer } from './fallbacks.ts';
 import { matchingVersion } from './starter-origin.ts';
 import type { WorkshopFiles } from './workshop-files.ts';

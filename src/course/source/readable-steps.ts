@@ -1,7 +1,8 @@
 import { join, resolve, sep } from 'node:path';
 import type { Plugin } from 'vite';
 import { isFile } from './imported-files.ts';
-import { ALL_STEPS, fileOf } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf } from '../content/step.ts';
 import { diagnose, diagnoseStep } from './diagnose.ts';
 import { describeDiagnosis } from './diagnosis.ts';
 

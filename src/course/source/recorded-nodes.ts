@@ -10,7 +10,7 @@ import type { Scenario } from '../../sim/scenario.ts';
 import { nodesFor } from '../../sim/server.ts';
 import { Simulation } from '../../sim/simulate.ts';
 import { writtenKeys } from '../../sim/steady-writes.ts';
-import type { Step } from '../content/steps.ts';
+import type { Step } from '../content/step.ts';
 import { EDITION_FOLDER } from './workshop-files.ts';
 import { JsonPacker, unpackJson, PackedJson, type PackedValue } from './packed-json.ts';
 import { hasRejected, hasRuntime } from '../../host/node/host-event.ts';

@@ -1,5 +1,6 @@
 import { gapsIn, type Gap } from '../content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../content/steps.ts';
+import { ALL_STEPS } from '../content/course-steps.ts';
+import { fileOf } from '../content/step.ts';
 import { givenCode } from './partial-step.ts';
 import type { WorkshopFiles } from './workshop-files.ts';
 

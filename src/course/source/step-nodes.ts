@@ -1,7 +1,7 @@
 import type { CreateNode, SelectPeers } from '../../gossip/types.ts';
 import { callerNode } from '../../host/node/caller-node.ts';
 import { jsonNodes, type CreateReplica } from '../challenge/json-node.ts';
-import { kindOf, type Step } from '../content/steps.ts';
+import { kindOf, type Step } from '../content/step.ts';
 import { memberNodes, type MemberCode } from '../../sim/members/member-host.ts';
 
 /** Turns what a step exports into nodes. The terminal's loader, the browser's and the deck's all end here. */

@@ -1,10 +1,11 @@
 import { UsageError } from '../../platform/refusal.ts';
 import { isFullyWritten } from '../content/gap-state.ts';
-import { ALL_STEPS, dependenciesOf, fileOf, labelOf, STORE_STEP, type Step } from '../content/steps.ts';
+import { dependenciesOf, isBefore, stepWith, STORE_STEP } from '../content/course-steps.ts';
+import { fileOf, labelOf, type Step } from '../content/step.ts';
 import { hasSolutionsUpTo, notReleased, type WorkshopFiles } from './workshop-files.ts';
 
 /** The first step whose replicas converge. */
-const MERGE_STEP = ALL_STEPS.find(({ features }) => features?.includes('merge'))!;
+const MERGE_STEP = stepWith('merge');
 
 /** The code that applications run on: the store in `folder` if it is written, or else the reference, with a note. */
 export function storeCode(
@@ -20,7 +21,7 @@ export function storeCode(
   const reason = `your step ${labelOf(unwritten.number)} is unfinished`;
   if (!hasSolutionsUpTo(files, STORE_STEP)) {
     const note = `The store is your step ${labelOf(MERGE_STEP.number)}, because ${reason}.`;
-    if (unwritten.number > MERGE_STEP.number) return { folder, step: MERGE_STEP, note };
+    if (isBefore(MERGE_STEP.number, unwritten.number)) return { folder, step: MERGE_STEP, note };
     throw new UsageError(`this simulation runs on ${store}, but ${reason}, and ${notReleased(STORE_STEP)}`);
   }
   return {

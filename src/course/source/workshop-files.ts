@@ -1,4 +1,5 @@
-import { ALL_STEPS, labelOf, type Step } from '../content/steps.ts';
+import { stepsRunBy } from '../content/course-steps.ts';
+import { labelOf, type Step } from '../content/step.ts';
 
 /** What `publish` adds to a student edition is in this folder. */
 export const EDITION_FOLDER = 'edition';
@@ -23,7 +24,7 @@ export interface WorkshopFiles {
 }
 
 export function hasSolutionsUpTo(files: WorkshopFiles, last: Step): boolean {
-  return ALL_STEPS.slice(0, last.number).every((step) => files.solution(step) !== undefined);
+  return stepsRunBy(last).every((step) => files.solution(step) !== undefined);
 }
 
 /** The sentence for anything that needs a solution that this copy lacks. */

@@ -3,7 +3,8 @@ import { join, resolve } from 'node:path';
 import { readFileSync, mkdtempSync } from 'node:fs';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
-import { ALL_STEPS, fileOf, type Step } from '../content/steps.ts';
+import { stepsBefore } from '../content/course-steps.ts';
+import { fileOf, type Step } from '../content/step.ts';
 import { isFile, solutionHelpers } from './imported-files.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { solutionOf } from '../content/material.ts';
@@ -33,9 +34,14 @@ export function buildWorkspace(folder: string, { copy, sources }: WorkspaceConte
 
 /** Builds a workspace with `source` for `step`, and the reference solutions for the steps before it. */
 export function writeSteps(root: string, folder: string, step: Step, source: string): void {
-  const sources = referenceSources(root, ALL_STEPS.slice(0, step.number - 1)).set(step, source);
+  const sources = referenceSources(root, withSolutions(root, stepsBefore(step))).set(step, source);
   const copy = { from: join(root, 'solutions'), files: solutionHelpers(root, [...sources.keys()]) };
   buildWorkspace(folder, { copy, sources });
+}
+
+/** An instructor may have withheld or deleted the solution of an earlier step that a later one does not need. */
+function withSolutions(root: string, steps: readonly Step[]): Step[] {
+  return steps.filter((step) => isFile(join(root, 'solutions', fileOf(step))));
 }
 
 function referenceSources(root: string, steps: readonly Step[]): Map<Step, string> {

@@ -1,5 +1,6 @@
 /** Finds the files that belong to the workshop, or that an instructor has added to it on purpose. */
-import { ALL_STEPS, checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { checksFileOf, DECLARATION_FILE, fileOf, idOf, testFileOf, type Step } from '../../course/content/step.ts';
 import { mistakesFile, workedAnswerFile } from '../../course/content/variants.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
@@ -56,13 +57,16 @@ export function takeInventory(root: string, include: readonly string[]): Invento
   };
 }
 
-/** Registering a step declares these. */
-export function filesOfStep(step: Step): string[] {
+/** Naming a step in the course's order declares these. */
+export function filesOfStep(step: Pick<Step, 'folder' | 'file'>): string[] {
   const { folder } = step;
   return [
-    ...['README.md', 'hints.md', 'tsconfig.json', EXAMPLES_FILE].map((name) => `steps/${folder}/${name}`),
+    ...['README.md', 'hints.md', DECLARATION_FILE, 'tsconfig.json', EXAMPLES_FILE].map(
+      (name) => `steps/${folder}/${name}`,
+    ),
     ...['steps', 'solutions'].map((top) => `${top}/${fileOf(step)}`),
     ...['svg', 'json'].map((extension) => `docs/diagrams/${folder}.${extension}`),
+    `slides/content/${idOf(step)}.md`,
     workedAnswerFile(step),
     testFileOf(step),
     checksFileOf(step),

@@ -6,12 +6,20 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HINTS_FILE, limitedHintsFile, limitedLesson, type HintLimit } from '../../course/content/hints.ts';
 import { readText, STANDALONE_FILES } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, stepAt } from '../../course/content/course-steps.ts';
+import {
+  EVERY_STEP,
+  isReleased,
+  isRunnable,
+  withheldSteps,
+  type Released,
+} from '../../course/content/released-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
+import { importGraph } from '../../course/source/import-graph.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { RELEASE_LIST } from '../../course/source/file-lists.ts';
-import { importGraph } from '../../course/source/imported-files.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { decode } from '../../platform/text/encoding.ts';
@@ -23,10 +31,12 @@ import { takeInventory, type Inventory } from './declared-files.ts';
 import { hintFinder, leakFinder, type LeakFinder } from './leaks.ts';
 import { limitsOf, stampOf, type Limits } from './limits.ts';
 import { PACKAGE_RULES, withoutCourseRules } from './package-rules.ts';
+import { ORDER_FILE } from '../../course/declarations/order.ts';
 
 const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/([^/]+)/;
 const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|checks\/|support\/|setup\/)/;
-const FOR_AUTHORS = /^(test\/|\.ci\/|\.github\/|docs\/authoring\.md$)/;
+const STEP_MATERIAL = /^(?:steps\/(\d\d-[^/]+)\/|(?:test|test\/checks|docs\/diagrams)\/(\d\d-[^/.]+)\.)/;
+const FOR_AUTHORS = /^(test\/|\.ci\/|\.github\/|docs\/((adapting|authoring)\.md$|example-step\/))/;
 /** Run in the student edition, this cannot publish anything that students do not already have. */
 const PAGES_WORKFLOW = '.github/workflows/pages.yml';
 const NPM_SETTINGS = /(^|\/)\.npmrc$/;
@@ -70,7 +80,7 @@ export class Handout {
 
   /** A step's hints are released with its solution. */
   hintLimitOf(step: Step): HintLimit {
-    return step.number <= this.limits.released ? 'all' : this.limits.hints;
+    return isReleased(this.limits.released, step) ? 'all' : this.limits.hints;
   }
 
   /** A file as it goes out. Throws if it may not go out, or if the instructor has put withheld material in it. */
@@ -88,9 +98,11 @@ export class Handout {
     return decode(this.read(name));
   }
 
-  /** Changes with the limits, and with any file in a folder. A kit rewrites only files at the top. */
+  /** Changes with the limits, the order, and any file in a folder. A kit rewrites other files at the top. */
   fingerprint(): string {
-    const sums = this.names.filter((name) => name.includes('/')).map((name) => name + checksum(this.#contentOf(name)));
+    const sums = this.names
+      .filter((name) => name.includes('/') || name === ORDER_FILE)
+      .map((name) => name + checksum(this.#contentOf(name)));
     return checksum(Buffer.from([stampOf(this.limits), ...sums].join('\n')));
   }
 
@@ -162,16 +174,24 @@ export class Handout {
 export function isWithheld(name: string, { released, isCourse }: Pick<Limits, 'released' | 'isCourse'>): boolean {
   // The record of catch-ups holds the instructor's own attempts.
   if (name === `steps/${RECORD_FILE}`) return true;
-  if (!isCourse && released >= ALL_STEPS.length) return false;
-  if (name === 'solutions/tsconfig.json' || name === 'solutions/README.md') return released === 0;
+  if (!isCourse && withheldSteps(released).length === 0) return false;
+  if (name === 'solutions/tsconfig.json' || name === 'solutions/README.md') return released.length === 0;
   const standalone = STANDALONE_FILES.find(({ file }) => file === name);
-  if (standalone !== undefined) return released < standalone.step;
+  if (standalone !== undefined) return !isRunnable(released, stepAt(standalone.step));
   const entry = SOLUTION_CODE.exec(name)?.[1];
   if (entry !== undefined) {
     const folder = name.startsWith('test/') ? entry.replace(/\.md$/, '') : entry;
-    return !ALL_STEPS.slice(0, released).some((step) => step.folder === folder);
+    return !released.includes(folder);
   }
+  if (isCourse && isOfAbsentStep(name, released)) return true;
   return isCourse && FOR_AUTHORS.test(name) && !STEP_TESTS.test(name) && name !== PAGES_WORKFLOW;
+}
+
+/** An instructor's own step that the order does not name may be a draft, or next week's assignment. */
+function isOfAbsentStep(name: string, released: Released): boolean {
+  const [, inSteps, elsewhere] = STEP_MATERIAL.exec(name) ?? [];
+  const folder = inSteps ?? elsewhere;
+  return folder !== undefined && !EVERY_STEP.includes(folder) && !released.includes(folder);
 }
 
 function isGenerated(name: string): boolean {

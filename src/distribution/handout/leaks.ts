@@ -2,7 +2,9 @@
 import { gapsIn } from '../../course/content/gaps.ts';
 import { withheldHeadings } from '../../course/content/hints.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
-import { ALL_STEPS, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { isReleased, withheldSteps, type Released } from '../../course/content/released-steps.ts';
+import { labelOf, type Step } from '../../course/content/step.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../course/content/variants.ts';
 import type { Limits } from './limits.ts';
@@ -14,14 +16,16 @@ const MIN_MATCHES = 2;
 /** Returns the label of the first step whose solution a text contains. */
 export type LeakFinder = (text: string) => string | undefined;
 
-export function leakFinder(root: string, released: number): LeakFinder {
+export function leakFinder(root: string, released: Released): LeakFinder {
   function solutionsOf(step: Step): string[] {
     const styled = SOLUTION_STYLES.map((style) => styledSolution(root, step, style));
     return [solutionIfGiven(root, step), ...styled].filter((source) => source !== undefined);
   }
   const starters = ALL_STEPS.map((step) => knownStarters(root, step)[0] ?? '');
-  const handedOut = [...starters, ...ALL_STEPS.slice(0, released).flatMap(solutionsOf)].map(compact).join('\n');
-  const gaps = ALL_STEPS.slice(released).flatMap((step) =>
+  const handedOut = [...starters, ...ALL_STEPS.filter((step) => isReleased(released, step)).flatMap(solutionsOf)]
+    .map(compact)
+    .join('\n');
+  const gaps = withheldSteps(released).flatMap((step) =>
     solutionsOf(step)
       .flatMap(gapsIn)
       .map((gap) => {
@@ -42,11 +46,13 @@ export function leakFinder(root: string, released: number): LeakFinder {
 /** Finds the hints that the course withholds by their headings, because a lesson may repeat a hint's text. */
 export function hintFinder(root: string, { released, hints }: Pick<Limits, 'released' | 'hints'>): LeakFinder {
   if (hints === 'all') return () => undefined;
-  const steps = ALL_STEPS.slice(released).map((step) => ({
+  const steps = withheldSteps(released).map((step) => ({
     label: labelOf(step.number),
     headings: withheldHeadings(root, step, hints).map(compact),
   }));
-  const handedOut = ALL_STEPS.slice(0, released).flatMap((step) => withheldHeadings(root, step, 'none'));
+  const handedOut = ALL_STEPS.filter((step) => isReleased(released, step)).flatMap((step) =>
+    withheldHeadings(root, step, 'none'),
+  );
   const known = compact(handedOut.join('\n'));
   return (text) => {
     const content = compact(text);

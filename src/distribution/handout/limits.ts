@@ -1,6 +1,7 @@
 /** What an instructor has decided to hand out. `Handout` applies these limits to the files. */
 import { HINT_LIMITS, type HintLimit } from '../../course/content/hints.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { EVERY_STEP, withheldSteps, type Released } from '../../course/content/released-steps.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readCourse, type Course } from '../course.ts';
@@ -8,9 +9,8 @@ import { readCourse, type Course } from '../course.ts';
 export interface Limits {
   /** A course also keeps the authors' material, such as the workshop's own tests, which quote solutions. */
   readonly isCourse: boolean;
-  /** The last step whose solution goes out; 0 means none. */
-  readonly released: number;
-  /** The hints that go out for later steps. */
+  readonly released: Released;
+  /** The hints that go out for the other steps. */
   readonly hints: HintLimit;
   /** Files and folders that never go out. */
   readonly exclude: readonly string[];
@@ -20,24 +20,32 @@ export interface Limits {
 
 export function limitsOf(root: string, course: Course | undefined = readCourse(root)): Limits {
   const { hints = 'all', exclude = [], include = [] } = course ?? {};
-  const released = (readManifest(root) ?? course)?.released ?? ALL_STEPS.length;
+  const released = readManifest(root)?.solutions ?? course?.released ?? EVERY_STEP;
   return { isCourse: course !== undefined, released, hints, exclude, include };
 }
 
-const STAMP = /rumor-handout-(\d+)-(none|questions|all)-([\da-f]{16})/;
+const STAMP = /rumor-handout((?:\.[\da-f]{16})*)-(none|questions|all)-([\da-f]{16})/;
 
 /** Every built file contains this text, so that its limits are known without searching it. */
 export function stampOf({ released, hints, exclude, include }: Limits): string {
-  const paths = checksum(Buffer.from(JSON.stringify([exclude.toSorted(), include.toSorted()])));
-  return `rumor-handout-${released}-${hints}-${paths}`;
+  // An own step that is left out is kept back, like an excluded file.
+  const own = ALL_STEPS.filter(({ isOwn }) => isOwn === true).map(({ folder }) => folder);
+  const paths = sumOf(JSON.stringify([exclude.toSorted(), include.toSorted(), own.toSorted()]));
+  return `rumor-handout${released.map((folder) => `.${sumOf(folder)}`).join('')}-${hints}-${paths}`;
+}
+
+function sumOf(text: string): string {
+  return checksum(Buffer.from(text));
 }
 
 /** Whether a built file has nothing that these limits keep back. One without a stamp may have anything. */
 export function isWithinLimits(built: string, limits: Limits): boolean {
   if (!limits.isCourse) return true;
-  const [, released, hints, paths] = STAMP.exec(built) ?? [];
+  const [, released = '', hints, paths] = STAMP.exec(built) ?? [];
   if (paths === undefined) return false;
   const allowedHints = HINT_LIMITS.slice(0, HINT_LIMITS.indexOf(limits.hints) + 1);
-  const hasAllowedHints = limits.released === ALL_STEPS.length || allowedHints.some((each) => each === hints);
-  return Number(released) <= limits.released && hasAllowedHints && stampOf(limits).endsWith(paths);
+  const hasAllowedHints = withheldSteps(limits.released).length === 0 || allowedHints.some((each) => each === hints);
+  const allowed = limits.released.map(sumOf);
+  const isReleasedNow = released.split('.').every((sum) => sum === '' || allowed.includes(sum));
+  return isReleasedNow && hasAllowedHints && stampOf(limits).endsWith(paths);
 }

@@ -1,7 +1,8 @@
 /** Tells the instructor which of their own changes a handout has, and which it leaves out. */
 import { join } from 'node:path';
 import { readText } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { printableName } from '../../platform/text/printable.ts';

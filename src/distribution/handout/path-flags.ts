@@ -1,7 +1,9 @@
 /** Reads and checks `--exclude` and `--include`, which `publish` and `kit` share. */
 import { isAbsolute, join } from 'node:path';
 import { filesIn } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { EVERY_STEP } from '../../course/content/released-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import type { Flag } from '../../platform/arguments.ts';
@@ -32,8 +34,9 @@ export const PATH_FLAGS: Readonly<Record<string, Flag>> = {
 const NEEDED = [
   /^(src|web|incidents|take-home|test\/(support|setup|earlier)|docs\/diagrams)\//,
   /^(rumor\.(js|cmd)|package(-lock)?\.json|tsconfig\.json|vitest\.config\.ts|pnpm-workspace\.yaml)$/,
+  /^(course-order\.txt|generated\/course-steps\.json)$/,
   /^(README\.md|LICENSE|\.npmrc|\.npmignore|\.gitignore|\.gitattributes)$/,
-  /^(steps|solutions)\/(.+\.ts|(.+\/)?(README\.md|hints\.md|tsconfig\.json))$/,
+  /^(steps|solutions)\/(.+\.ts|(.+\/)?(README\.md|hints\.md|(step|tsconfig)\.json))$/,
   /^test\/\d\d-[^/]+\.test\.ts$/,
   /^docs\/(typescript|node-api|glossary|real-systems|next-steps|student-edition)\.md$/,
   /^slides\/(element\/style\.css|tsconfig\.json)$/,
@@ -52,7 +55,7 @@ export function chosenPaths(
 /** A misspelled path is rejected, because the file would go out. */
 function exclusions(root: string, requested: readonly string[]): string[] {
   const shipped = releaseFiles(root);
-  // Every registered step's starter is published, including an instructor's own.
+  // Every step's starter is published, including an instructor's own.
   const starters = ALL_STEPS.map((step) => `steps/${fileOf(step)}`);
   const { files, strangers } = repositoryFiles(root);
   const needed = [...starters, ...files.filter((name) => shipped.has(name) && NEEDED.some((each) => each.test(name)))];
@@ -89,7 +92,7 @@ export function refuseAlwaysPacked(handout: Handout): void {
 function inclusions(root: string, requested: readonly string[], exclude: readonly string[]): string[] {
   const course = readCourse(root);
   const all = [...new Set([...(course?.include ?? []), ...requested])];
-  const everyStep = { isCourse: course !== undefined, released: ALL_STEPS.length };
+  const everyStep = { isCourse: course !== undefined, released: EVERY_STEP };
   for (const path of all) {
     const source = requested.includes(path) ? `--include ${path}` : `${COURSE_FILE} includes ${printableName(path)}`;
     const isInside = !isAbsolute(path) && !/^(\.\.?|\.git|\.workshop|dist|node_modules)(\/|$)/.test(path);

@@ -1,10 +1,11 @@
 /** Tells an instructor or a student which steps are tested or scored differently after an upgrade. */
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { ALL_STEPS, checksFileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
+import { checksFileOf, listStepNumbers, testFileOf, type Step } from '../../course/content/step.ts';
+import { importGraph, type FileReader } from '../../course/source/import-graph.ts';
 import { readerOf, testSources } from '../../course/content/test-files.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
-import { importGraph, type FileReader } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
@@ -75,7 +76,9 @@ function hasMissingImport(read: FileReader, names: readonly string[]): boolean {
 
 function describeChanges(before: Checksums, after: Checksums): string[] {
   const differing = (part: 'own' | 'shared'): Step[] =>
-    ALL_STEPS.filter(({ folder }) => before[folder] && after[folder] && before[folder][part] !== after[folder][part]);
+    COURSE_STEPS.filter(
+      ({ folder }) => before[folder] && after[folder] && before[folder][part] !== after[folder][part],
+    );
   const changed = differing('own');
   const affected = differing('shared').filter((step) => !changed.includes(step));
   if (changed.length + affected.length === 0) return [];
@@ -88,5 +91,5 @@ function describeChanges(before: Checksums, after: Checksums): string[] {
 }
 
 function listSteps(steps: readonly Step[]): string {
-  return `${steps.length === 1 ? 'step' : 'steps'} ${steps.map(({ number }) => labelOf(number)).join(', ')}`;
+  return listStepNumbers(steps.map(({ number }) => number));
 }

@@ -1,7 +1,10 @@
 /** Assembles a student edition from a handout. `publish` writes these files to a folder, and `kit` packs them. */
 import { join } from 'node:path';
 import { withStepNumber } from '../../course/content/gaps.ts';
-import { ALL_STEPS, isSameName, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { lastReleasedNumber } from '../../course/content/released-steps.ts';
+import { isSameName, type Step } from '../../course/content/step.ts';
+import { RUBRICS } from '../../course/declarations/declared-course.ts';
 import { knownStarters, MANIFEST_FILE, MANIFEST_SCHEMA, MANIFEST_VERSION } from '../../course/source/edition.ts';
 import { readManifest, type Manifest, type PublishedStep } from '../../course/source/edition.ts';
 import { restoreComments, withholdComments } from '../../course/source/withheld-comments.ts';
@@ -17,6 +20,7 @@ import { recordDemos } from './record-demos.ts';
 import { addressOf } from '../course.ts';
 import { studentPages } from './student-pages.ts';
 import { editedSteps, validateHelpers } from '../validate-course.ts';
+import { formatRecordedCourse, RECORDED_COURSE_FILE } from '../../course/declarations/recorded-course.ts';
 
 /** The parts of the deck that building the browser edition needs. */
 const SHARED_WITH_PAGE = ['slides/tsconfig.json'];
@@ -32,6 +36,7 @@ export async function editionFiles(handout: Handout, folder: string): Promise<Ma
   const added = handout.added.filter((name) => files.has(name));
   files.set(PACKAGE_RULES, Buffer.from(withFiles(handout.text(PACKAGE_RULES), added)));
   const manifest = { ...(await manifestFor(handout, previous)), repository: addressOf(folder) ?? previous?.repository };
+  files.set(RECORDED_COURSE_FILE, Buffer.from(formatRecordedCourse({ steps: ALL_STEPS, rubrics: RUBRICS })));
   files.set(MANIFEST_FILE, Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`));
   return new Map([...files, ...(await recordDemos(handout))]);
 }
@@ -57,9 +62,16 @@ async function manifestFor(handout: Handout, previous?: Manifest): Promise<Manif
     const formerFolders = formerFoldersOf(step, previous);
     steps[step.folder] = formerFolders.length === 0 ? published : { ...published, formerFolders };
   }
+  const solutions = handout.limits.released;
   // Whatever would make `grade` refuse the class stops the edition instead.
   await openBench(editedSteps(ROOT), store);
-  return { schema: MANIFEST_SCHEMA, version: MANIFEST_VERSION, released: handout.limits.released, steps };
+  return {
+    schema: MANIFEST_SCHEMA,
+    version: MANIFEST_VERSION,
+    released: lastReleasedNumber(solutions),
+    solutions,
+    steps,
+  };
 }
 
 /** Every starter that a student may have begun with, the current one first. */

@@ -6,13 +6,10 @@ import { comparedRuns } from '../../course/claims/comparison.ts';
 import { isDecision } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
-import {
-  ALL_STEPS,
-  featuredScenario,
-  REQUIRED_STEPS,
-  standardScenario,
-  type Step,
-} from '../../course/content/steps.ts';
+import { OFFERS, REQUIRED_STEPS, stepAt } from '../../course/content/course-steps.ts';
+import { isRunnable } from '../../course/content/released-steps.ts';
+import { featuredScenario, standardScenario } from '../../course/content/step-runs.ts';
+import type { Step } from '../../course/content/step.ts';
 import { LEVEL_FLAGS, RUN_FLAGS } from '../../course/scenario/wanted-run.ts';
 import { wantedRun, runForArguments } from '../../course/scenario/command-line.ts';
 import { codeFlag } from '../../course/source/code-folder.ts';
@@ -50,7 +47,7 @@ const PLAY: Grammar = {
 /** Records each withheld step's standard and featured run, its experiments, the finale, the tour and quoted runs. */
 export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>> {
   const { released } = handout.limits;
-  const incidents = incidentPages(ROOT).filter((page) => handout.has(page));
+  const incidents = incidentPages(ROOT).filter((page) => OFFERS.incidents && handout.has(page));
   const pages = [...REQUIRED_STEPS.map(({ folder }) => `steps/${folder}/README.md`), ...incidents];
   const standardRuns = REQUIRED_STEPS.flatMap((step) =>
     [standardScenario(step), featuredScenario(step)].map((scenario) => ({ step, scenario })),
@@ -61,8 +58,7 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
     )
     .map((run) => run.join(' '));
   const commands = [
-    FINALE.run,
-    FINALE.baseline,
+    ...(OFFERS.finale ? [FINALE.run, FINALE.baseline] : []),
     ...experiments,
     ...pages.flatMap((page) => commandsIn(handout.text(page))),
   ];
@@ -72,7 +68,7 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
   }));
   const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
-  const withheld = REQUIRED_STEPS.filter(({ number }) => number > released);
+  const withheld = REQUIRED_STEPS.filter((step) => !isRunnable(released, step));
   const decisions = withheld.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision);
   const recorded = await Promise.all(decisions.map(async (each) => [each, await recordTrials(each)] as const));
   for (const [decision, trials] of recorded) {
@@ -82,17 +78,17 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
     );
   }
   const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
-    step: ALL_STEPS[settings.step - 1]!,
+    step: stepAt(settings.step),
     scenario: scenarioOf(settings),
     file: tourDemoFile(settings),
   }));
   for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
     // The recording of an overload takes megabytes, so only its evidence and figures are published.
-    if (step.number <= released || demos.has(file) || scenario.bandwidth !== Infinity) continue;
+    if (isRunnable(released, step) || demos.has(file) || scenario.bandwidth !== Infinity) continue;
     demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
   }
   for (const run of incidentQueries(incidents).map((query) => planRun(query, runForArguments))) {
-    if (run.step.number <= released) continue;
+    if (isRunnable(released, run.step)) continue;
     demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
   }
   return demos;
@@ -129,5 +125,5 @@ function commandsIn(markdown: string): string[] {
 
 function runOf(args: string): { step: Step; scenario: Scenario } {
   const { request } = wantedRun(parse(PLAY, args.trim().split(/\s+/)), join(ROOT, 'solutions'));
-  return { step: ALL_STEPS[request.step - 1]!, scenario: request.scenario };
+  return { step: stepAt(request.step), scenario: request.scenario };
 }

@@ -1,8 +1,10 @@
 /** Recording a solution takes seconds, and `publish`, `kit`, the browser edition and the deck need the same runs. */
 import { join } from 'node:path';
-import { fileOf, kindOf, STORE_STEP, type Step } from '../../course/content/steps.ts';
+import { STORE_STEP } from '../../course/content/course-steps.ts';
+import { fileOf, kindOf, type Step } from '../../course/content/step.ts';
+import { importGraph, type FileReader } from '../../course/source/import-graph.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
-import { importGraph, readSource, type FileReader } from '../../course/source/imported-files.ts';
+import { readSource } from '../../course/source/imported-files.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { entryFor } from '../../platform/loader/cache.js';

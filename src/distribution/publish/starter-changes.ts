@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { diffComm } from 'node-diff3';
 import { withStepNumber } from '../../course/content/gaps.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { withheldSteps } from '../../course/content/released-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { currentStarter, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { solutionHelpers } from '../../course/source/imported-files.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -19,7 +20,7 @@ const MAX_COMMITS = 50;
 export function describeStarterGains(root: string, { folder, released }: Course): string[] {
   const previous = readManifest(folder);
   const shipped = releaseFiles(root);
-  const steps = ALL_STEPS.slice(released);
+  const steps = withheldSteps(released);
   const starters = steps.flatMap((step) => {
     const name = `steps/${fileOf(step)}`;
     const published = previous?.steps[previousFolderOf(step, previous)]?.starters[0];

@@ -1,7 +1,7 @@
 /** Writes a student edition to a folder, and updates it later. Files that were edited there are never replaced. */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { MANIFEST_FILE, readManifest, type Manifest } from '../../course/source/edition.ts';
 import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { CHECKSUMS_FILE, editionChecksums } from '../../course/source/file-lists.ts';

@@ -1,4 +1,4 @@
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { explanation } from '../../runner/tests/render-outcome.ts';

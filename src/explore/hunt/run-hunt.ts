@@ -1,5 +1,5 @@
 /** Runs one search. The terminal calls this in a child process, and the browser edition in a worker. */
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
@@ -37,7 +37,7 @@ export async function runHunt(
   onBatch?: () => Promise<void>,
 ): Promise<HuntReport | { readonly fault: RunFault }> {
   try {
-    const createNode = (await loadGuarded(runtime, code, ALL_STEPS[step - 1]!, SIZE.nodes)) as CreateNode<StepMessage>;
+    const createNode = (await loadGuarded(runtime, code, stepAt(step), SIZE.nodes)) as CreateNode<StepMessage>;
     const guard: Guard = (work) => guarded(runtime, SIZE, work);
     let percent = 0;
     onProgress(0);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
 import type { HuntJob } from './hunt-job.ts';
@@ -22,7 +22,7 @@ export const HUNTER = join(import.meta.dirname, 'child.ts');
 /** Searches the code in a folder for a minimal counterexample, in a child process. */
 export async function huntInChild(request: HuntRequest, options: HuntOptions = {}): Promise<HuntResult> {
   const job = await runJob<HuntJob>(HUNTER, request, {
-    step: STEPS[request.step - 1]!,
+    step: stepAt(request.step),
     code: request.code,
     ...options,
   });

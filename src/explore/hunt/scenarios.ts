@@ -1,4 +1,4 @@
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { NodeId, Update } from '../../gossip/types.ts';
 import type { NodeConfig } from './node-snapshot.ts';
 

@@ -1,4 +1,4 @@
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
 import { tableOf, type LabTable } from './comparison.ts';
 import { stepsOf } from './experiments/experiment.ts';
@@ -35,7 +35,7 @@ export async function runLab(
     const sheet = sheetsOf(experiment, columns).at(-1)!;
     if (isComplete(sheet)) onSheet?.(sheet);
   };
-  const step = ALL_STEPS[stepsOf(experiment).at(-1)! - 1]!;
+  const step = stepAt(stepsOf(experiment).at(-1)!);
   const job = await runInParallel(request, { step, code: request.code, onProgress, onBusy, signal });
   const sheets = sheetsOf(experiment, columns).filter(isComplete);
   const { printed } = job;

@@ -1,5 +1,5 @@
 /** Runs an experiment's trials. The terminal calls this in a child process, and the browser edition in a worker. */
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { CreateNode, Message } from '../../gossip/types.ts';
 import { faultOf, faultOutside, guarded, hasDecay, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RoundProgress, RunFault } from '../../runner/jobs/job.ts';
@@ -86,7 +86,7 @@ class Trials {
   async #load({ step }: Series): Promise<CreateNode> {
     let createNode = this.#code.get(step);
     if (createNode === undefined) {
-      createNode = await loadGuarded(this.#runtime, this.#request.code, ALL_STEPS[step - 1]!, this.#experiment.nodes);
+      createNode = await loadGuarded(this.#runtime, this.#request.code, stepAt(step), this.#experiment.nodes);
       this.#code.set(step, createNode);
     }
     return createNode;

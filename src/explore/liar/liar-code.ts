@@ -3,7 +3,8 @@ import { diffPatch } from 'node-diff3';
 import { withoutMarks } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { describeMisnamed } from '../../platform/fs/missing-file.js';
-import type { Step } from '../../course/content/steps.ts';
+import { EVERY_STEP, isReleased } from '../../course/content/released-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { mistakesFile, mistakesOf, describeStaleMistakes, type Mistake } from '../../course/content/variants.ts';
 import { join as joined, line, type Line } from '../../platform/text/line.ts';
 import { UsageError } from '../../platform/refusal.ts';
@@ -18,7 +19,7 @@ export function mistakeOf(root: string, step: Step, liar: Liar): Mistake & { rea
   const found = mistakesOf(root, step).filter(({ title }) => title.startsWith(liar.mistake));
   const [mistake] = found;
   if (mistake === undefined) {
-    if (step.number > (readManifest(root)?.released ?? Infinity)) {
+    if (!isReleased(readManifest(root)?.solutions ?? EVERY_STEP, step)) {
       throw new UsageError(`${notReleased(step)}, in which liar hides its bugs`);
     }
     const misnamed = describeMisnamed(root, join(root, mistakesFile(step)));

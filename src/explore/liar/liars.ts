@@ -1,4 +1,4 @@
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 
 /** A node with one hidden bug, which the learner identifies from its behavior in the `liar` game. */
 export interface Liar {

@@ -1,7 +1,8 @@
 /** Scores a learner's tests: a useful test passes on every correct solution, and fails on a liar. */
 import { join, relative } from 'node:path';
 import { solutionOf } from '../../course/content/material.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, stepsRunBy } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../course/content/variants.ts';
 import { inCopyOfSteps, writeSteps } from '../../course/source/workspace.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -73,7 +74,7 @@ export function runAgainst(root: string, step: Step, sources: readonly string[],
       await runner.close();
     }
   }
-  return inCopyOfSteps(root, ALL_STEPS.slice(0, step.number), trial, code);
+  return inCopyOfSteps(root, stepsRunBy(step), trial, code);
 }
 
 function withOriginalPaths(test: OwnTest, copy: string): OwnTest {

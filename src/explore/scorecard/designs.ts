@@ -2,7 +2,8 @@
 import type { CreateReplica } from '../../course/challenge/json-node.ts';
 import { createLevel, LEVEL_COUNT } from '../../course/challenge/levels.ts';
 import { runLevel } from '../../course/challenge/run-level.ts';
-import { CHALLENGE, STORE_STEP, type Step } from '../../course/content/steps.ts';
+import { CHALLENGE, STORE_STEP } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { NodeFault } from '../../host/node/node-fault.ts';
 import { faultOf, faultOutside, guarded, loadGuarded } from '../../runner/jobs/guard.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { CHALLENGE } from '../../course/content/steps.ts';
+import { CHALLENGE } from '../../course/content/course-steps.ts';
 import { runJob } from '../../runner/jobs/run-job.ts';
 import { inline, line, type Line } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';

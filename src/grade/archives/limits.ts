@@ -1,5 +1,5 @@
 import { decodeByLine } from '../../platform/text/encoding.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
 

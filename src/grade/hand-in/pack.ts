@@ -1,6 +1,7 @@
 import { lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileOf, REQUIRED_STEPS } from '../../course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { truePath } from '../../platform/fs/true-path.js';
 import { zip } from '../../platform/fs/zip-writer.ts';
 import { Refusal } from '../../platform/refusal.ts';

@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { runsTest } from '../../course/content/declared-tests.ts';
 import { hasSolutions } from '../../course/content/material.ts';
-import { ALL_STEPS, dependenciesOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, dependenciesOf } from '../../course/content/course-steps.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/step.ts';
 import { testSyntaxErrors } from '../../course/content/test-syntax.ts';
 import { describeEditedTests, editedTests } from '../../course/source/edited-tests.ts';
 import { knownStarters, readManifest } from '../../course/source/edition.ts';
@@ -32,7 +33,7 @@ export async function previewScore(
   due?: readonly Step[],
 ): Promise<string[]> {
   const isTried = (step: Step): boolean => isBegun(submission, step) && canPreviewScore(step);
-  const previewed = due ?? ALL_STEPS.filter((step) => step.optional !== true || isTried(step));
+  const previewed = due ?? COURSE_STEPS.filter((step) => step.optional !== true || isTried(step));
   const unrunnable = new Map<Step, string>();
   const { steps, note } = await gradeRunnable(submission, previewed, store, unrunnable);
   // A step that is not due may still be the reason why one that is due fails.

@@ -1,5 +1,5 @@
 /** Feedback for one student: what the instructor's table says about their work, and nothing about other students. */
-import { labelOf } from '../../course/content/steps.ts';
+import { labelOf } from '../../course/content/step.ts';
 import type { ZipEntry } from '../../platform/fs/zip-writer.ts';
 import { wrapPart } from '../../runner/tests/render-outcome.ts';
 import { wrap } from '../../platform/text/wrap.ts';

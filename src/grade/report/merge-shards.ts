@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
 import { decode } from '../../platform/text/encoding.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import type { Report } from './report.ts';
 import { SubmissionResult } from '../result-format.ts';

@@ -1,4 +1,5 @@
-import type { Step } from '../../course/content/steps.ts';
+import { isBefore } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { POINTS, pointsOf } from '../result.ts';
 import type { Marked, Share, SubmissionResult } from '../result-format.ts';
 import type { Twins } from '../scoring/same-files.ts';
@@ -58,7 +59,7 @@ export function firstFailure({ problem, steps }: SubmissionResult): { readonly s
   for (const { step, folder, state, own, reference, lacksEarlier } of steps) {
     const refusal = own.refusal ?? reference.refusal;
     if (refusal !== undefined) return { step: folder, text: `refused: ${refusal}` };
-    if (state === 'caught-up' || (state === 'missing' && step < lastOnReference)) continue;
+    if (state === 'caught-up' || (state === 'missing' && isBefore(step, lastOnReference))) continue;
     if (own.trouble !== undefined && state !== 'graded') return { step: folder, text: own.trouble.message };
     const failure = failureOf(lacksEarlier ? reference : own);
     // A line of a reference solution is not in the submission.

@@ -5,9 +5,10 @@ import { build, type BuildFailure, type Plugin } from 'esbuild';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { testFileOf, type Step } from '../../course/content/steps.ts';
+import { testFileOf, type Step } from '../../course/content/step.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { TEST_SCOPE } from '../../runner/quick/test-scope.ts';
+import { BUNDLED_COURSE } from '../../course/declarations/bundled-course.ts';
 
 /** Everything of ours that goes into a cell. */
 export interface Kit {
@@ -44,7 +45,7 @@ export function bundleTests(files: readonly string[], sourcemap: 'inline' | fals
   return bundle(files, {
     platform: 'neutral',
     format: 'cjs',
-    plugins: [asInRealm()],
+    plugins: [asInRealm(), BUNDLED_COURSE],
     supported,
     banner: { js: banner },
     footer: { js: footer },
@@ -91,6 +92,7 @@ async function bundle(entries: readonly string[], options: Parameters<typeof bui
     mainFields: ['module', 'main'],
     conditions: ['import'],
     define: DEFINED,
+    plugins: [BUNDLED_COURSE],
     ...options,
   }).catch((error: Partial<BuildFailure>) => {
     const { location, text } = error.errors?.[0] ?? {};

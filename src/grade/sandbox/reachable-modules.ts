@@ -1,4 +1,5 @@
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { finderAmong, pathOfImport } from './guest/imports.ts';
 import type { Compiled } from './compile.ts';
 import { importedPaths } from '../../course/source/imports.ts';

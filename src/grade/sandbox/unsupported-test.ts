@@ -2,7 +2,7 @@
 import { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { locateTest } from '../../course/content/declared-tests.ts';
-import { testFileOf, type Step } from '../../course/content/steps.ts';
+import { testFileOf, type Step } from '../../course/content/step.ts';
 import { readerOf } from '../../course/content/test-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';

@@ -1,5 +1,7 @@
 /** Decides which code in a submission is the learner's own. Comments and formatting never affect the answer. */
-import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { EVERY_STEP, isReleased, type Released } from '../../course/content/released-steps.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/step.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
 import { ROOT } from '../../platform/fs/root.ts';
@@ -15,8 +17,8 @@ interface KnownCode {
   readonly copies: ReadonlyMap<string, readonly string[]>;
   readonly starters: ReadonlyMap<string, readonly string[]>;
   readonly reference: Modules;
-  /** The last step whose solution a course has released. Undefined without a course, where everyone has them all. */
-  readonly releasedInCourse?: number | undefined;
+  /** Undefined without a course, where everyone has every solution. */
+  readonly releasedInCourse?: Released | undefined;
 }
 
 export interface Authorship {
@@ -66,8 +68,8 @@ export function authorshipOf(step: Step, submission: Submission, modules: Module
 }
 
 /** A student edition says which solutions it had. For loose files, only the course's current release is known. */
-function hadSolution(step: Step, { solutions }: Submission, { releasedInCourse = Infinity }: KnownCode): boolean {
-  return solutions?.includes(fileOf(step)) ?? step.number <= releasedInCourse;
+function hadSolution(step: Step, { solutions }: Submission, { releasedInCourse = EVERY_STEP }: KnownCode): boolean {
+  return solutions?.includes(fileOf(step)) ?? isReleased(releasedInCourse, step);
 }
 
 /** A committed record can be older than the files: the learner may have restored an attempt in their editor since. */

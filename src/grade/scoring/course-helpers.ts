@@ -4,7 +4,8 @@
  */
 import { join, posix } from 'node:path';
 import { readText } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { isFile, solutionHelpers } from '../../course/source/imported-files.ts';
 import type { Compiled } from '../sandbox/compile.ts';
 import { finderAmong, pathOfImport } from '../sandbox/guest/imports.ts';

@@ -5,14 +5,14 @@
 import { readGaps, replaceGaps, type GapState } from '../../course/content/gap-state.ts';
 import { fillGaps, findTodos, gapsIn, lineAt, starterOf } from '../../course/content/gaps.ts';
 import { findPastedCode, hasFence } from '../../course/content/pasted-code.ts';
-import { ALL_STEPS, fileOf, kindOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, kindOf, type Rubric, type Step } from '../../course/content/step.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
 import { findCause, withTodoAdvice } from '../../runner/tests/verdict.ts';
 import { isDoneHere, mark, POINTS, shareOfPoints } from '../result.ts';
 import type { GapResult, Marked, RunResult } from '../result-format.ts';
 import { filterInTurn, findCorrectGaps, subsetsOf } from './correct-gaps.ts';
 import { reachedTodo, rubricScore, type RunTests } from './rubric-score.ts';
-import type { Rubric } from './rubrics.ts';
 
 /** Only a file that meets its whole rubric earns more. */
 const MAX_PARTIAL_POINTS = 9.9;

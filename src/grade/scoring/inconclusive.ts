@@ -1,4 +1,5 @@
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { currentStarter } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { isDoneHere } from '../result.ts';
@@ -12,12 +13,12 @@ const HEADER = /\* Step (\d\d): (.*)/;
 export function whyInconclusive(result: StepResult, { files, garbled }: Submission): string | undefined {
   const { step, state, folder, own, reference } = result;
   if (state !== 'graded' || isDoneHere(own) || isDoneHere(reference)) return undefined;
-  const otherStep = otherStepInHeader(ALL_STEPS[step - 1]!, files);
+  const otherStep = otherStepInHeader(stepAt(step), files);
   if (otherStep !== undefined) return `${folder.slice(0, 2)} seems to be the file for step ${otherStep}`;
   const failures = [reference.trouble, ...reference.tests.filter(({ further }) => !further)];
   const failure = failures.flatMap((each) => each?.failure ?? []).find((each) => each.kind !== 'todo');
   if (failure !== undefined) return `${folder.slice(0, 2)} ${describeSandboxFailure(failure)}`;
-  const isGarbled = garbled?.includes(fileOf(ALL_STEPS[step - 1]!));
+  const isGarbled = garbled?.includes(fileOf(stepAt(step)));
   return isGarbled ? `${folder.slice(0, 2)} has a syntax error outside its gaps, so it has no score` : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** The sandbox is stopped from outside, so it leaves no stack. A control run finds the gap that does not return. */
 import { readGaps, replaceGaps } from '../../course/content/gap-state.ts';
 import { lineAt, starterOf } from '../../course/content/gaps.ts';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { matchingVersion } from '../../course/source/starter-origin.ts';
 import type { Marked, RunResult, TestResult } from '../result-format.ts';
 import { INFINITE_LOOP } from '../sandbox/explain.ts';

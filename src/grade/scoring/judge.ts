@@ -1,7 +1,11 @@
 import { hasSolutions, solutionOf } from '../../course/content/material.ts';
 import { currentStarter, knownSolutions, knownStarters, readManifest } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { ALL_STEPS, dependenciesOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf, indexOfStep, isBefore, stepAt, stepsBefore } from '../../course/content/course-steps.ts';
+import { isReleased, type Released } from '../../course/content/released-steps.ts';
+import { declarationFileOf, fileOf, labelOf, testFileOf, type Rubric, type Step } from '../../course/content/step.ts';
+import { RUBRICS } from '../../course/declarations/declared-course.ts';
+import { untestedCriteria } from './rubric.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { compileAll, compileModule, type Compiled } from '../sandbox/compile.ts';
 import { readHelpers, withoutProvided, withReference } from './course-helpers.ts';
@@ -20,7 +24,6 @@ import { keyOf, type Store } from './result-cache.ts';
 import { fingerprintsOf, fingerprintsOfSolutions, normalised } from './same-files.ts';
 import { authorshipNotes, authorshipOf, beforeCatchUp, withResumedAttempts, type Authorship } from './authorship.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
-import { RUBRICS, untestedCriteria, type Rubric } from './rubrics.ts';
 import { locateTest } from '../../course/content/declared-tests.ts';
 import { readerOf, testedExports } from '../../course/content/test-files.ts';
 import { editedTests } from '../../course/source/edited-tests.ts';
@@ -49,9 +52,9 @@ export interface Bench {
   readonly titles: Readonly<Record<string, readonly string[]>>;
   /** The required tests of each step that pass when the code answers nothing, by step folder. */
   readonly baselines: Readonly<Record<string, readonly string[]>>;
-  /** The last step whose solution students are known to have. */
-  readonly released: number;
-  readonly releasedInCourse?: number | undefined;
+  /** The solutions that students are known to have. */
+  readonly released: Released;
+  readonly releasedInCourse?: Released | undefined;
   readonly store: Store;
   /** What is being run: the same code is waited for, and not run beside itself. */
   readonly running: Map<string, Promise<CellResult>>;
@@ -71,10 +74,10 @@ export class BenchError extends Refusal {
 /** A bench that says which tests pass. Points also need the baselines, which a student edition brings with it. */
 export async function setUp(steps: readonly Step[], store: Store): Promise<Bench> {
   // A class that begins in the middle stands on the solutions before.
-  const most = Math.max(...steps.map(({ number }) => number));
+  const reached = ALL_STEPS.slice(0, Math.max(...steps.map(({ number }) => indexOfStep(number))) + 1);
   const published = Object.entries(readManifest(ROOT)?.steps ?? {});
   const isAvailable = (step: Step): boolean => published.length === 0 || hasSolutions(ROOT, step.number);
-  const solutions = new Map(ALL_STEPS.filter((step) => step.number <= most && isAvailable(step)).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
+  const solutions = new Map(reached.filter(isAvailable).map((step) => [fileOf(step), solutionOf(ROOT, step)]));
   const [kit, reference] = await Promise.all([compileKit(steps), compileAll(new Map([...solutions, ...readHelpers(ROOT, 'solutions')]))]);
   const provided = readHelpers(ROOT, 'steps');
   // The sandbox rejects a run with other titles than these, which would blame the code for an edit of the tests.
@@ -82,7 +85,7 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
     .filter((step) => published.length > 0 && editedTests(ROOT, step).length > 0)
     .map(({ folder }) => folder);
   // An earlier step that was caught up without an attempt is recognized by its starter.
-  const starters = new Map(ALL_STEPS.filter(({ number }) => number <= most).map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
+  const starters = new Map(reached.map((step) => [fileOf(step), knownStarters(ROOT, step).map(normalised)]));
   return {
     steps,
     kit,
@@ -95,7 +98,7 @@ export async function setUp(steps: readonly Step[], store: Store): Promise<Bench
       published.filter(([folder]) => !edited.includes(folder)).map(([folder, { tests }]) => [folder, tests]),
     ),
     baselines: Object.fromEntries(published.map(([folder, { baseline }]) => [folder, baseline])),
-    released: readManifest(ROOT)?.released ?? 0,
+    released: readManifest(ROOT)?.solutions ?? [],
     store,
     running: new Map(),
   };
@@ -124,7 +127,7 @@ async function tryOut(bench: Bench, cell: Cell, step: Step, starter: string): Pr
   const titles = await checkSolution(bench, cell, step);
   const [untested] = untestedCriteria(RUBRICS[step.folder] ?? { scored: [] }, titles);
   if (untested !== undefined) {
-    throw new BenchError(`cannot grade: step ${step.folder} has no test titled "${untested}"; restore it, or edit src/grade/scoring/rubrics.ts`);
+    throw new BenchError(`cannot grade: step ${step.folder} has no test titled "${untested}"; restore it, or edit its points in ${declarationFileOf(step)}`);
   }
   const wrong = await withText(bench, cell, step, starter);
   if (isDoneHere(wrong)) throw new BenchError(`cannot grade: the starter for step ${step.folder} passes its tests`);
@@ -244,7 +247,7 @@ export async function judge(bench: Bench, handedIn: Submission): Promise<Submiss
     ...intakeNotes(submission),
     ...bench.steps.filter((step) => importsSolution(fileOf(step), own)).map(borrowingNote),
     ...doubts.flatMap((why, i) => (why === undefined ? [] : [{ text: why, feedback: `Step ${why}.`, steps: [steps[i]!.step] }])),
-    ...lowerBoundNotes(steps.filter(({ step }) => bench.reference.has(fileOf(ALL_STEPS[step - 1]!)))),
+    ...lowerBoundNotes(steps.filter(({ step }) => bench.reference.has(fileOf(stepAt(step))))),
     ...authorshipNotes(authorship),
     ...releaseNotes(steps),
     ...missingEarlierNotes(steps),
@@ -348,7 +351,7 @@ async function judgeStep(bench: Bench, cell: Cell, submission: Submission, own: 
 
 /** @param borrowed the earlier steps that the `own` run takes from the reference */
 function runsWithWithheldCode({ reference, released }: Bench, step: Step, borrowed: readonly string[]): StepResult['withheldIn'] {
-  const withheld = filesBefore(step).slice(released).filter((name) => reference.has(name));
+  const withheld = stepsBefore(step).filter((each) => !isReleased(released, each)).map(fileOf).filter((name) => reference.has(name));
   if (withheld.length === 0) return 'none';
   return borrowed.some((name) => withheld.includes(name)) ? 'both' : 'reference';
 }
@@ -359,12 +362,12 @@ function onReference(bench: Bench, step: Step, own: Modules): Modules {
 }
 
 function filesBefore(step: Step): string[] {
-  return ALL_STEPS.slice(0, step.number - 1).map(fileOf);
+  return stepsBefore(step).map(fileOf);
 }
 
 /** What a step may stand on when it stands on the reference: none of the later ones, which solve it too. */
 function upTo(step: Step, modules: Modules): Modules {
-  const later = new Set(ALL_STEPS.filter(({ number }) => number > step.number).map(fileOf));
+  const later = new Set(ALL_STEPS.filter(({ number }) => isBefore(step.number, number)).map(fileOf));
   return new Map([...modules].filter(([name]) => !later.has(name)));
 }
 

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { importCandidates } from '../../course/source/import-candidates.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';

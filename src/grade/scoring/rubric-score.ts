@@ -9,7 +9,7 @@ import { blankComments } from '../../course/content/without-comments.ts';
 import { isDoneHere, mark, POINTS } from '../result.ts';
 import type { Marked, RunResult, TestResult } from '../result-format.ts';
 import { emptyValueOf } from './empty-value.ts';
-import type { Rubric } from './rubrics.ts';
+import type { Rubric } from '../../course/content/step.ts';
 
 /** Answers of code that does nothing. */
 export const IDLE_ANSWERS: readonly string[] = ['[]', 'undefined', 'false'];

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { knownSolutions } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { Submission } from '../submissions/take-in.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 
 /** Submissions whose file of a step says the same, apart from comments and white space. */
 export interface Twins {

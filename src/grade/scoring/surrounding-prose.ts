@@ -6,7 +6,8 @@
 import { gapNames } from '../../course/content/gap-functions.ts';
 import { readGaps, replaceGaps } from '../../course/content/gap-state.ts';
 import { gapsIn } from '../../course/content/gaps.ts';
-import { ALL_STEPS, exportsOf, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { exportsOf, fileOf, type Step } from '../../course/content/step.ts';
 import { blankComments, blankText } from '../../course/content/without-comments.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { ROOT } from '../../platform/fs/root.ts';

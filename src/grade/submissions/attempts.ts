@@ -1,6 +1,7 @@
 /** Combines a learner's repeated or partial uploads. For each file, the latest version with work in it counts. */
 import { isUnwritten } from '../../course/content/gap-state.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import { NoStepsError } from './ungraded-files.ts';

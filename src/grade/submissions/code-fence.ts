@@ -1,6 +1,7 @@
 /** Reads code that was copied from a chat together with its Markdown fence, as CommonMark defines it. */
 import { gapsIn } from '../../course/content/gaps.ts';
-import { ALL_STEPS, exportsOf, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { exportsOf, fileOf, labelOf, type Step } from '../../course/content/step.ts';
 
 /** A fence may be in a block quote or a list item. In a chat, it may also follow a colon. */
 const OPENING = /^(?:((?:[ \t>]|[-+*][ \t]|\d{1,9}[.)][ \t])*)|.*?: )(`{3,}|~{3,})/;

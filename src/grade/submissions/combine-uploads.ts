@@ -1,4 +1,4 @@
-import { STEPS } from '../../course/content/steps.ts';
+import { STEPS } from '../../course/content/course-steps.ts';
 import { readTogether } from './attempts.ts';
 import { classifyUnownedFiles } from './unowned-files.ts';
 import { findMisnamedFiles, latestMisnamedFiles } from './misnamed-files.ts';

@@ -1,4 +1,4 @@
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import type { Entry } from '../archives/entry.ts';
 import { isArchive, MOST_ARCHIVE } from '../archives/limits.ts';
 import { zipEntries } from '../archives/zip.ts';

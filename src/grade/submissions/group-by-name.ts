@@ -1,4 +1,4 @@
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { withoutExtension } from '../archives/limits.ts';
 import type { Part } from './part.ts';
 import type { Person } from './person.ts';

@@ -1,4 +1,4 @@
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import type { Entry } from '../archives/entry.ts';
 import { submittersIn } from './gradescope.ts';

@@ -1,7 +1,8 @@
 /** Opens a submission, or a class of them, that lies on disk. */
 import { lstatSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { Entry } from '../archives/entry.ts';
 import { folderEntries, readPlain } from '../archives/folder.ts';
 import { IntakeError, megabytes, MOST_ARCHIVE } from '../archives/limits.ts';

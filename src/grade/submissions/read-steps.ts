@@ -1,7 +1,8 @@
-import * as v from 'valibot';
 import { EDITION_FOLDER } from '../../course/source/workshop-files.ts';
 import { readJson } from '../../platform/schema.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { isReleased } from '../../course/content/released-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import type { Entry } from '../archives/entry.ts';
 import { DamagedFile, IntakeError, megabytes, MOST_FILE, MOST_FILES, MOST_OF_A_PERSON, ofOneRoot, textOf } from '../archives/limits.ts';
 import { importCandidates } from '../../course/source/import-candidates.ts';
@@ -11,6 +12,7 @@ import type { Part, StepFile } from './part.ts';
 import { ACTIVITY_IN_ZIP, RECORD_FILE, readRecord, releaseInPackage, type SubmissionRecord } from '../../course/content/submission-record.ts';
 import { importedPaths } from '../../course/source/imports.ts';
 import { decode } from '../../platform/text/encoding.ts';
+import { ReleaseInManifest } from '../../course/source/manifest-release.ts';
 
 /** What one person wrote. */
 export interface Steps {
@@ -98,8 +100,8 @@ export function readSteps({ files: stepFiles, near, other }: Found): Steps {
   const manifest = other?.((found[0]?.root ?? '').replace(/(steps)?$/, 'package.json'));
   const release = releaseInPackage(manifest && textOfRecord(manifest)) ?? packedBy;
   const edition = other?.((found[0]?.root ?? '').replace(/(steps)?$/, `${EDITION_FOLDER}/edition.json`));
-  const released = readJson(v.object({ released: v.number() }), edition && textOfRecord(edition))?.released;
-  const solutions = released === undefined ? recorded : ALL_STEPS.slice(0, Math.max(0, released)).map(fileOf);
+  const released = readJson(ReleaseInManifest, edition && textOfRecord(edition));
+  const solutions = released === undefined ? recorded : ALL_STEPS.filter((step) => isReleased(released, step)).map(fileOf);
   const activityEntry = other?.((found[0]?.root ?? '').replace(/(steps)?$/, ACTIVITY_IN_ZIP));
   const activity = activityEntry && textOfRecord(activityEntry);
   return { files, unread, notes, record, solutions, release, ...(activity && { activity }), originals, copy: learner?.copy };

@@ -1,6 +1,7 @@
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { nearMiss } from '../../course/source/misnamed-steps.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { Entry } from '../archives/entry.ts';
 import { isLmsName } from './lms-exports.ts';
 import { isArchive, withoutExtension } from '../archives/limits.ts';

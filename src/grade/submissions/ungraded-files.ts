@@ -1,7 +1,8 @@
 import { decode } from '../../platform/text/encoding.ts';
 import { JUNK_FILES } from '../../platform/fs/junk.ts';
 import { withStepNumber } from '../../course/content/gaps.ts';
-import { ALL_STEPS, fileOf, isSameName, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, isSameName, type Step } from '../../course/content/step.ts';
 import type { Entry } from '../archives/entry.ts';
 import { IntakeError, MOST_FILE, MOST_FILES, OF_THE_WORKSHOP } from '../archives/limits.ts';
 import { intendedStepFile } from './misnamed-files.ts';

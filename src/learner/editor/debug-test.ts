@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { firstFailure, isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { verdictLines } from '../../runner/tests/render-outcome.ts';

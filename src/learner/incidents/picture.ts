@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Investigation, RemedyResult } from '../../course/incidents/investigation.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import { needsDemo } from '../../course/source/edition.ts';
 import { demoFile } from '../../course/source/recorded-nodes.ts';
@@ -17,7 +17,7 @@ export function pictureOf(
   const { scenario } = tried ?? attempt.symptom;
   const { run } = tried?.remedy ?? attempt.incident;
   const { request, spot } = runForArguments(run, attempt.isReference ? 'solutions' : ownCode);
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   if (needsDemo(request.code, step) && !existsSync(join(ROOT, demoFile(step, scenario)))) return undefined;
   return { request: { ...request, scenario, hidesCauses: attempt.incident.diagnosis === undefined }, spot };
 }

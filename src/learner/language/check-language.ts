@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { isStepCode, type Problem } from '../../course/language/problem.ts';
 import { describeTypeError } from '../../course/language/type-errors.ts';
 import { findCompiler } from '../../course/source/compiler.ts';

@@ -1,6 +1,6 @@
 /** How watch mode and `step` present language mistakes and type errors. */
 import { join } from 'node:path';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import {
   byRelevance,
   findLanguageCause,

@@ -1,5 +1,6 @@
 /** Decides what a catch-up replaces. */
-import { ALL_STEPS, dependenciesOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, dependenciesOf, indexOfStep, prerequisitesOf } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { isFinished, standingsOf, type Results, type Written } from './standing.ts';
 
 /** A copy of the learner's files, on which to try solutions. */
@@ -20,7 +21,7 @@ export async function stepsKeptByCatchUp(
   withTrial: (use: (trial: Trial) => Promise<Step[]>) => Promise<Step[]>,
 ): Promise<Step[]> {
   const earlier = prerequisitesOf(target);
-  const isOwn = (step: Step): boolean => files[step.number - 1]!.file === 'own';
+  const isOwn = (step: Step): boolean => files[indexOfStep(step.number)]!.file === 'own';
   const firstUnproven = standingsOf(files, tested, earlier).findIndex((standing) => !isFinished(standing));
   if (firstUnproven === -1 || !earlier.some(isOwn)) return earlier.filter(isOwn);
 
@@ -43,5 +44,5 @@ export async function stepsKeptByCatchUp(
 
 /** The step to catch up to, for a learner who is stuck on `step`. Undefined if no step builds on it. */
 export function stepBeyond(step: Step): Step | undefined {
-  return ALL_STEPS.find((each) => prerequisitesOf(each).some(({ number }) => number === step.number));
+  return COURSE_STEPS.find((each) => prerequisitesOf(each).some(({ number }) => number === step.number));
 }

@@ -1,6 +1,6 @@
 /** Estimates the traffic of a cluster of any size from three short runs of the learner's code and settings. */
 import type { Reading } from '../../course/claims/claims.ts';
-import { CLUSTER_STEP } from '../../course/content/steps.ts';
+import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
 import { COUNT, KILOBYTES_PER_SECOND, PER_SECOND, type Quantity } from '../../platform/text/read-number.ts';
 import { counted } from '../../recording/story/moment.ts';
 import { KNOB_DEFAULTS } from '../../sim/knobs.ts';

@@ -1,6 +1,7 @@
 /** Everything that a learner can open, in the order of the course. Both editions show it as their list of steps. */
 import type { Decision } from '../../course/claims/decision.ts';
-import { ALL_STEPS, dependenciesOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, dependenciesOf, indexOfStep, OFFERS, stepAt } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { findingsOf, type Finding } from './findings.ts';
 import type { Activity } from './record/activity.ts';
@@ -43,6 +44,9 @@ export interface Whereabouts {
   activity(): Activity;
 }
 
+const FINDINGS: MapRow = { code: 'f', title: 'Your findings', note: '', to: { kind: 'findings' } };
+const LIBRARY: MapRow = { code: 'e', title: 'Export your library', note: '', to: { kind: 'library' } };
+
 export function courseMap(learner: Whereabouts): MapRow[] {
   const [standings, files, activity] = [learner.standings(), learner.files(), learner.activity()];
   const findings = findingsOf(learner.decisions(), activity, files);
@@ -50,7 +54,7 @@ export function courseMap(learner: Whereabouts): MapRow[] {
   function rowsOf(step: Step, index: number): MapRow[] {
     const title = step.optional === true ? `${step.title} (optional)` : step.title;
     const standing = describeStanding(standings[index]!, files[index]?.file ?? 'missing');
-    const awaited = dependenciesOf(step).find(({ number }) => standings[number - 1] === 'open');
+    const awaited = dependenciesOf(step).find(({ number }) => standings[indexOfStep(number)] === 'open');
     const note = standing === 'not done' && awaited !== undefined ? `needs step ${awaited.number}` : standing;
     const own = findings.filter((finding) => finding.step === step.number);
     return [{ code: String(step.number), title, note, to: { kind: 'step', step } }, ...own.map(decisionRow)];
@@ -69,19 +73,19 @@ export function courseMap(learner: Whereabouts): MapRow[] {
   }
 
   return [
-    ...ALL_STEPS.flatMap((step, index) => (step.optional === true ? [] : rowsOf(step, index))),
-    ...learner.incidents().map(incidentRow),
-    { code: 'f', title: 'Your findings', note: '', to: { kind: 'findings' } },
-    { code: 'e', title: 'Export your library', note: '', to: { kind: 'library' } },
-    ...ALL_STEPS.flatMap((step, index) => (step.optional === true ? rowsOf(step, index) : [])),
+    ...COURSE_STEPS.flatMap((step, index) => (step.optional === true ? [] : rowsOf(step, index))),
+    ...(OFFERS.incidents ? learner.incidents().map(incidentRow) : []),
+    ...(findings.length > 0 ? [FINDINGS] : []),
+    ...(OFFERS.library ? [LIBRARY] : []),
+    ...COURSE_STEPS.flatMap((step, index) => (step.optional === true ? rowsOf(step, index) : [])),
   ];
 }
 
 /** A decision runs its step's code, so until that passes, it leads to the step. */
 export function destinationOf({ step, decision }: Finding, standings: readonly Standing[]): Destination {
-  return isFinished(standings[step - 1]!)
+  return isFinished(standings[indexOfStep(step)]!)
     ? { kind: 'decision', decision }
-    : { kind: 'step', step: ALL_STEPS[step - 1]! };
+    : { kind: 'step', step: stepAt(step) };
 }
 
 /** No step is left blank, which would look as if work had been lost. */

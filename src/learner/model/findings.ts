@@ -4,6 +4,7 @@ import { DecisionPage } from './decision.ts';
 import type { Activity } from './record/activity.ts';
 import type { Written } from './standing.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
 
 export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
 export const FINDINGS_METHOD =
@@ -30,7 +31,7 @@ export function findingsOf(
 ): Finding[] {
   return decisions.map((decision) => {
     const page = new DecisionPage(decision, activity);
-    page.useCode(files[Number(decision.run[0]) - 1]?.codeId() ?? '');
+    page.useCode(files[indexOfStep(Number(decision.run[0]))]?.codeId() ?? '');
     return findingOf(page);
   });
 }

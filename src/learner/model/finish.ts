@@ -1,5 +1,15 @@
 /** The summary after the core course, and the page that ends the whole one. Both editions present them. */
-import { ALL_STEPS, APPLICATIONS_STEP, CHALLENGE, nextStep, STEPS, type Step } from '../../course/content/steps.ts';
+import {
+  APPLICATIONS_STEP,
+  CHALLENGE,
+  COURSE_STEPS,
+  indexOfStep,
+  isBefore,
+  nextStep,
+  OFFERS,
+  REQUIRED_STEPS,
+} from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import { isFinished, type Standing } from './standing.ts';
 
@@ -27,12 +37,21 @@ export interface Finish {
   readonly offers: readonly Offer[];
 }
 
-/** `takeaways` has one entry for each step. */
+/** The summary ends on false positives, so it needs a next step that reduces them. */
+export function hasSummary(step: Step): boolean {
+  return step.endsCore === true && nextStep(step)?.improves === 'accused';
+}
+
+/** The headlines of the required steps up to `last`. `takeaways` has one entry for each step. */
+export function ideasUpTo(last: Step, takeaways: readonly (Takeaway | undefined)[]): string[] {
+  const steps = REQUIRED_STEPS.filter(({ number }) => !isBefore(last.number, number));
+  return steps.map(({ number, builds, title }) => takeaways[indexOfStep(number)]?.headline ?? builds ?? title);
+}
+
 export function summaryAfter(step: Step, takeaways: readonly (Takeaway | undefined)[]): Summary {
-  const ideaOf = ({ number, builds, title }: Step): string => takeaways[number - 1]?.headline ?? builds ?? title;
   return {
     title: 'The core course is complete. Together, these ideas make a gossip protocol:',
-    ideas: ALL_STEPS.slice(0, step.number).map(ideaOf),
+    ideas: ideasUpTo(step, takeaways),
     limit: FALSE_POSITIVES,
     next: offerOf(nextStep(step)!),
   };
@@ -40,10 +59,12 @@ export function summaryAfter(step: Step, takeaways: readonly (Takeaway | undefin
 
 /** `standings` has one entry for each step. A step that was caught up is not the learner's work. */
 export function finishOf(standings: readonly Standing[]): Finish {
-  const own = STEPS.filter((_, index) => standings[index] === 'done').length;
-  const share = own === STEPS.length ? `all ${own}` : `${own} of its ${STEPS.length}`;
+  const count = REQUIRED_STEPS.length;
+  const own = REQUIRED_STEPS.filter(({ number }) => standings[indexOfStep(number)] === 'done').length;
+  const share = own === count ? `all ${own}` : `${own} of its ${count}`;
+  const written = count === 1 ? '' : ` You wrote ${share} steps.`;
   return {
-    title: `This is your cluster. You wrote ${share} steps.`,
+    title: `${OFFERS.finale ? 'This is your cluster.' : 'The course is complete.'}${written}`,
     limit: 'Gossip suits data that may be briefly stale. Locks and balances need consensus.',
     offers: openOptionalSteps(standings).map(offerOf),
   };
@@ -51,12 +72,12 @@ export function finishOf(standings: readonly Standing[]): Finish {
 
 /** Step 10 comes first, because it answers the lost write that the cluster ends on. */
 function openOptionalSteps(standings: readonly Standing[]): Step[] {
-  const open = ALL_STEPS.filter(({ optional }, index) => optional === true && !isFinished(standings[index]!));
+  const open = COURSE_STEPS.filter(({ optional }, index) => optional === true && !isFinished(standings[index]!));
   return open.sort((a, b) => Number(b === APPLICATIONS_STEP) - Number(a === APPLICATIONS_STEP));
 }
 
 function offerOf(step: Step): Offer {
-  if (step === APPLICATIONS_STEP) return { step, goal: 'count likes without losing any' };
-  if (step === CHALLENGE) return { step, goal: 'design your own protocol' };
+  if (step.number === APPLICATIONS_STEP.number) return { step, goal: 'count likes without losing any' };
+  if (step.number === CHALLENGE.number) return { step, goal: 'design your own protocol' };
   return { step, goal: step.optional === true ? step.title : `add ${step.title.toLowerCase()}` };
 }

@@ -5,12 +5,22 @@
 import { isDecision, type Decision } from '../../course/claims/decision.ts';
 import { COUNTER } from '../../course/content/applications.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
-import { nextStep, REQUIRED_STEPS, STORE_STEP, type Step } from '../../course/content/steps.ts';
+import {
+  indexOfStep,
+  isBefore,
+  isInCourse,
+  nextStep,
+  OFFERS,
+  REQUIRED_STEPS,
+  STORE_STEP,
+} from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { DecisionPage } from './decision.ts';
 import type { MilestoneState, Pass } from './phase.ts';
 import type { Standing } from './standing.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { ENTRIES } from '../../course/content/menu-entries.ts';
+import { hasSummary } from './finish.ts';
 
 export type FlowPage = 'run' | 'decision' | 'takeaway' | 'prediction' | 'summary' | 'finish' | 'findings';
 
@@ -112,11 +122,11 @@ export function experimentActions(flow: Flow): (Action & { readonly to: Flow })[
   return flow.experiments.map((each) => experimentAction(flow, each));
 }
 
-/** `standings` has an entry for each required step. */
+/** `standings` has one entry for each step. */
 export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonly Standing[]): Actions {
   const to = afterRun(flow);
   const skip = flow.isFirstRun ? { label: `Skip to the ${to.page}`, name: `skip to the ${to.page}`, to } : undefined;
-  const open = REQUIRED_STEPS.find((_, index) => standings[index] === 'open');
+  const open = REQUIRED_STEPS.find(({ number }) => standings[indexOfStep(number)] === 'open');
   if (pass.kind === 'passed') {
     const onward = onwardAction(flow, step, open);
     return { skip, onward, bypass: bypassAction(flow), detour: detourAction(flow), review: reviewAction(flow) };
@@ -130,7 +140,8 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
   }
   const level = { label: `Go on to level ${nextLevel}`, name: `level ${nextLevel}`, to: next };
   // The later levels need the ideas of the step that completes the protocol.
-  if (open === undefined || open.number > STORE_STEP.number) return { skip, detour: undefined, onward: level };
+  if (open === undefined || !isInCourse(STORE_STEP.number) || isBefore(STORE_STEP.number, open.number))
+    return { skip, detour: undefined, onward: level };
   const detour = {
     ...level,
     label: `Try level ${nextLevel}, which is easier after step ${STORE_STEP.number}`,
@@ -142,6 +153,8 @@ export function actionsOf(flow: Flow, step: Step, pass: Pass, standings: readonl
 function onwardAction(flow: Flow, step: Step, open: Step | undefined): Action | undefined {
   const { page, experiment, finished } = flow;
   if (page === 'findings' || page === 'summary') return undefined;
+  // Without the finale, the page has its own actions.
+  if (page === 'finish' && !OFFERS.finale) return undefined;
   if (page === 'finish') return { label: 'See your findings', name: 'findings', to: withPage(flow, 'findings') };
   if (page === 'decision' && !finished.includes(experiment!.id)) return undefined;
   // A prediction whose run fails cannot be finished, and must not come up again.
@@ -152,12 +165,12 @@ function onwardAction(flow: Flow, step: Step, open: Step | undefined): Action | 
   if (page === 'decision' || wasOnMainPath) {
     return { label: 'See the takeaway', name: 'takeaway', to: withPage(left, 'takeaway') };
   }
-  if (step.endsCore === true)
-    return { label: 'Sum up the core course', name: 'summary', to: withPage(flow, 'summary') };
+  if (hasSummary(step)) return { label: 'Sum up the core course', name: 'summary', to: withPage(flow, 'summary') };
   const next = step.optional === true ? open : nextStep(step);
   if (next !== undefined) return step.optional === true ? stepAction(next) : { ...stepAction(next), name: 'next step' };
-  const label = step.optional === true ? 'Return to your cluster' : 'Finish the course';
-  return { label, name: step.optional === true ? 'your cluster' : 'finish', to: withPage(flow, 'finish') };
+  const isReturn = step.optional === true && OFFERS.finale;
+  const label = isReturn ? 'Return to your cluster' : 'Finish the course';
+  return { label, name: isReturn ? 'your cluster' : 'finish', to: withPage(flow, 'finish') };
 }
 
 function stepAction(to: Step): Action {

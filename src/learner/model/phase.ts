@@ -1,6 +1,7 @@
 /** Says where the learner is in a step, and what to show there. Both editions present it. */
 import { applicationIn, APPLICATIONS, type Application } from '../../course/content/applications.ts';
-import { ALL_STEPS, dependenciesOf, kindOf, WHOLE_NODE, type Step } from '../../course/content/steps.ts';
+import { dependenciesOf, indexOfStep, stepAt, WHOLE_NODE } from '../../course/content/course-steps.ts';
+import { kindOf, type Step } from '../../course/content/step.ts';
 import type { OpenGap } from '../../course/source/partial-step.ts';
 import { hasEvents, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
@@ -93,7 +94,7 @@ function levelOf({ exercises }: TestOutcome): number | undefined {
 }
 
 function applicationMilestone({ step, gaps, tests }: StepOutcome, visit: Visit): Phase | undefined {
-  if (!kindOf(ALL_STEPS[step - 1]!).hasApplications || gaps === undefined) return undefined;
+  if (!kindOf(stepAt(step)).hasApplications || gaps === undefined) return undefined;
   // A provisional outcome has only the test that reached a TODO, and proves nothing yet.
   if (!tests.some(({ passed }) => passed)) return undefined;
   const introduced = visit.flow?.introduced;
@@ -118,7 +119,7 @@ function failing(test: TestOutcome): Phase {
 
 /** The unwritten earlier step that holds up this one. Once the learner edits this one, its own failures come first. */
 export function awaitedStep(step: Step, files: readonly Written[], outcome?: StepOutcome): Step | undefined {
-  const isEmpty = ({ number }: Step): boolean => files[number - 1]?.file === 'starter';
+  const isEmpty = ({ number }: Step): boolean => files[indexOfStep(number)]?.file === 'starter';
   const earlier = dependenciesOf(step);
   const failure = outcome && firstFailure(outcome)?.failure;
   const withOpenGap = earlier.find(({ number }) => failure?.kind === 'todo' && failure.step === number);

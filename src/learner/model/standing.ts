@@ -1,6 +1,7 @@
 /** Decides whether a step is done. Each edition supplies its own files and test results. */
 import * as v from 'valibot';
-import { dependenciesOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { dependenciesOf, indexOfStep, REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { isCopyOf } from '../../course/source/starter-origin.ts';
 import type { Shape } from '../../platform/schema.ts';
 
@@ -55,7 +56,7 @@ export function standingsOf(
   judge = standingOf,
 ): Standing[] {
   return steps.map(({ number }) => {
-    const written = files[number - 1];
+    const written = files[indexOfStep(number)];
     return written === undefined ? 'unknown' : judge(written, tested[number]);
   });
 }

@@ -1,6 +1,6 @@
 /** A decision: the learner chooses a value, and twenty runs of their code judge it. */
 import { conditionsOf, trialArguments } from '../../course/claims/decision.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
 import type { DecisionPage, TrialRunner } from '../model/decision.ts';
 import type { Action, Block, OpenPage, PageHost } from './page.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
@@ -8,7 +8,7 @@ import { noteFinished } from '../model/record/step-activity.ts';
 
 export function decisionPage(model: DecisionPage): OpenPage {
   const { decision } = model;
-  const index = Number(decision.run[0]) - 1;
+  const index = indexOfStep(Number(decision.run[0]));
   return (host) => {
     function save(): void {
       const change = model.takeChange(host.activity());

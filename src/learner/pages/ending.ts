@@ -1,7 +1,8 @@
 /** The summary after the core course, and the learner's cluster and library at the end of the whole one. */
 import { concludeFinale, FINALE } from '../../course/content/finale.ts';
-import { labelOf } from '../../course/content/steps.ts';
-import { finishOf, summaryAfter, type Offer } from '../model/finish.ts';
+import { OFFERS, REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import { labelOf } from '../../course/content/step.ts';
+import { finishOf, ideasUpTo, summaryAfter, type Offer } from '../model/finish.ts';
 import type { Action, Block, OpenPage } from './page.ts';
 
 const FURTHER_READING = {
@@ -26,7 +27,26 @@ export const summaryPage: OpenPage = (host) => {
   };
 };
 
-export const finishPage: OpenPage = (host) => ({
+/** Ends a course that stops before the protocol is complete. */
+const recapPage: OpenPage = (host) => {
+  const { title, offers } = finishOf(host.standings());
+  const findings: Action = { label: 'See your findings', isPrimary: true, run: { kind: 'findings' } };
+  const actions = [
+    ...(host.decisions().length > 0 ? [findings] : []),
+    ...offers.map((each) => offerAction(each, 'Try')),
+  ];
+  return {
+    name: 'summary',
+    title,
+    blocks: () => [
+      { kind: 'list', items: ideasUpTo(REQUIRED_STEPS.at(-1)!, host.takeaways()) },
+      { kind: 'offers', actions },
+      { ...FURTHER_READING, isExtra: true },
+    ],
+  };
+};
+
+const finalePage: OpenPage = (host) => ({
   name: 'experiment',
   title: finishOf(host.standings()).title,
   blocks: () => [
@@ -42,6 +62,8 @@ export const finishPage: OpenPage = (host) => ({
   ],
 });
 
+export const finishPage: OpenPage = OFFERS.finale ? finalePage : recapPage;
+
 export const libraryPage: OpenPage = (host) => {
   const { offers } = finishOf(host.standings());
   return {
@@ -56,6 +78,6 @@ export const libraryPage: OpenPage = (host) => {
   };
 };
 
-function offerAction({ step, goal }: Offer, verb: string): Action {
+export function offerAction({ step, goal }: Offer, verb: string): Action {
   return { label: `${verb} step ${labelOf(step.number)}: ${goal}`, run: { kind: 'step', step } };
 }

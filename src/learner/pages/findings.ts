@@ -6,6 +6,8 @@ import { estimateIn, noteEstimate } from '../model/record/estimate-activity.ts';
 import type { Action, Block, FormBlock, OpenPage, PageHost } from './page.ts';
 import { destinationOf } from '../model/course-map.ts';
 import { isDiagnosed } from '../model/record/incident-activity.ts';
+import { offerAction } from './ending.ts';
+import { OFFERS } from '../../course/content/course-steps.ts';
 
 const EXAMPLE = { nodes: 100, writes: 5, bandwidth: 100 };
 
@@ -17,7 +19,8 @@ export const findingsPage: OpenPage = (host) => {
     return [
       ...findings.map((finding) => findingBlock(finding, host)),
       { kind: 'file', note: FINDINGS_METHOD, name: 'findings.md', content: findingsMarkdown(findings, estimate) },
-      { ...sizeForm(host, findings), answer: estimate },
+      // The estimate measures the traffic of the whole protocol.
+      ...(OFFERS.library ? [{ ...sizeForm(host, findings), answer: estimate }] : []),
       { kind: 'text', text: limit, tone: 'warning' },
       { kind: 'offers', actions: onwardActions(host) },
     ];
@@ -33,13 +36,15 @@ function findingBlock(finding: Finding, host: PageHost): Block {
 
 /** The way to the library leads through one incident. */
 function onwardActions(host: PageHost): Action[] {
-  const incidents = host.incidents();
+  const incidents = OFFERS.incidents ? host.incidents() : [];
   const [first] = incidents;
   const library: Action = { label: 'Go on to your library', run: { kind: 'library' } };
+  // The library's page offers the optional steps.
+  const last = OFFERS.library ? [library] : finishOf(host.standings()).offers.map((offer) => offerAction(offer, 'Try'));
   if (first === undefined || incidents.some(({ id }) => isDiagnosed(host.activity(), id))) {
-    return [{ ...library, isPrimary: true }];
+    return last.map((action, index) => ({ ...action, isPrimary: index === 0 }));
   }
-  return [{ label: 'Diagnose an incident', isPrimary: true, run: { kind: 'incident', incident: first } }, library];
+  return [{ label: 'Diagnose an incident', isPrimary: true, run: { kind: 'incident', incident: first } }, ...last];
 }
 
 function sizeForm(host: PageHost, findings: readonly Finding[]): Omit<FormBlock, 'answer'> {

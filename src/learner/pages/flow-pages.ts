@@ -8,7 +8,7 @@ import type { OpenPage } from './page.ts';
 import { predictionPage } from './prediction.ts';
 import { DecisionPage } from '../model/decision.ts';
 import type { PageDestination } from '../model/course-map.ts';
-import { labelOf } from '../../course/content/steps.ts';
+import { labelOf } from '../../course/content/step.ts';
 
 /** The run and its takeaway are part of the test result, and not pages of their own. */
 const FLOW_PAGES: Readonly<Record<FlowPage, ((flow: Flow) => OpenPage) | undefined>> = {

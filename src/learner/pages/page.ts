@@ -8,7 +8,7 @@ import type { Decision } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import type { Application } from '../../course/content/applications.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Quantity } from '../../platform/text/read-number.ts';
 import type { Recording } from '../../recording/recording.ts';

@@ -9,7 +9,8 @@ import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { makeFolder } from '../../platform/fs/files.ts';
 import { removeFile, removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { ABOUT, backupNames, BACKUPS, nextFolder, numberOf, pathInBackup, readAbout } from './backup-folders.js';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { pathOf } from '../model/record/record.ts';
@@ -22,7 +23,7 @@ const About = v.object({
   /** The backup that an undo restored. */
   undid: ifValid(v.string()),
   /** The step that the learner was at, if the command led to another. */
-  at: ifValid(v.picklist(ALL_STEPS.map(({ number }) => number))),
+  at: ifValid(v.picklist(COURSE_STEPS.map(({ number }) => number))),
   /** Present if these files were offered by an import, and never replaced the learner's. It identifies their contents. */
   declined: ifValid(v.string()),
   /** Present if the backup has more than step files. Paths are relative to the root. */

@@ -5,7 +5,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { parseRecord, readRecord, RECORD_FILE, serializeRecord } from '../../course/content/submission-record.ts';
 import type { StepRecord, SubmissionRecord } from '../../course/content/submission-record.ts';
 import { resumesAttempt } from '../../course/source/detect-resumed-attempt.ts';
@@ -26,7 +27,7 @@ import {
   type Reason,
 } from './backups.ts';
 import { standingsOf } from '../model/standing.ts';
-import { activeSteps, lookAt } from './written-files.ts';
+import { stepsToKeep, lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
 import { releasedSolutions } from '../../course/source/edition.ts';
 import { readUnlessLocked } from '../../course/source/imported-files.ts';
@@ -43,14 +44,14 @@ export function catchUpHistory(root: string): SubmissionRecord {
 
   const files = lookAt(root, 'steps');
   function recordOf(step: Step): StepRecord {
-    const { file } = files[step.number - 1]!;
+    const { file } = files[indexOfStep(step.number)]!;
     // Git or an editor may have restored the starter.
     if (file === 'starter') return OWN_WORK;
     const changes = backups.filter(({ steps }) => steps.includes(step));
     const initial = stored?.get(fileOf(step)) ?? OWN_WORK;
     return unlessResumed(root, step, replay(root, step, changes, initial), 'steps');
   }
-  return new Map(activeSteps(files).map((step) => [fileOf(step), recordOf(step)]));
+  return new Map(stepsToKeep(files).map((step) => [fileOf(step), recordOf(step)]));
 }
 
 /** The steps whose tests last passed on the files as they are now, without catching up. */
@@ -83,7 +84,7 @@ export function trackChange(
 ): void {
   const files = lookAt(root, 'steps');
   const before = new Map(catchUpHistory(root));
-  for (const step of activeSteps(files)) {
+  for (const step of stepsToKeep(files)) {
     if (!before.has(fileOf(step))) before.set(fileOf(step), OWN_WORK);
   }
   const after = new Map(before);
@@ -153,7 +154,11 @@ function saveHistory(root: string, record: SubmissionRecord): void {
   const entries = ALL_STEPS.map(fileOf).flatMap((name) =>
     record.has(name) ? [[name, record.get(name)!] as const] : [],
   );
-  const text = serializeRecord(new Map(entries), { tracked: true, solutions: releasedSolutions(root) });
+  // An instructor's own step is unknown while it is left out, and may come back.
+  const isOfAbsentStep = (name: string): boolean =>
+    !ALL_STEPS.some((step) => fileOf(step) === name) && existsSync(join(root, 'steps', name));
+  const absent = [...(parseRecord(readUnlessLocked(file)) ?? [])].filter(([name]) => isOfAbsentStep(name));
+  const text = serializeRecord(new Map([...entries, ...absent]), { tracked: true, solutions: releasedSolutions(root) });
   if (entries.length > 0 && (isDeferring() || readUnlessLocked(file) !== text)) replaceFile(file, text);
 }
 

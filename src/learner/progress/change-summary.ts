@@ -1,5 +1,5 @@
 import type { Change } from './replace-files.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 
 export interface ChangeTelling {
   /** The command that takes it back. */

@@ -9,7 +9,7 @@ import { readIfThere } from '../../platform/fs/files.ts';
 import { readJson } from '../../platform/schema.ts';
 import { ActivityStore, type TextStorage } from '../model/record/activity-store.ts';
 import { activityInFiles } from '../model/record/earlier-formats.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { pathOf } from '../model/record/record.ts';
 import { notePassBeforeReplacing, notePasses } from '../model/record/step-activity.ts';
 import type { Results, Written } from '../model/standing.ts';

@@ -1,7 +1,7 @@
 /** Reads the code of a learner's record from `steps/`. */
 import { readFileSync } from 'node:fs';
 import { basename, join, posix } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';

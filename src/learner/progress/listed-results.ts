@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { hasSolutions } from '../../course/content/material.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
 import { SOLUTION_STYLES } from '../../course/content/variants.ts';
 import { FileTrouble } from '../../platform/fs/file-errors.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
@@ -48,7 +48,7 @@ export function reusableResults(
   const saved = readResults(root);
   const results = new Map<number, ListedResult>();
   for (const [index, written] of files.entries()) {
-    const step = index + 1;
+    const step = ALL_STEPS[index]!.number;
     const listed = saved[step];
     const passed = watched[step]?.of === written.fingerprint && watched[step].passed ? watched[step] : undefined;
     if (listed?.of === written.fingerprint && appliesNow(root, step, listed))
@@ -76,7 +76,7 @@ export function isKnownToPass(root: string, code: string, step: number): boolean
   if (code !== 'steps') return ['solutions', ...SOLUTION_STYLES].includes(code);
   const files = lookAt(root, code);
   const tested = withSavedResults(root, files, loadProgress(join(root, STATE_FILE)).progress.tested);
-  const written = files[step - 1];
+  const written = files[indexOfStep(step)];
   return written !== undefined && isFinished(standingOf(written, tested[step]));
 }
 
@@ -89,7 +89,7 @@ function appliesNow(root: string, step: number, { hadSolution }: ListedResult): 
 export function saveResults(root: string, files: readonly Written[], runs: readonly TestRun[]): void {
   const now = runs.length === 0 ? [] : lookAt(root, 'steps');
   const results = runs.flatMap(({ outcome, hintGap }): [number, ListedResult][] => {
-    const index = outcome.step - 1;
+    const index = indexOfStep(outcome.step);
     const written = files[index]!;
     const isStarted = written.file === 'own' || written.file === 'reference';
     // If a file was saved during the tests, the result may belong to either version.

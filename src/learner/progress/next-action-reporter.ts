@@ -1,5 +1,6 @@
 import type { Reporter, TestCase } from 'vitest/node';
-import { ALL_STEPS, fileOf, testFileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, testFileOf } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { withoutReason } from '../../runner/tests/explanation.ts';
 import { FURTHER, type StepTestMeta } from '../../runner/tests/outcome.ts';

@@ -1,7 +1,7 @@
 /** Finds the steps that a catch-up can leave alone, by testing a copy of the learner's files. */
 import { join } from 'node:path';
 import { solutionOf } from '../../course/content/material.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { buildWorkspace, inCopyOfSteps } from '../../course/source/workspace.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { TestRunner } from '../../runner/tests/runner.ts';

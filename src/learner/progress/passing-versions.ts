@@ -1,5 +1,6 @@
 /** The versions of the learner's own code that last passed, which `undo` restores like backups. */
-import { ALL_STEPS, fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/step.ts';
 import { passingVersions } from '../model/record/step-activity.ts';
 import { activityIn } from './folder-activity.ts';
 import { replace, type Change } from './replace-files.ts';
@@ -25,7 +26,10 @@ export function restorablePasses(root: string): PassingVersion[] {
         step,
         name: `passed-${labelOf(step.number)}${index === 0 ? '' : `.${index + 1}`}`,
       }))
-      .filter(({ source }) => source !== files[step.number - 1]!.source || files[step.number - 1]!.isCaughtUp),
+      .filter(
+        ({ source }) =>
+          source !== files[indexOfStep(step.number)]!.source || files[indexOfStep(step.number)]!.isCaughtUp,
+      ),
   );
 }
 

@@ -8,7 +8,8 @@ import { changeTogether, describeChanged, FileChanged } from '../../platform/fs/
 import { currentStarter } from '../../course/source/edition.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { ALL_STEPS, fileOf, prerequisitesOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, isBefore, prerequisitesOf } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { SubmissionRecord } from '../../course/content/submission-record.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { ABOUT } from './backup-folders.js';
@@ -61,7 +62,7 @@ export function refuseIfChanged(root: string, basis: Basis = new Map()): void {
 
 /** Puts the solutions of the steps before `step` into `steps/`, except for those in `kept`. */
 export function catchUp(root: string, step: Step, now: Date, kept: readonly Step[] = [], basis?: Basis): Change {
-  if (step === ALL_STEPS[0]) throw new UsageError('there is nothing to catch up on before step 1');
+  if (prerequisitesOf(step).length === 0) throw new UsageError(`there is nothing to catch up on before step ${step.number}`);
   const { found, progress } = loadProgress(join(root, STATE_FILE));
   // If they were only looking at that step, undo leads to the last one that they had begun.
   const at = found && progress.current !== step.number ? progress.current : undefined;
@@ -75,8 +76,8 @@ export function catchUp(root: string, step: Step, now: Date, kept: readonly Step
 /** Puts steps back to where they started. A learner who was further on is then at the first of them. */
 export function reset(root: string, steps: readonly Step[], now: Date, basis?: Basis): Change {
   const { found, progress } = loadProgress(join(root, STATE_FILE));
-  const first = Math.min(...steps.map(({ number }) => number));
-  const at = found && progress.current > first ? progress.current : undefined;
+  const first = ALL_STEPS.find((step) => steps.includes(step))!.number;
+  const at = found && isBefore(first, progress.current) ? progress.current : undefined;
   const starter = (step: Step): string => currentStarter(root, step);
   const change = replace(root, steps, starter, now, { why: 'reset', at }, { basis, thenAt: at && first });
   if (at !== undefined) moveTo(join(root, STATE_FILE), first);

@@ -8,6 +8,7 @@ import { saveEarlierActivity } from './folder-activity.ts';
 import { lookAt } from './written-files.ts';
 import { isNewerThan, readJson, readValue } from '../../platform/schema.ts';
 import { AT_THE_START, State, STATE_VERSION, type Progress } from './state-format.ts';
+import { COURSE_STEPS, FIRST_STEP } from '../../course/content/course-steps.ts';
 
 /** Where the workshop keeps what it remembers. Relative to the root; git ignores the folder. */
 export const STATE_FILE = '.workshop/state.json';
@@ -72,8 +73,9 @@ export function orCurrentStep(root: string, positionals: readonly string[]): rea
   if (positionals.length > 0) return positionals;
   const { progress, found } = loadProgress(join(root, STATE_FILE));
   if (found) return [String(progress.current)];
-  const lastBegun = lookAt(root, 'steps').findLastIndex(({ file }) => file === 'own' || file === 'reference') + 1;
-  return [String(Math.max(1, lastBegun))];
+  const files = lookAt(root, 'steps');
+  const lastBegun = COURSE_STEPS.findLast((_, index) => ['own', 'reference'].includes(files[index]!.file));
+  return [String((lastBegun ?? FIRST_STEP).number)];
 }
 
 function putAside(file: string): string {

@@ -1,7 +1,8 @@
 /** The findings in a submission, for the instructor and the student's feedback. They are self-reported text. */
 import { isDecision } from '../../course/claims/decision.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { onOneLine, type Submission } from '../../grade/submissions/take-in.ts';
 import { findingsOf } from '../model/findings.ts';
 import { readSentActivity } from '../model/record/activity-file.ts';

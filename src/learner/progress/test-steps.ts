@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
-import { labelOf, type Step } from '../../course/content/steps.ts';
+import { indexOfStep, isBefore } from '../../course/content/course-steps.ts';
+import { labelOf, type Step } from '../../course/content/step.ts';
 import { isDone, required, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { createTestProcess } from '../../runner/quick/run-quickly.ts';
 import { TestRunner, type SecondOpinion } from '../../runner/tests/runner.ts';
@@ -48,12 +49,12 @@ export interface Far {
 }
 
 /** Looks at all steps. Those that nobody has begun are not tested: all that it would say is that they are not begun. */
-export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion, known?: ReadonlyMap<number, { readonly summary: string }>): AsyncGenerator<Far> {
-  const isBegun = ({ number }: Step): boolean => !['starter', 'missing'].includes(files[number - 1]!.file);
-  const tested = testSteps(root, code, activeSteps(files).filter((step) => isBegun(step) && !known?.has(step.number)), secondOpinion);
+export async function* lookThrough(root: string, code: string, files: readonly Written[], secondOpinion?: SecondOpinion, known?: ReadonlyMap<number, { readonly summary: string }>, steps: readonly Step[] = activeSteps(files)): AsyncGenerator<Far> {
+  const isBegun = ({ number }: Step): boolean => !['starter', 'missing'].includes(files[indexOfStep(number)]!.file);
+  const tested = testSteps(root, code, steps.filter((step) => isBegun(step) && !known?.has(step.number)), secondOpinion);
   try {
-    for (const step of activeSteps(files)) {
-      const written = files[step.number - 1]!;
+    for (const step of steps) {
+      const written = files[indexOfStep(step.number)]!;
       const reused = known?.get(step.number);
       if (isBegun(step) && reused !== undefined) yield { step, far: reused.summary, status: reused.summary === 'done' ? 'done' : undefined };
       else if (isBegun(step)) {
@@ -76,7 +77,7 @@ function tellUntested(folder: string, step: Step, { file }: Written): string {
 /** What was seen is true, whatever was remembered of those files. */
 export function howFar(step: Step, written: Written, outcome: StepOutcome): Pick<Far, 'far' | 'status'> {
   const { gaps, trouble } = outcome;
-  if (trouble?.inStep !== undefined && trouble.inStep < step.number) return { far: `waits for step ${labelOf(trouble.inStep)}`, status: 'blocked' };
+  if (trouble?.inStep !== undefined && isBefore(trouble.inStep, step.number)) return { far: `waits for step ${labelOf(trouble.inStep)}`, status: 'blocked' };
   const cause = trouble?.diagnosis && rootCause(trouble.diagnosis);
   if (cause?.kind === 'merge-conflict') return { far: 'git conflict' };
   if (cause?.kind === 'utf-16' && cause.role !== 'test') return { far: 'saved in UTF-16' };
@@ -91,7 +92,7 @@ export function howFar(step: Step, written: Written, outcome: StepOutcome): Pick
     return { far: standing, status: standing === 'done' ? 'done' : undefined };
   }
   const failure = needed.find((test) => !test.passed)?.failure;
-  if (failure?.kind === 'todo' && failure.step < step.number) return { far: `waits for step ${labelOf(failure.step)}`, status: 'blocked' };
+  if (failure?.kind === 'todo' && isBefore(failure.step, step.number)) return { far: `waits for step ${labelOf(failure.step)}`, status: 'blocked' };
   if (trouble !== undefined) return { far: 'does not run', status: 'broken' };
   return { far: `${passed} of ${needed.length} tests pass` };
 }

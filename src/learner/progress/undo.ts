@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import type { Step } from '../../course/content/steps.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { BACKUPS, backupsIn, bytesIn, otherContents, type Backup } from './backups.ts';
 import { historyInBackup } from './catch-up-history.ts';
@@ -68,5 +69,5 @@ function bringBack(root: string, backup: Backup, now: Date, walking: boolean): U
 function stepBefore(root: string, { name, why, steps }: Backup): number | undefined {
   if (!why.startsWith('catch-up')) return undefined;
   const files = lookAt(root, `${BACKUPS}/${name}`);
-  return (steps.findLast(({ number }) => files[number - 1]!.file === 'own') ?? steps[0])?.number;
+  return (steps.findLast(({ number }) => files[indexOfStep(number)]!.file === 'own') ?? steps[0])?.number;
 }

@@ -1,13 +1,14 @@
 /** `npm test` runs the steps' tests on the solutions, which must not be mistaken for a result for `steps/`. */
 import type { Plugin } from 'vitest/config';
 import type { Reporter } from 'vitest/node';
-import { ALL_STEPS, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { labelOf, testFileOf, type Step } from '../../course/content/step.ts';
 import { listText } from '../../platform/text/list.ts';
 import { lookAt } from './written-files.ts';
 
 export function begunSteps(root: string): Step[] {
   const written = lookAt(root, 'steps');
-  return ALL_STEPS.filter(({ number }) => written[number - 1]!.file !== 'starter');
+  return COURSE_STEPS.filter(({ number }) => written[indexOfStep(number)]!.file !== 'starter');
 }
 
 /** A plugin adds the reporter, because `--reporter` replaces those of the configuration. */

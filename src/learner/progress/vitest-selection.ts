@@ -1,6 +1,7 @@
 import { basename, join } from 'node:path';
 import { parseCLI } from 'vitest/node';
-import { ALL_STEPS, dependenciesOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, COURSE_STEPS, dependenciesOf, indexOfStep } from '../../course/content/course-steps.ts';
+import { testFileOf, type Step } from '../../course/content/step.ts';
 import { ownTestsOf } from '../../course/source/own-test-files.ts';
 import { lookAt } from './written-files.ts';
 import { loadProgress, STATE_FILE } from './store.ts';
@@ -22,8 +23,13 @@ export function learnerTestFiles(root: string, argv: readonly string[]): string[
   ]);
   const paths = typed.map((path) => path.toLowerCase());
   if (!paths.every((path) => files.some((file) => file.includes(path) || path.endsWith(file)))) return undefined;
-  const steps = paths.length > 0 || options.testNamePattern !== undefined ? ALL_STEPS : stepsReached(root);
+  const steps = paths.length > 0 || options.testNamePattern !== undefined ? namedSteps(paths) : stepsReached(root);
   return steps.flatMap(filesOf);
+}
+
+/** A step that is left out runs only if a path names it. */
+function namedSteps(paths: readonly string[]): readonly Step[] {
+  return paths.length > 0 ? ALL_STEPS : COURSE_STEPS;
 }
 
 function filesOf(step: Step): string[] {
@@ -42,7 +48,7 @@ export function ownTestPattern(folder: string): string {
 function stepsReached(root: string): Step[] {
   const written = lookAt(root, 'steps');
   const { current } = loadProgress(join(root, STATE_FILE)).progress;
-  const begun = ALL_STEPS.filter(({ number }) => number === current || written[number - 1]!.file === 'own');
+  const begun = COURSE_STEPS.filter(({ number }) => number === current || written[indexOfStep(number)]!.file === 'own');
   const reached = new Set([...begun, ...begun.flatMap(dependenciesOf)]);
   return ALL_STEPS.filter((step) => reached.has(step));
 }

@@ -2,10 +2,12 @@ import { createHash } from 'node:crypto';
 import { posix, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { knownStarters } from '../../course/source/edition.ts';
-import { importGraph, readUnlessLocked } from '../../course/source/imported-files.ts';
+import { readUnlessLocked } from '../../course/source/imported-files.ts';
+import { ALL_STEPS, COURSE_STEPS, REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
+import { importGraph } from '../../course/source/import-graph.ts';
 import { earlierSolutionsOf } from '../../course/content/material.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
 import { currentTests } from '../../course/content/test-files.ts';
 import { filesBelow } from '../../platform/fs/copy-folder.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -14,17 +16,22 @@ import { codeIdOf } from '../model/record/code-id.ts';
 import { isStillCaughtUp } from '../model/record/record.ts';
 import { classifyFile, type Written } from '../model/standing.ts';
 
-/** The required steps, plus each optional step that the learner has started. Steps beyond the end of `files` are left out. */
+/** The required steps, plus each optional step that the learner has started. */
 export function activeSteps(files: readonly Written[]): readonly Step[] {
-  return ALL_STEPS.slice(0, files.length).filter(({ number, optional }) => {
-    const { file } = files[number - 1]!;
-    return optional !== true || file === 'own' || file === 'reference';
+  return stepsToKeep(files).filter(({ isLeftOut }) => isLeftOut !== true);
+}
+
+/** The active steps, plus each that the learner started before the course left it out. */
+export function stepsToKeep(files: readonly Written[]): readonly Step[] {
+  return ALL_STEPS.slice(0, files.length).filter((step, index) => {
+    const { file } = files[index]!;
+    return REQUIRED_STEPS.includes(step) || file === 'own' || file === 'reference';
   });
 }
 
 /** The optional steps that the learner has not started. */
 export function offeredSteps(files: readonly Written[]): readonly Step[] {
-  return ALL_STEPS.filter(({ number, optional }) => optional === true && files[number - 1]?.file === 'starter');
+  return COURSE_STEPS.filter(({ optional }, index) => optional === true && files[index]?.file === 'starter');
 }
 
 export function describeOffer({ number, title }: Step): string {

@@ -1,5 +1,6 @@
 import { hasSolutions } from '../../course/content/material.ts';
-import { STEPS, type Step } from '../../course/content/steps.ts';
+import { isBefore, STEPS } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { testSteps } from '../progress/test-steps.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import type { SecondOpinion } from '../../runner/tests/runner.ts';
@@ -12,8 +13,8 @@ export async function passesOnReference(
   own: ReadonlySet<number>,
   graderOf: (code: string) => SecondOpinion | undefined,
 ): Promise<boolean> {
-  const taken = STEPS.filter(({ number }) => number < step.number && !own.has(number));
-  if (taken.length === 0 || !hasSolutions(root, step.number - 1)) return false;
+  const taken = STEPS.filter(({ number }) => isBefore(number, step.number) && !own.has(number));
+  if (taken.length === 0 || !hasSolutions(root, taken.at(-1)!.number)) return false;
   return inCopyOfSteps(root, taken, async (folder) => {
     let passes = false;
     for await (const [, outcome] of testSteps(root, folder, [step], graderOf(folder))) passes = isDone(outcome);

@@ -1,6 +1,7 @@
 /** The parts of an export's README that come from running its code. */
 import { join } from 'node:path';
-import { standardScenario, STEPS } from '../../course/content/steps.ts';
+import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
+import { standardScenario } from '../../course/content/step-runs.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { Refusal } from '../../platform/refusal.ts';
@@ -16,7 +17,7 @@ const PAPER = 'Demers et al., “Epidemic Algorithms for Replicated Database Mai
 
 /** An animation of the last step's simulation on the folder `code`. It also shows that the steps work together. */
 export async function recordAnimation(code: string, onBusy: () => void): Promise<string> {
-  const step = STEPS.at(-1)!;
+  const step = CLUSTER_STEP;
   const request = { step: step.number, code, scenario: standardScenario(step), trace: false };
   const { film, fault } = await record(request, onBusy);
   if (film === undefined || fault !== undefined)

@@ -1,5 +1,6 @@
 import { isFinished, type StepStatus } from '../../course/content/step-status.ts';
-import { ALL_STEPS, exportsOf, kindOf } from '../../course/content/steps.ts';
+import { findStep, indexOfStep, isBefore } from '../../course/content/course-steps.ts';
+import { exportsOf, kindOf } from '../../course/content/step.ts';
 import { CodingTime } from './coding-time.ts';
 
 const STUCK_AFTER_SECONDS = 180;
@@ -151,13 +152,16 @@ export class ProgressBoard {
       if (need === 'offline' || status === undefined || isFinished(status) || hasFinishedPart(status)) continue;
       counts.set(status.step, (counts.get(status.step) ?? 0) + 1);
     }
-    return [...counts].map(([step, working]) => ({ step, working })).sort((a, b) => a.step - b.step);
+    return [...counts]
+      .map(([step, working]) => ({ step, working }))
+      .sort((a, b) => indexOfStep(a.step) - indexOfStep(b.step));
   }
 
+  /** How many steps lie behind each learner. */
   positions(): number[] {
     const positions = this.#rows().flatMap(({ need, status }) => {
       if (need === 'offline' || status === undefined) return [];
-      return isFinished(status) || hasFinishedPart(status) ? status.step : status.step - 1;
+      return indexOfStep(status.step) + (isFinished(status) || hasFinishedPart(status) ? 1 : 0);
     });
     return positions.sort((a, b) => a - b);
   }
@@ -182,7 +186,7 @@ export class ProgressBoard {
 
   #haveMostBegun(step: number): boolean {
     const statuses = [...this.#reports.values()].flatMap(({ report }) => report.status ?? []);
-    const begun = statuses.filter((each) => each.step > step || (each.step === step && each.effort.hasBegun));
+    const begun = statuses.filter((each) => isBefore(step, each.step) || (each.step === step && each.effort.hasBegun));
     return begun.length > statuses.length / 2;
   }
 
@@ -201,7 +205,7 @@ function lastEditOf({ report, at }: Entry): number | undefined {
 
 /** Step 10's applications are independent, and a class stops after the first. */
 function hasFinishedPart({ step: number, state, gap = '' }: StepStatus): boolean {
-  const step = ALL_STEPS[number - 1];
+  const step = findStep(number);
   return step !== undefined && kindOf(step).hasApplications && state === 'writing' && exportsOf(step).indexOf(gap) > 0;
 }
 

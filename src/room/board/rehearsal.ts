@@ -4,7 +4,8 @@ import { isDecision } from '../../course/claims/decision.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
 import { readText } from '../../course/content/material.ts';
 import type { StepStatus } from '../../course/content/step-status.ts';
-import { STEPS, testFileOf } from '../../course/content/steps.ts';
+import { stepWith } from '../../course/content/course-steps.ts';
+import { testFileOf } from '../../course/content/step.ts';
 import { SeededRandom } from '../../host/node/random.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { FURTHER } from '../../runner/tests/outcome.ts';
@@ -13,7 +14,7 @@ import type { SimulatedMember } from '../simulated-class.ts';
 import type { ProgressBoard } from './board.ts';
 import { REPORT_INTERVAL } from './reporting.ts';
 
-const STEP = STEPS[3]!;
+const STEP = stepWith('decay');
 const GAPS = ['spread', 'hear', 'judge', 'losesInterest'];
 /** The rehearsal opens this far into the exercise, so that some learners are already stuck. */
 const HEAD_START_SECONDS = 480;

@@ -1,6 +1,6 @@
 import { describeRound } from '../../course/claims/claims.ts';
 import { conditionsOf, SEEDS, trialArguments, type Decision } from '../../course/claims/decision.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import { runJob } from '../jobs/run-job.ts';
 import { MAX_NODES_IN_WARM_PROCESS, RECORDER } from '../recording/recorder-process.ts';
@@ -13,7 +13,7 @@ const MANY_RUNS = 10;
 export function trialRuns(decision: Decision, value: string): RunToMeasure[] {
   return SEEDS.map((seed) => {
     const { step, scenario, app, isObvious } = runForArguments(trialArguments(decision, value, seed)).request;
-    return { step: ALL_STEPS[step - 1]!, scenario, app, isObvious, conditions: conditionsOf(decision) };
+    return { step: stepAt(step), scenario, app, isObvious, conditions: conditionsOf(decision) };
   });
 }
 

@@ -1,7 +1,7 @@
 /** Measures runs in the recorder's child process, where an infinite loop can be stopped. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { observeRun, type Condition, type Guard, type Observed, type Reading } from '../../course/claims/claims.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { filterOutput } from '../../host/node/output.ts';
 import type { Scenario } from '../../sim/scenario.ts';
 import { faultOutside, guarded } from '../jobs/guard.ts';
@@ -56,7 +56,7 @@ async function measure(code: string, run: RunToMeasure): Promise<Measurement> {
   const { nodes, fanout } = run.scenario;
   try {
     const { createNode, applications } = await loadRun(NODE, run.step, { ...run, code });
-    const workload = workloadOf(run.app ?? run.step.topic, applications);
+    const workload = workloadOf(run.app ?? run.step.view, applications);
     const guard: Guard = (work, round) => {
       reportProgress<ClaimJob>({ type: 'playing', round });
       return guarded(NODE, { nodes, fanout, step: run.step.number }, work);

@@ -7,7 +7,8 @@ import type { Simulation } from '../../sim/simulate.ts';
 import { EndlessError } from '../../host/failure/endless.ts';
 import { turns } from '../../host/watchdog/turns.ts';
 import { isGivenCode, placeIn } from '../../course/source/stack-location.ts';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { findStep } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { forbidWorld, UNGATED } from '../../host/node/forbid-globals.ts';
 import { FloodError } from './flood.ts';
 import type { RunFault } from './job.ts';
@@ -20,7 +21,7 @@ import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 /** How much of the processor a piece of a run may take, in milliseconds: two seconds, more for large groups. */
 function patienceFor(nodes: number, step = 1): number {
   // Where each node goes through a list of all others, the work of a round grows with the square of their number.
-  const pairs = ALL_STEPS[step - 1]?.membership === true ? nodes ** 2 : 0;
+  const pairs = findStep(step)?.membership === true ? nodes ** 2 : 0;
   return 2000 + nodes / 20 + pairs / 2000;
 }
 

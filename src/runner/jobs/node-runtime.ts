@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { loadIsolated } from '../../course/challenge/load-isolated.ts';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 import { loadCode } from '../../course/source/load-code.ts';
 import { stopIfEndless } from '../../host/watchdog/cpu-limit.ts';

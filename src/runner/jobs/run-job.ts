@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { describeEsbuildFailure } from '../../course/source/esbuild.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { fileOf, labelOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, labelOf, type Step } from '../../course/content/step.ts';
 import { describeConflictError } from '../../platform/fs/merge-conflicts.js';
 import type { ProcessFailure } from '../../host/failure/failure.ts';
 import { describeJobFailure } from '../../host/failure/describe.ts';

@@ -1,5 +1,5 @@
 import type { CreateReplica } from '../../course/challenge/json-node.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { WorkshopFiles } from '../../course/source/workshop-files.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 

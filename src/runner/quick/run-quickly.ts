@@ -1,6 +1,6 @@
 /** The parent's side of `test-job.ts`. */
 import { join, resolve } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { Failure, ProcessFailure } from '../../host/failure/failure.ts';
 import { printable } from '../../platform/text/printable.ts';
 import { createWarmProcess, runJob, type JobOptions } from '../jobs/run-job.ts';
@@ -35,7 +35,7 @@ export async function runQuickly(request: TestRequest, options: QuickOptions = {
     TESTER,
     { ...request, env: { ...request.env, [HEARTBEAT_VARIABLE]: '1' } },
     {
-      step: ALL_STEPS[request.step - 1]!,
+      step: stepAt(request.step),
       code: resolve(request.root, request.code),
       verb: 'Testing',
       heapMegabytes: TEST_HEAP_MEGABYTES,

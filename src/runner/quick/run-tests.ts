@@ -1,5 +1,5 @@
 import { placeIn, type Place } from '../../course/source/stack-location.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { causes, classify, type VitestError } from '../tests/explain.ts';
 import { FURTHER, maySkip, testOutcome, type StepOutcome, type TestOutcome } from '../tests/outcome.ts';

@@ -1,6 +1,7 @@
 /** Runs a step's tests in a child process without Vitest, for watch mode and `verify`. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { filesOnDisk } from '../../course/source/files-on-disk.ts';
 import { STACK_FRAMES } from '../../host/failure/failure.ts';
 import { reportProgress } from '../jobs/serve-job.ts';
@@ -38,7 +39,7 @@ const needsVitest = new Set<Step>();
 onUnsupported(silenceResults);
 
 export async function runTestJob(request: TestRequest, signal: AbortSignal): Promise<TestJob['result']> {
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   if (needsVitest.has(step)) return undefined;
   const observer: TrialObserver = {
     onCollected: (names) => reportProgress<TestJob>({ type: 'collected', names }),

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { compileModule, loadIsolated, mapStack, type CompiledModule } from '../../course/challenge/load-isolated.ts';
-import { exportsOf, fileOf, isIsolated, testFileOf, type Step } from '../../course/content/steps.ts';
+import { exportsOf, fileOf, isIsolated, testFileOf, type Step } from '../../course/content/step.ts';
 import { SETUP_FILES } from '../../course/content/test-files.ts';
 import { resolveImport } from '../../course/source/imported-files.ts';
 import { slashed } from '../../platform/fs/slashed.ts';

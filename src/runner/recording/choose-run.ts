@@ -1,5 +1,5 @@
 /** Chooses the run to draw below a failing test. Both editions use it. */
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { harmIn } from '../../recording/story/harm.ts';
@@ -12,7 +12,7 @@ export async function chooseHarmedRun(
   request: RunRequest,
   tryRun: (request: RunRequest) => Promise<Recording>,
 ): Promise<RunRequest> {
-  const { improves, stressRuns = [] } = ALL_STEPS[request.step - 1]!;
+  const { improves, stressRuns = [] } = stepAt(request.step);
   for (const { condition, ...changes } of stressRuns) {
     const stressed = { ...request, condition, scenario: { ...request.scenario, ...changes } };
     const recording = await tryRun(stressed);

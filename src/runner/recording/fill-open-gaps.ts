@@ -3,7 +3,8 @@ import { helpersOf } from '../../course/source/imported-files.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { filledSource } from '../tests/verdict.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { stepsBefore } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 import { buildWorkspace } from '../../course/source/workspace.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
@@ -24,9 +25,7 @@ export function fillOpenGaps(code: string, step: Step): FilledWorkspace | undefi
   // Nested one level, so that helpers next to the learner's folder can be copied too.
   const folder = join(ROOT, '.workshop', 'so-far', 'steps');
   const filesOf = (each: Step): string[] => [join(code, fileOf(each)), ...helpersOf(code, each, dirname(code))];
-  const files = ALL_STEPS.slice(0, step.number)
-    .flatMap(filesOf)
-    .map((file) => relative(code, file));
+  const files = [...stepsBefore(step), step].flatMap(filesOf).map((file) => relative(code, file));
   buildWorkspace(folder, { copy: { from: code, files }, sources: new Map([[step, partial.completed]]) });
   return { folder, names: partial.open.map(({ name }) => name) };
 }

@@ -1,12 +1,7 @@
 /** Plays a step's standard scenario on the previous step's code, so that its run can end on the difference. */
-import {
-  ALL_STEPS,
-  dependenciesOf,
-  featuredScenario,
-  standardScenario,
-  kindOf,
-  type Step,
-} from '../../course/content/steps.ts';
+import { dependenciesOf, stepAt } from '../../course/content/course-steps.ts';
+import { featuredScenario, standardScenario } from '../../course/content/step-runs.ts';
+import { kindOf, type Step } from '../../course/content/step.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { measureByRound, type Guard } from '../../course/claims/claims.ts';
 import type { CreateNode } from '../../gossip/types.ts';
@@ -34,7 +29,7 @@ export function hasGain(request: RunRequest): boolean {
 
 /** Only the standard run and the featured one have a conclusion, on any seed. */
 function metricOf({ step: number, scenario }: RunRequest): Metric | undefined {
-  const step = ALL_STEPS[number - 1]!;
+  const step = stepAt(number);
   const matches = (other: Scenario): boolean => settingsOf(other) === settingsOf(scenario);
   if (matches(standardScenario(step))) return step.improves;
   return matches(featuredScenario(step)) ? 'delivery' : undefined;
@@ -58,7 +53,7 @@ export async function measureGain(
   request: RunRequest,
   onRound: RoundListener,
 ): Promise<Gain | undefined> {
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   const gain = { metric: metricOf(request)!, mechanism: step.mechanism ?? step.title.toLowerCase() };
   if (gain.metric === 'reach' && request.scenario.seed === step.featuredSeed) {
     return { ...gain, growth: await measureGrowth(runtime, request, onRound) };
@@ -73,7 +68,7 @@ export async function measureGain(
 
 /** Undefined unless every run reaches all of its nodes. */
 async function measureGrowth(runtime: Runtime, request: RunRequest, onRound: RoundListener): Promise<Gain['growth']> {
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   const stopFiltering = filterOutput(() => '');
   try {
     const { createNode } = await loadRun(runtime, step, request);

@@ -4,7 +4,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { renewTimeLimit } from '../../host/watchdog/cpu-limit.ts';
 import { weRun, weWait } from '../../host/watchdog/watch.ts';
 import type { TraceListener } from '../../host/node/trace.ts';
-import { ALL_STEPS, labelOf } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { labelOf } from '../../course/content/step.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { READER_GONE, type Outcome, type RoundProgress, type RunFault } from '../jobs/job.ts';
 import { reportProgress } from '../jobs/serve-job.ts';
@@ -51,7 +52,7 @@ async function play(wanted: RecordJob['request'], signal: AbortSignal): Promise<
   const onRound = (): Promise<RunFault | undefined> => stopIfCancelled(signal);
   const tryRun = (other: RunRequest): Promise<RunRecording> => recordRun(NODE, other, { onRound });
   const request: RecordJob['request'] = wanted.seeksHarm === true ? await chooseHarmedRun(wanted, tryRun) : wanted;
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   const start = performance.now();
   let due = FIRST_PIECE_MS;
   let sentFrames = 0;
@@ -59,7 +60,7 @@ async function play(wanted: RecordJob['request'], signal: AbortSignal): Promise<
   const isCompared = hasGain(request) && !isDemo;
   const recording = await recordRun(NODE, request, {
     listener: request.trace ? tracePrinter() : undefined,
-    motion: !request.trace && drawsNetwork(step.topic, request.scenario.nodes) ? 'outline' : undefined,
+    motion: !request.trace && drawsNetwork(step.view, request.scenario.nodes) ? 'outline' : undefined,
     hasReport: !request.trace,
     loadDemo: isDemo ? () => loadDemo(step, request.scenario) : undefined,
     async onRound(session, round) {

@@ -1,5 +1,7 @@
 /** Turns a request into a recording of untrusted code. It runs in a child process or a browser worker. */
-import { ALL_STEPS, viewsOf, reportedViewOf, exportsOf, kindOf, type Step } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { reportedViewOf, viewsOf } from '../../course/content/step-runs.ts';
+import { exportsOf, kindOf, type Step } from '../../course/content/step.ts';
 import {
   asksForVariant,
   ignoresBudget,
@@ -41,7 +43,7 @@ export interface RunRecording extends Recording {
 
 export async function recordRun(runtime: Runtime, request: RunRequest, options: RecordOptions): Promise<RunRecording> {
   const { scenario, code, key, whole, minRounds, app, inspect } = request;
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   const views = viewsOf(step, scenario);
   const reportedView = app ?? reportedViewOf(step, scenario);
   const flood = new Flood(scenario);
@@ -115,7 +117,7 @@ export async function loadRun(
     return { createNode, title: server > 0 ? 'One server' : runTitle(step, decay, isWritten), note };
   }
   const { folder, step: storeStep, note } = storeCode(runtime.files, code);
-  const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.topic}`;
+  const name = `${isObvious ? 'The obvious' : 'The'} ${request.app ?? step.view}`;
   const title = folder === code ? name : `${name}, on the reference store`;
   const createNode = await (isObvious
     ? loadGuarded(runtime, folder, storeStep, nodes)

@@ -1,5 +1,5 @@
 import { relative } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -43,7 +43,7 @@ export type GrowthListener = (recording: RunRecording) => void;
 
 /** Plays a scenario through the code of a folder, in a child process. `onBusy`: the machine is so busy that it takes longer. */
 export async function record(request: RunRequest, onBusy?: () => void, signal?: AbortSignal, onGrowth?: GrowthListener): Promise<RecordedRun> {
-  const step = ALL_STEPS[request.step - 1]!;
+  const step = stepAt(request.step);
   if (needsDemo(request.code, step)) requireDemo(step, request.scenario);
   const stoodIn = request.isObvious ? undefined : fillOpenGaps(request.code, step);
   const usesReference = stoodIn !== undefined;
@@ -72,7 +72,7 @@ async function recordCode(
   let soFar: RunRecording | undefined;
   let shownFrames = 0;
   const job = await runJob<RecordJob>(RECORDER, { ...request, streams: onGrowth !== undefined }, {
-    step: ALL_STEPS[request.step - 1]!,
+    step: stepAt(request.step),
     code: request.code,
     stdout: request.trace ? 'inherit' : 'pipe',
     onBusy,

@@ -11,7 +11,7 @@ import { neverTellBusy, tellBusy } from '../../terminal/progress.ts';
 import { hangUpWithParents } from '../../terminal/signals.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { checkSize } from '../../course/scenario/size-limits.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
 import { record, type RecordedRun } from './record.ts';
 import { keepRecorderWarm } from './recorder-process.ts';
 import { classifyMissingName } from '../../host/failure/failure.ts';
@@ -148,7 +148,7 @@ async function inspectRun(request: RunRequest, signal: AbortSignal): Promise<Ins
 
 /** The run that a key of the viewer asks for. It has the same limits as one from the command line. */
 export async function rerun(request: RunRequest, signal: AbortSignal): Promise<Recording> {
-  checkSize(ALL_STEPS[request.step - 1]!, request.scenario);
+  checkSize(stepAt(request.step), request.scenario);
   const { film, fault } = await record(request, undefined, signal);
   if (film === undefined) throw new Error(fault?.sentence ?? 'the run produced no output');
   return film;

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { hasSolutions } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
-import { ALL_STEPS, standardScenario } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { standardScenario } from '../../course/content/step-runs.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import type { Outcome } from '../jobs/job.ts';
 import { describeLimit } from '../../host/failure/describe.ts';
@@ -29,7 +30,7 @@ export async function refuseIfTooLarge(
   if (request.code === code) throw tooLarge(limit);
   if (isSmall(request)) return;
   // Try the standard run first. It is quick, and if it also hits a limit, size is not the cause.
-  const standard = await play({ ...request, scenario: standardScenario(ALL_STEPS[request.step - 1]!), trace: false });
+  const standard = await play({ ...request, scenario: standardScenario(stepAt(request.step)), trace: false });
   if (limitIn(standard) !== undefined) return;
   if (standard.fault === undefined && !hasSolutions(ROOT, request.step)) {
     throw new UsageError(`this code handles the standard run, so this run is probably too large (${limit}): ${ADVICE}`);
@@ -58,7 +59,7 @@ function limitIn({ fault }: Outcome): string | undefined {
 
 function isSmall({ step, scenario: { nodes, fanout, proxies, writes } }: RunRequest): boolean {
   // There may be a rumor about each member.
-  const keys = Math.max(1, writes.length) + (ALL_STEPS[step - 1]!.membership === true ? nodes : 0);
+  const keys = Math.max(1, writes.length) + (stepAt(step).membership === true ? nodes : 0);
   if (writes.reduce((sum, { key, value }) => sum + key.length + value.length, 0) > FEW_CHARACTERS) return false;
   return nodes <= FEW_NODES && keys <= FEW_KEYS && nodes * Math.max(fanout, proxies) * keys <= FEW_UPDATES;
 }

@@ -1,6 +1,6 @@
 /** Plays the learner's own moves on one of step 10's applications. It runs in a child process or a browser worker. */
 import { applicationIn } from '../../course/content/applications.ts';
-import { APPLICATIONS_STEP } from '../../course/content/steps.ts';
+import { APPLICATIONS_STEP } from '../../course/content/course-steps.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { withoutWorld } from '../../host/node/forbid-globals.ts';
 import { EndlessError } from '../../host/failure/endless.ts';

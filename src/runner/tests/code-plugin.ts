@@ -4,7 +4,8 @@ import { helpersOf, resolveImport } from '../../course/source/imported-files.ts'
 import { isOwnTest, STEP_TAG } from '../../course/source/test-names.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
 import { LOADING_ENDS, loadingBegins } from './heartbeat.ts';
-import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { exportsOf, fileOf, isIsolated, type Step } from '../../course/content/step.ts';
 import { ISOLATING_LOADER } from '../../course/content/test-files.ts';
 
 /** Prefixes the module that tests get when they import a replica step: its nodes share no module state. */

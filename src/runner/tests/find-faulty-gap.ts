@@ -1,4 +1,4 @@
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { gapToHint, locateFault, type TryCode } from './hint-choice.ts';
 import type { StepOutcome } from './outcome.ts';

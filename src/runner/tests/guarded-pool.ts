@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import type { PoolOptions, PoolRunnerInitializer, WorkerRequest } from 'vitest/node';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { ended } from './explain.ts';
 import { GuardedWorker, superviseVitest, type Ending } from './guarded-worker.ts';
 import { HEARTBEAT_VARIABLE } from './heartbeat.ts';

@@ -1,6 +1,7 @@
 /** Chooses the gap to give hints for. Nothing here does I/O, so it also runs in a browser. */
 import { findFunction } from '../../course/content/gap-functions.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { stepAt } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { parsePartialStep } from '../../course/source/partial-step.ts';
 import { firstFailure, holds, isWaiting, type StepOutcome, type TestOutcome } from './outcome.ts';
 
@@ -84,7 +85,7 @@ function isSameCode(one: string, other: string): boolean {
 }
 
 function contains(step: number, source: string, name: string, place: TestOutcome['place']): boolean {
-  if (!place?.file.endsWith(fileOf(ALL_STEPS[step - 1]!))) return false;
+  if (!place?.file.endsWith(fileOf(stepAt(step)))) return false;
   const found = findFunction(source, name);
   return found !== undefined && place.line >= found.line && place.line < found.line + found.text.split('\n').length;
 }

@@ -1,5 +1,6 @@
 import { join, line, plural, type Line, textOf } from '../../platform/text/line.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, isBefore } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { adviceOnMissing } from '../../course/source/lost-import.ts';
 import type { Place } from '../../course/source/stack-location.ts';
 import { besideLabel, explanationText, FURTHER_CASE, INDENT, partOf, type Explanation } from './explanation.ts';
@@ -232,8 +233,8 @@ export function tellBrokenEarlier(step: number): string {
 /** A TODO, or an error, in the file of an earlier step: the reader looks for it in this one. */
 function fromEarlier(failure: Failure | undefined, place: Place | undefined, step: number): string[] {
   const open = failure?.kind === 'todo' ? failure.step : step;
-  if (open < step) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
-  const earlier = ALL_STEPS.find((each) => each.number < step && place?.file.endsWith(`/${fileOf(each)}`));
+  if (isBefore(open, step)) return [`This comes from step ${open}, which is unfinished. This step depends on it.`];
+  const earlier = ALL_STEPS.find((each) => isBefore(each.number, step) && place?.file.endsWith(`/${fileOf(each)}`));
   return earlier === undefined ? [] : [`This line is in step ${earlier.number}, which step ${step} depends on.`];
 }
 
@@ -244,7 +245,7 @@ function counts(outcome: StepOutcome, failure: TestOutcome | undefined, { keys =
   if (gaps !== undefined && gaps.open.length > 0) return failure === undefined ? [] : standInLines(gaps, width);
   const passed = needed.filter((test) => test.passed).length;
   if (outcome.trouble?.stopped === true) return [line(`  ${passed} of ${needed.length} tests had passed before the run was stopped`)];
-  if (failure?.failure?.kind === 'todo' && failure.failure.step < outcome.step) {
+  if (failure?.failure?.kind === 'todo' && isBefore(failure.failure.step, outcome.step)) {
     return wrap(`  Your step ${outcome.step} may be correct: it cannot be tested until step ${failure.failure.step} is written.`, width).map((each) => line(each));
   }
   const waiting = needed.filter((test) => !test.passed && !test.skipped).length - 1;

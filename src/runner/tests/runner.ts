@@ -16,7 +16,7 @@ import {
   locateTest,
   runsTest,
 } from '../../course/content/declared-tests.ts';
-import { checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { checksFileOf, fileOf, labelOf, testFileOf, type Step } from '../../course/content/step.ts';
 import { causes, early, ended, type VitestError, classify } from './explain.ts';
 import { doesNotParse } from './parse-errors.ts';
 import { GuardedWorker, superviseVitest, type Ending, type WorkerOptions } from './guarded-worker.ts';

@@ -1,12 +1,12 @@
 /** Problems in source files that explain a failed test run better than the tests can. */
 import { relative, resolve } from 'node:path';
-import { helpersOf, isFile, readUnlessLocked } from '../../course/source/imported-files.ts';
+import { helpersOf, isFile, readUnlessLocked, stepsLoadedBy } from '../../course/source/imported-files.ts';
 import { ESBUILD, tryTransform } from '../../course/source/esbuild.ts';
 import { findModuleProblem } from '../../course/source/module-problems.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { checksFileOf, fileOf, prerequisitesOf, testFileOf, type Step } from '../../course/content/steps.ts';
+import { checksFileOf, fileOf, testFileOf, type Step } from '../../course/content/step.ts';
 import type { Trouble } from './outcome.ts';
 import { isUtf16, diagnoseFailedStep } from '../../course/source/diagnose.ts';
 import { type Diagnosis, describeDiagnosis } from '../../course/source/diagnosis.ts';
@@ -29,7 +29,7 @@ export function findUnreadableStep(
   step: Step,
   overrides: ReadonlyMap<string, string> = new Map(),
 ): Trouble | undefined {
-  for (const each of [...prerequisitesOf(step), step]) {
+  for (const each of stepsLoadedBy(resolve(root, code), step)) {
     if (overrides.has(fileOf(each))) continue;
     const diagnosis = diagnoseFailedStep(resolve(root, code), each);
     if (diagnosis === undefined) continue;
@@ -83,7 +83,7 @@ function findSyntaxError(
   standIns: ReadonlyMap<string, string>,
 ): Trouble | undefined {
   const folder = resolve(root, code);
-  const files = [step, ...prerequisitesOf(step)].flatMap((each) => [
+  const files = [step, ...stepsLoadedBy(folder, step).slice(0, -1)].flatMap((each) => [
     resolve(folder, fileOf(each)),
     ...helpersOf(folder, each),
   ]);

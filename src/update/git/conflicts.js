@@ -72,7 +72,7 @@ export function unmergedFiles(root) {
  */
 export function mayHoldAddedTests(root, name) {
   if (existsSync(join(root, 'edition', 'edition.json'))) return false;
-  return /^test\/(\d\d-[^/]+|(checks|support)\/.+)\.ts$/.test(name) || name === 'src/grade/scoring/rubrics.ts';
+  return /^test\/(\d\d-[^/]+|(checks|support)\/.+)\.ts$/.test(name) || /^steps\/[^/]+\/step\.json$/.test(name);
 }
 
 /**

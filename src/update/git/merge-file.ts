@@ -1,7 +1,8 @@
 /** Three-way merges of one file, which never produce conflict markers. */
 import { isUtf8 } from 'node:buffer';
 import { diff3Merge } from 'node-diff3';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { ACTIVITY_IN_ZIP, mergeRecords, RECORD_FILE } from '../../course/content/submission-record.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';

@@ -1,7 +1,8 @@
 /** `undo` takes an update's lessons back too. Git then sees the old ones as edits, so only `update` can renew them. */
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { PROVIDED_FILES } from '../../course/source/imported-files.ts';
 import { readBlob, readTree } from '../../platform/process/git.js';
 import { backupsIn, otherContents, restoredBackup } from '../../learner/progress/backups.ts';

@@ -5,7 +5,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { isUnwritten } from '../../course/content/gap-state.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { SubmissionRecord } from '../../course/content/submission-record.ts';
 import { misnamedIn } from '../../course/source/diagnose.ts';
 import { knownStarters } from '../../course/source/edition.ts';
@@ -23,7 +24,7 @@ import { importHistory, keepDeclined } from '../../learner/progress/catch-up-his
 import { activityIn } from '../../learner/progress/folder-activity.ts';
 import { codeIn } from '../../learner/progress/folder-code.ts';
 import { readBasis, refuseIfChanged, refuseMisnamed, replace } from '../../learner/progress/replace-files.ts';
-import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
+import { stepsToKeep, lookAt } from '../../learner/progress/written-files.ts';
 import { changeTogether } from '../../platform/fs/change-together.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
@@ -127,7 +128,8 @@ function incomingCode(root: string, from: string, isSkipped: (name: string) => b
 function isUnused(root: string): boolean {
   const files = lookAt(root, 'steps');
   return (
-    backupsIn(root).length === 0 && activeSteps(files).every(({ number }) => files[number - 1]!.file === 'starter')
+    backupsIn(root).length === 0 &&
+    stepsToKeep(files).every(({ number }) => files[indexOfStep(number)]!.file === 'starter')
   );
 }
 

@@ -1,6 +1,6 @@
 /** Carrying a file over must not change whether it is handed out. */
 import { join } from 'node:path';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { RECORD_FILE } from '../../course/content/submission-record.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { readCourse, saveCourse } from '../../distribution/course.ts';
@@ -8,14 +8,13 @@ import { filesOfStep, takeInventory } from '../../distribution/handout/declared-
 import { Handout } from '../../distribution/handout/handout.ts';
 import { limitsOf } from '../../distribution/handout/limits.ts';
 import { filesAt } from '../../distribution/repository-files.ts';
-import { readIfThere } from '../../platform/fs/files.ts';
 import { gitOutput } from '../../platform/process/git-output.ts';
 
 const RECORD = `steps/${RECORD_FILE}`;
 
 /** Declares here what `from` had declared, and excludes what it had not. Returns the newly excluded files. */
 export function keepDeclarations(root: string, from: string): string[] {
-  const before = new Handout(from, limitsOf(from, readCourse(from, Infinity)));
+  const before = new Handout(from, limitsOf(from, readCourse(from)));
   const course = readCourse(root);
   const { isDeclared, hasGit } = takeInventory(root, course?.include ?? []);
   const isHere = (name: string): boolean => isFile(join(root, name));
@@ -37,12 +36,12 @@ export function keepDeclarations(root: string, from: string): string[] {
   return excluded;
 }
 
-/** This process loaded its list of steps before the instructor's own were carried over, so it reads their folders. */
+/** This process read the course before the instructor's own steps were carried over, so it looks at their folders. */
 function filesOfOwnSteps(from: string): string[] {
-  const registered = readIfThere(join(from, 'src/course/content/steps.ts')) ?? '';
   return filesAt(from, ['solutions']).flatMap((name) => {
     const [, folder, file] = /^solutions\/(\d\d-[^/]+)\/([^/]+\.ts)$/.exec(name) ?? [];
     if (folder === undefined || file === undefined || ALL_STEPS.some((step) => step.folder === folder)) return [];
-    return registered.includes(folder) ? filesOfStep({ ...ALL_STEPS[0]!, folder, file }) : [];
+    // They need no exclusion, because they stay behind unless the course's order names their step.
+    return filesOfStep({ folder, file });
   });
 }

@@ -17,6 +17,7 @@ import { gitOutput } from '../../platform/process/git-output.ts';
 import { readJson } from '../../platform/schema.ts';
 import { mergeFile } from '../git/merge-file.ts';
 import { keepDeclarations } from './keep-declarations.ts';
+import { EARLIER_FILES } from '../../distribution/earlier-declarations.ts';
 
 /** The checksums of the versions that were set aside, so that repeating an import does not reopen a conflict. */
 const SET_ASIDE_FILE = '.workshop/set-aside.json';
@@ -40,7 +41,7 @@ export interface CarriedFiles {
 export function carryOwnFiles(root: string, from: string): CarriedFiles | undefined {
   const found = changesLeftIn(from, root);
   if (found === undefined) return undefined;
-  const course = readCourse(from, Infinity);
+  const course = readCourse(from);
   const [shipped, tracked] = [releaseFiles(from), trackedFiles(from)];
   const setAside = readJson(v.record(v.string(), v.string()), readIfThere(join(root, SET_ASIDE_FILE))) ?? {};
   const isOurs = (name: string): boolean =>
@@ -59,6 +60,12 @@ export function carryOwnFiles(root: string, from: string): CarriedFiles | undefi
     if (!isOurs(name) || (course === undefined && STEP_TESTS.test(name))) return void left.push(change);
     const mine = readFileSync(join(from, name));
     if (setAside[name] === checksum(mine)) return;
+    if (EARLIER_FILES.includes(name)) {
+      // `update` converts it next, and repeating the import must not undo what the instructor has changed since.
+      replaceFile(join(root, name), mine);
+      replaceFile(join(root, SET_ASIDE_FILE), JSON.stringify(Object.assign(setAside, { [name]: checksum(mine) })));
+      return;
+    }
     const merged = merge(root, from, name, mine, shipped.get(name));
     if (merged !== undefined) {
       if (checksum(merged) === checksumOf(root, name)) return;

@@ -1,7 +1,7 @@
 import { diff3Merge, diffIndices } from 'node-diff3';
 import { fillGaps, gapsIn, withCurrentTasks, withoutMarks, findTodos, type Gap } from '../../course/content/gaps.ts';
 import { withoutImports, withPlainImports, missingIn } from '../../course/source/starter-origin.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { findImports, type Binding } from '../../course/source/imports.ts';
 
 type Lines = readonly string[];

@@ -1,7 +1,8 @@
 /** A package has its maker's step files as they were, because npm runs none of our code while it packs. */
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { currentStarter } from '../../course/source/edition.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { PACKED_FILE } from '../../platform/fs/packed-file.js';

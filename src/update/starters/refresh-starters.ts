@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { readManifest } from '../../course/source/edition.ts';
 import { isFile } from '../../course/source/imported-files.ts';
 import { restoreComments } from '../../course/source/withheld-comments.ts';

@@ -3,7 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { basename, join } from 'node:path';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { readText, solutionIfGiven } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { findCompiler } from '../../course/source/compiler.ts';
 import { readPartialStep } from '../../course/source/partial-step.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
@@ -83,7 +84,7 @@ class DryRun {
     const spared: SkippedStep[] = [];
     let hasChanged = false;
     for (const step of ALL_STEPS.slice(0, lastBegun)) {
-      const file = files[step.number - 1];
+      const file = files[indexOfStep(step.number)];
       const mine = file === 'missing' ? '' : readText(before, fileOf(step));
       const text = merged.get(step) ?? mine;
       // This also turns UTF-16 into UTF-8, as the update will.
@@ -91,7 +92,7 @@ class DryRun {
       put(after, step, text);
       const isNew = text !== mine;
       const isUnaffected = !isNew && !hasChanged && !this.usedReference;
-      if (isUnaffected && (written[step.number - 1]!.allReference || known.get(step.number)?.passed)) continue;
+      if (isUnaffected && (written[indexOfStep(step.number)]!.allReference || known.get(step.number)?.passed)) continue;
       const isBegun = file === 'own' || file === 'reference';
       let result = isBegun ? await score(root, after, step) : 0;
       const isRisky = isNew && file === 'own' && cannotBeTrusted(mine, text, result);
@@ -105,7 +106,7 @@ class DryRun {
       // An unchanged step still depends on the updated ones.
       if (isBegun && hasChanged && !isTaken && (await this.#isWorse(step, result))) return [...merged.keys()];
       hasChanged ||= isTaken;
-      if (allowReference && result < DONE && step.number < lastBegun) await this.#useReference(step);
+      if (allowReference && result < DONE && indexOfStep(step.number) + 1 < lastBegun) await this.#useReference(step);
     }
     return spared;
   }

@@ -6,7 +6,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Message } from 'esbuild';
 import { earlierSolutionsOf, readText, solutionIfGiven } from '../../course/content/material.ts';
-import { ALL_STEPS, fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { isBefore, isInCourse, stepAt, STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { knownStarters } from '../../course/source/edition.ts';
 import { withoutComments } from '../../course/content/without-comments.ts';
 import { tryTransform } from '../../course/source/esbuild.ts';
@@ -81,8 +82,8 @@ export function tellSpared({ number, clash, unknown }: Updated['spared'][number]
 }
 
 /** The steps for which an update is worth asking for. Those before `step`, if one is named. */
-export function outdated(root: string, before: number = STEPS.length + 1): Step[] {
-  return STEPS.filter((step) => step.number < before && mergedFor(root, step, { comments: false }) !== undefined);
+export function outdated(root: string, before?: number): Step[] {
+  return STEPS.filter((step) => isInCourse(step.number) && (before === undefined || isBefore(step.number, before)) && mergedFor(root, step, { comments: false }) !== undefined);
 }
 
 /** Brings the given code of these steps up to date, after a backup. What passes its tests goes on passing them. */
@@ -111,7 +112,7 @@ export async function update(root: string, steps: readonly Step[], now: Date, sc
   const newTexts = new Map([...merged].map(([step, { text }]) => [step, text]));
   const spared = [...clashing, ...(await wouldBreak(root, newTexts, score))];
   signal?.throwIfAborted();
-  for (const { number } of spared) merged.delete(ALL_STEPS[number - 1]!);
+  for (const { number } of spared) merged.delete(stepAt(number));
   const change = replace(root, [...merged.keys()], (step) => encodedFor(root, step, merged.get(step)!.text), now, { why: 'update' }, { basis });
   // A step that keeps its code must still be saved so that it can be read.
   converted.push(...saveInUtf8(root, spared.map((step) => `steps/${fileOf(step)}`)));

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { isMet, type Condition } from '../../course/claims/claims.ts';
 import type { Figure } from '../../course/claims/measures.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { SOLUTION_STYLES } from '../../course/content/variants.ts';
 import { styledFolder } from '../../course/source/code-folder.ts';
 import { inCopyOfSteps } from '../../course/source/workspace.ts';

@@ -1,7 +1,7 @@
 /** Checks that a lesson's answer to a decision meets the goals, and that the values on both sides of it do not. */
 import { describeRow, isDecision, Trials } from '../../course/claims/decision.ts';
 import { experimentsOf } from '../../course/content/experiments.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { measureRuns, trialRuns } from '../../runner/claims/measure-runs.ts';
 import type { Finding } from '../finding.ts';
 

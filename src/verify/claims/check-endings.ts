@@ -1,5 +1,6 @@
 /** Checks that the run after a pass ends on the step's improvement, and is a typical run. */
-import { featuredScenario, type Step } from '../../course/content/steps.ts';
+import { featuredScenario } from '../../course/content/step-runs.ts';
+import type { Step } from '../../course/content/step.ts';
 import { concludeGain } from '../../recording/story/gain.ts';
 import { record } from '../../runner/recording/record.ts';
 import type { Finding } from '../finding.ts';

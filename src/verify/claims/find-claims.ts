@@ -6,12 +6,13 @@ import { TOUR_FILE } from '../../playback/tour.ts';
 import { parseClaim } from '../../course/claims/claims.ts';
 import { incidentPages } from '../../course/content/incident-pages.ts';
 import { filesIn, readText } from '../../course/content/material.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS, findStep, stepAt } from '../../course/content/course-steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import type { ClaimedRun } from '../../runner/claims/measure.ts';
 import type { Finding } from '../finding.ts';
 import { isApplication } from '../../sim/clients/workloads.ts';
+import { isOfAbsentStep } from '../../deck/deck-content.ts';
 
 export interface PageClaim extends ClaimedRun {
   readonly where: string;
@@ -27,7 +28,9 @@ const SIMULATION = '<gossip-sim ';
 
 export function pagesWithClaims(root: string): string[] {
   const lessons = ALL_STEPS.map(({ folder }) => `steps/${folder}/README.md`);
-  const slides = filesIn(root, 'slides/content').map((name) => `slides/content/${name}`);
+  const slides = filesIn(root, 'slides/content')
+    .map((name) => `slides/content/${name}`)
+    .filter((name) => !isOfAbsentStep(root, name));
   const pages = [...lessons, ...incidentPages(root), ...slides, TOUR_FILE, 'docs/next-steps.md'];
   return pages.filter((page) => page.endsWith('.md') && existsSync(join(root, page)));
 }
@@ -60,12 +63,12 @@ function lastRunIn(lines: readonly string[]): Run {
 function playRun(command: string): Run {
   const words = command.replace(/ --plain| --code \S+/g, '').trim();
   const { step, scenario, app, isObvious } = runForArguments(words.split(/\s+/), 'solutions').request;
-  return { step: ALL_STEPS[step - 1]!, scenario, app, isObvious };
+  return { step: stepAt(step), scenario, app, isObvious };
 }
 
 function slideRun(tag: string): Run {
   const settings = readSettings({ getAttribute: (name) => new RegExp(` ${name}="([^"]*)"`).exec(tag)?.[1] ?? null });
-  const step = ALL_STEPS[settings.step - 1];
+  const step = findStep(settings.step);
   if (step === undefined) throw new Error(`there is no step ${settings.step}`);
   const app = isApplication(settings.view) ? settings.view : undefined;
   return { step, app, scenario: scenarioOf(settings), mistakeTitle: settings.mistake };

@@ -4,7 +4,8 @@ import type { CreateNode } from '../../gossip/types.ts';
 import { solutionOf } from '../../course/content/material.ts';
 import { removeFolder } from '../../platform/fs/remove.js';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { fileOf, STEPS, type Step } from '../../course/content/steps.ts';
+import { stepAt, STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { findCounterexample, type Guard } from '../../explore/hunt/find-counterexample.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { guarded, loadGuarded } from '../../runner/jobs/guard.ts';
@@ -43,7 +44,7 @@ async function searchAll({ root, sources }: Request): Promise<SearchJob['result'
   for (const [i, { step: number, source }] of sources.entries()) {
     reportProgress<SearchJob>({ type: 'playing', round: i });
     // Modules are cached, so each source needs its own file. All sources share the earlier steps.
-    violations.push(await findViolation(folder, { ...STEPS[number - 1]!, file: `${i}.ts` }, source).catch(String));
+    violations.push(await findViolation(folder, { ...stepAt(number), file: `${i}.ts` }, source).catch(String));
   }
   removeFolder(folder);
   return violations;

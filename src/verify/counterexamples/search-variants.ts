@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { withoutMarks } from '../../course/content/gaps.ts';
 import { solutionOf } from '../../course/content/material.ts';
-import { fileOf, type Step } from '../../course/content/steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import { alternativesOf, mistakesOf, type Variant } from '../../course/content/variants.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import type { Finding } from '../finding.ts';

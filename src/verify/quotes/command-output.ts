@@ -3,7 +3,7 @@ import { on, once } from 'node:events';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Refusal } from '../../platform/refusal.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { ALL_STEPS } from '../../course/content/course-steps.ts';
 import { mistakesOf } from '../../course/content/variants.ts';
 import { inScratchFolder, writeSteps } from '../../course/source/workspace.ts';
 
@@ -18,13 +18,16 @@ class QuoteError extends Refusal {
 /** Captures the uncolored output of CLI commands, which run sequentially in one child process. */
 export class Printer {
   readonly #root: string;
+  readonly #env: NodeJS.ProcessEnv;
   #child: ChildProcess | undefined;
   #queue: Promise<unknown> = Promise.resolve();
   /** A command runs only once, even if several documents quote it. */
   readonly #cache = new Map<string, Promise<string>>();
 
-  constructor(root: string) {
+  /** @param env further variables for the commands */
+  constructor(root: string, env: NodeJS.ProcessEnv = {}) {
     this.#root = root;
+    this.#env = env;
   }
 
   print(argv: readonly string[]): Promise<string> {
@@ -78,7 +81,7 @@ export class Printer {
   }
 
   #start(): ChildProcess {
-    const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1' };
+    const env: NodeJS.ProcessEnv = { ...process.env, ...this.#env, NO_COLOR: '1' };
     for (const name of ['FORCE_COLOR', 'ACCESSIBLE', 'VITEST']) delete env[name];
     const file = join(import.meta.dirname, 'print-commands.js');
     const child = fork(file, [this.#root, END], {

@@ -17,6 +17,7 @@ import { choose } from './choose.ts';
 import { follow } from './next.ts';
 import { catchUp, cluster, rerun, reset } from './step-actions.ts';
 import { takeawayEntry } from '../pages/takeaway.ts';
+import { FIRST_STEP } from '../../course/content/course-steps.ts';
 
 /** `last` follows the others. */
 export function showMenu(session: Session, page: Page, last: Entry): void {
@@ -36,7 +37,7 @@ export function showMenu(session: Session, page: Page, last: Entry): void {
 function usualEntries(session: Session): Entry[] {
   // A class joins at the very start, and a low window shows only the first few entries.
   const isJoining =
-    stepOf(session.state).number === 1 && isUntouched(session.state) && session.state.room === undefined;
+    stepOf(session.state) === FIRST_STEP && isUntouched(session.state) && session.state.room === undefined;
   return [
     ...(isJoining ? classEntries(session) : []),
     cluster,

@@ -1,5 +1,5 @@
 /** Enter, which does the one next thing. */
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { Action, Flow } from '../../learner/model/flow.ts';
 import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 import { applicationOpening } from '../pages/replicas.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileOf } from '../../course/content/steps.ts';
+import { fileOf } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import type { processIo } from '../../terminal/io.ts';
 import { editorCall } from '../../learner/editor/editor-call.ts';

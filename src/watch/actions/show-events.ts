@@ -1,5 +1,5 @@
 /** Opens the events that led to a failure. They are recorded only when the learner asks for them. */
-import { hasFailureCard } from '../../course/content/steps.ts';
+import { hasFailureCard } from '../../course/content/step.ts';
 import { argumentsOf } from '../../course/scenario/replay.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
 import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';

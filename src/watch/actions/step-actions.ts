@@ -1,10 +1,12 @@
 /** The keys and menu entries that act on the step instead of opening a page. */
-import { ALL_STEPS, fileOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS, prerequisitesOf } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { FileReport } from '../files/file-changes.ts';
 import type { Entry, Prompt, Session, Shortcut } from '../session/page.ts';
 import { harmBelowFailure, isPassing, replayOf, shownFailure, stepOf } from '../session/state.ts';
 import { runToView, viewRun } from './view-run.ts';
 import { ENTRIES } from '../../course/content/menu-entries.ts';
+import { describeNumbers } from '../../course/content/pick-step.ts';
 
 export const NOT_PASSING = 'Your last save does not pass the tests.';
 const UNCHANGED = 'Nothing was changed.';
@@ -50,10 +52,11 @@ export const reset: Entry = {
 
 export const catchUp: Entry = {
   name: ENTRIES.catchUp,
+  isAvailable: () => COURSE_STEPS.length > 1,
   run(session) {
     const name = 'The catch-up';
     const onStep = (step: Step | undefined): void => {
-      if (step === undefined || step === ALL_STEPS[0]) return session.notify(UNCHANGED);
+      if (step === undefined || prerequisitesOf(step).length === 0) return session.notify(UNCHANGED);
       session.request({
         wait: { name, text: 'Checking which of your steps pass …' },
         run: (signal) => session.host.catchUp(step, signal),
@@ -63,7 +66,7 @@ export const catchUp: Entry = {
     session.ask({
       name,
       text:
-        `Catch up to which step (2 to ${ALL_STEPS.length})? Earlier steps that fail will be backed up ` +
+        `Catch up to which step (${describeNumbers(COURSE_STEPS.slice(1))})? Earlier steps that fail will be backed up ` +
         'and replaced with the solutions. Any other key cancels.',
       onKey(key) {
         if (!readStepNumber(session, key, onStep)) onStep(undefined);
@@ -122,7 +125,7 @@ export function confirm(session: Session, { name, advice, question, declined, on
  * number starts that way. `onStep` gets undefined if the second key makes no step number.
  */
 function readStepNumber(session: Session, digit: string, onStep: (step: Step | undefined) => void): boolean {
-  const matches = ALL_STEPS.filter(({ number }) => String(number)[0] === digit);
+  const matches = COURSE_STEPS.filter(({ number }) => String(number)[0] === digit);
   if (matches.length === 0) return false;
   if (matches.length === 1) {
     onStep(matches[0]);

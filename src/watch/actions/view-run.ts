@@ -1,6 +1,8 @@
 import { resolve } from 'node:path';
 import { runOf } from '../../course/content/applications.ts';
-import { featuredScenario, kindOf, WHOLE_NODE } from '../../course/content/steps.ts';
+import { WHOLE_NODE } from '../../course/content/course-steps.ts';
+import { featuredScenario } from '../../course/content/step-runs.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { argumentsOf } from '../../course/scenario/replay.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';

@@ -1,5 +1,6 @@
 /** Watch mode's reset, catch-up and update, and what it says about them. */
-import { ALL_STEPS, prerequisitesOf, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, prerequisitesOf } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { fileTrouble } from '../../platform/fs/file-errors.ts';
 import { describeKept } from '../../learner/progress/change-summary.ts';
 import { passingStepsBefore } from '../../learner/progress/passing-steps.ts';

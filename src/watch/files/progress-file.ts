@@ -1,5 +1,6 @@
 import { join, resolve } from 'node:path';
-import { ALL_STEPS, type Step } from '../../course/content/steps.ts';
+import { findStep } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { loadProgress, saveProgress, STATE_FILE, type Loaded } from '../../learner/progress/store.ts';
 import type { Activity } from '../../learner/model/record/activity.ts';
@@ -38,7 +39,7 @@ export class ProgressFile {
     const { found, progress } = loadProgress(this.#path);
     if (!found || progress.current === this.#step) return undefined;
     this.#step = progress.current;
-    return ALL_STEPS[progress.current - 1];
+    return findStep(progress.current);
   }
 
   /** Includes what other commands and watch modes have stored. */

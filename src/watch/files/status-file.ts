@@ -12,6 +12,7 @@ import { isDone } from '../../runner/tests/outcome.ts';
 import { statusAt, StatusTracker, type TrackedStatus } from '../../runner/tests/status-tracker.ts';
 import { hintGap, type WatchState } from '../session/state.ts';
 import { readValue } from '../../platform/schema.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
 
 const STATUS_FILE = '.workshop/status.json';
 
@@ -31,7 +32,7 @@ export class StatusWriter {
   write(state: WatchState, now: number = Date.now()): void {
     const { outcome } = state.tests;
     if (outcome === undefined) return;
-    const written = state.saved.files[outcome.step - 1];
+    const written = state.saved.files[indexOfStep(outcome.step)];
     try {
       const tested = {
         outcome,

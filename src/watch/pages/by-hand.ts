@@ -1,6 +1,6 @@
 /** Step 10's replicas, to try by hand. */
 import type { Application } from '../../course/content/applications.ts';
-import { kindOf } from '../../course/content/steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { byHandPage } from '../../learner/pages/by-hand.ts';
 import type { Move } from '../../sim/histories/history.ts';
 import { pageKey, type Entry, type Session } from '../session/page.ts';

@@ -7,7 +7,7 @@ import { textBlock } from '../screen/layout.ts';
 import { pageKey, type Page, type Session, type Shortcut } from '../session/page.ts';
 import { currentGap, hintedTest, hintGap, isPassing, stepOf, untilSolved, type WatchState } from '../session/state.ts';
 import { statusBlock } from './result.ts';
-import { kindOf } from '../../course/content/steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { blocksOf } from '../../course/content/markdown.ts';
 import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 

@@ -16,7 +16,7 @@ import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 import type { ListedIncident } from '../../learner/model/course-map.ts';
 import { isFinished } from '../../learner/model/standing.ts';
 import { standingsIn } from '../session/state.ts';
-import { STORE_STEP } from '../../course/content/steps.ts';
+import { indexOfStep, STORE_STEP } from '../../course/content/course-steps.ts';
 
 const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIES.startOver)}.`;
 
@@ -24,7 +24,7 @@ const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIE
 export function openIncident(session: Session, { id }: ListedIncident, toLibrary: () => void): void {
   const all = readIncidents(ROOT);
   const onward = { label: 'go on to your library', run: toLibrary };
-  const isWritten = isFinished(standingsIn(session.state)[STORE_STEP.number - 1]!);
+  const isWritten = isFinished(standingsIn(session.state)[indexOfStep(STORE_STEP.number)]!);
   new IncidentList(session, all, () => session.show(undefined), { onward, isWritten }).open(
     all.find((each) => each.id === id)!,
   );

@@ -37,6 +37,7 @@ import { WORKSHOP } from '../../course/source/files-on-disk.ts';
 import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 import { dueGuessEntries } from './question.ts';
 import { menuLines } from '../shared/draw-blocks.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
 
 /** The last printed lines matter most, and a low window would show only the first. */
 const FEW_LINES = 2;
@@ -95,7 +96,7 @@ function unfinishedBlocks(state: WatchState, viewport: Viewport): TextBlock[] {
   if (outcome === undefined) return [directionsBlock(state, viewport)];
   const tests = outcome.tests.map((test) => belowAdvice(test, problems));
   const { explained, counted } = verdictParts(WORKSHOP, { ...outcome, tests }, telling);
-  const isStarter = state.saved.files[state.progress.current - 1]?.file === 'starter';
+  const isStarter = state.saved.files[indexOfStep(state.progress.current)]?.file === 'starter';
   const printed = printedFor(outcome, viewport.compact ? FEW_LINES : MOST_LINES);
   const directions = directionsBlock(state, viewport);
   return [

@@ -1,5 +1,6 @@
 /** The takeaway that follows the run of passing code, and what the learner can do next. */
-import { kindOf } from '../../course/content/steps.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { toggle } from '../../playback/player.ts';
 import { pendingExperiment, withPage } from '../../learner/model/flow.ts';
@@ -42,7 +43,7 @@ export function takeawayLines(state: WatchState, columns: number, replacesRun = 
   const takeaway = takeawayFor({
     phase: phaseIn(state).kind,
     flow: state.flow,
-    ofLesson: state.lesson.takeaways?.[step.number - 1],
+    ofLesson: state.lesson.takeaways?.[indexOfStep(step.number)],
     application: hasApplications ? currentApplication(state) : undefined,
     recording: hasApplications || replacesRun ? state.findings.simulation?.recording : undefined,
   });

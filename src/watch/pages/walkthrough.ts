@@ -1,5 +1,5 @@
 /** A step's walkthrough, one event per key press: the problem as its opening, a gap's example, or all of it. */
-import { kindOf } from '../../course/content/steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { describeRow, durationOf, openingOf, partOf, timeOf, type Walkthrough } from '../../recording/walkthrough.ts';
 import { inline, join, line, type Line } from '../../platform/text/line.ts';
 import { drawWalkthrough } from '../../terminal-viewer/close-up/walkthrough.ts';

@@ -9,6 +9,8 @@ import { drawStrip } from '../../terminal-viewer/panels/strip.ts';
 import { advance, cueOf, openPlayer } from '../../playback/player.ts';
 import type { Written } from '../../learner/model/standing.ts';
 import type { Page, Session } from '../session/page.ts';
+import { FIRST_STEP } from '../../course/content/course-steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 
 /** With this seed, the rumor reaches 2, 4, 8, 15, 26, 36 and 40 nodes. */
 const SCENARIO = { ...DEFAULTS, seed: 785, rounds: 7 };
@@ -19,7 +21,8 @@ const CAPTIONS = [
   { round: 4, text: 'No node is in charge, yet the rumor nearly doubles its reach each round.' },
   { round: 6, text: 'Consul and Cassandra keep track of their servers with gossip.' },
 ];
-const ENDING = 'You will build this protocol, step by step. First, a node must pick its peers.';
+const FIRST_TASK = kindOf(FIRST_STEP).picksPeers ? ' First, a node must pick its peers.' : '';
+const ENDING = `You will build this protocol, step by step.${FIRST_TASK}`;
 
 export function isFirstStart(hasProgress: boolean, files: readonly Written[]): boolean {
   return !hasProgress && files.every(({ file }) => file === 'starter' || file === 'missing');

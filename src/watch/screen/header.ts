@@ -1,4 +1,5 @@
-import { fileOf, kindOf, REQUIRED_STEPS } from '../../course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../course/content/course-steps.ts';
+import { fileOf, kindOf } from '../../course/content/step.ts';
 import { describeWritten, isDone, required } from '../../runner/tests/outcome.ts';
 import { join, line, widthOf, type Line } from '../../platform/text/line.ts';
 import { BUSY } from '../../terminal/progress.ts';

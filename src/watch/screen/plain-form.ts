@@ -1,5 +1,5 @@
 /** Plain mode prints what changed instead of redrawing the screen, and repeats nothing. */
-import { kindOf } from '../../course/content/steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import { verdictLines } from '../../runner/tests/render-outcome.ts';
 import { isApplication } from '../../sim/clients/workloads.ts';
 import { line, textOf, type Line } from '../../platform/text/line.ts';

@@ -1,5 +1,5 @@
 /** The picture below a task or a failure: a close-up of the gap or of the failing event, and the learner's spread. */
-import { kindOf } from '../../course/content/steps.ts';
+import { kindOf } from '../../course/content/step.ts';
 import type { FailedInput } from '../../runner/tests/outcome.ts';
 import { drawReplicas, MIN_REPLICA_ROWS } from '../../terminal-viewer/close-up/replicas.ts';
 import { drawTraffic } from '../../terminal-viewer/close-up/traffic.ts';

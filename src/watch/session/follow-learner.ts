@@ -1,4 +1,5 @@
-import { nextStep, type Step } from '../../course/content/steps.ts';
+import { indexOfStep, nextStep } from '../../course/content/course-steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { Session } from './page.ts';
 import { hasResult, isPassing, stepOf } from './state.ts';
 
@@ -10,7 +11,12 @@ export function followLearner(session: Session, saved: readonly Step[], wasPassi
   const current = stepOf(session.state);
   const [other, ...more] = saved.filter((step) => step !== current);
   // Several files at once are an update or a git command, and a file that is the starter again was reset.
-  if (other === undefined || more.length > 0 || session.state.saved.files[other.number - 1]?.file === 'starter') return;
+  if (
+    other === undefined ||
+    more.length > 0 ||
+    session.state.saved.files[indexOfStep(other.number)]?.file === 'starter'
+  )
+    return;
   const move = (): void => {
     session.notify(undefined);
     // The file is already open, and opening it again would move the cursor.

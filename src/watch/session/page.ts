@@ -1,6 +1,6 @@
 /** What a page implements, and what it may use. To add a page, register its entry in `actions/menu.ts`. */
 import type { Reading } from '../../course/claims/claims.ts';
-import type { Step } from '../../course/content/steps.ts';
+import type { Step } from '../../course/content/step.ts';
 import type { Observe } from '../../course/incidents/investigation.ts';
 import type { Spot } from '../../course/scenario/replay.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';

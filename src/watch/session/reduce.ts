@@ -26,7 +26,7 @@ import { openPlayer, seek, withRecording, type Player } from '../../playback/pla
 import { DecisionPage } from '../../learner/model/decision.ts';
 import { mergeActivity, NO_ACTIVITY, type Change } from '../../learner/model/record/activity.ts';
 import { finishedExperiments, noteFinished } from '../../learner/model/record/step-activity.ts';
-import { ALL_STEPS } from '../../course/content/steps.ts';
+import { indexOfStep, stepAt } from '../../course/content/course-steps.ts';
 
 export type WatchEvent =
   | {
@@ -90,9 +90,9 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         saved: event.saved,
         flow: startFlow(
           event.lesson.experiments ?? [],
-          finishedExperiments(state.activity, ALL_STEPS[event.step - 1]!),
+          finishedExperiments(state.activity, stepAt(event.step)),
           (progress.tested[event.step]?.passed !== true || progress.dueTakeaway === event.step) &&
-            event.saved.files[event.step - 1]?.file !== 'reference',
+            event.saved.files[indexOfStep(event.step)]?.file !== 'reference',
           (decision) => new DecisionPage(decision, state.activity),
         ),
       };
@@ -119,7 +119,7 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       const isDue = state.flow.isFirstRun && isDone(event.outcome);
       const due = isDue ? { ...state, progress: { ...progress, dueTakeaway: progress.current } } : state;
       const next = withResult(due, { isRunning: false, outcome: event.outcome });
-      return withTested(next, saved.files[progress.current - 1]?.fingerprint, event.outcome);
+      return withTested(next, saved.files[indexOfStep(progress.current)]?.fingerprint, event.outcome);
     }
     case 'surveyed':
       return withTested(state, event.fingerprint, event.outcome);

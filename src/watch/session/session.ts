@@ -12,6 +12,7 @@ import { NOT_PASSING } from '../actions/step-actions.ts';
 import { bindingFor } from '../../terminal/bindings.ts';
 import { advance, stillFor } from '../../playback/player.ts';
 import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
 
 const TOO_EARLY = 'A key came before this page was shown, so it was ignored.';
 const STILL_WAITING = 'The next screen is not ready yet. Wait a moment, or press q to cancel.';
@@ -68,7 +69,7 @@ export class WatchSession implements Session {
     const before = this.state;
     const state = reduce(before, event);
     state.flow.decision?.useActivity(state.activity);
-    state.flow.decision?.useCode(state.saved.files[state.progress.current - 1]?.codeId() ?? '');
+    state.flow.decision?.useCode(state.saved.files[indexOfStep(state.progress.current)]?.codeId() ?? '');
     const isFirstPass = event.type === 'tested' && isPassing(state) && !this.#hasPassed;
     if (isFirstPass || event.type === 'entered') this.#hasPassed = isFirstPass;
     this.#update({ state, ...this.#pagesAfter(event, state) }, reasonToCancel(event));

@@ -4,7 +4,8 @@ import { readGaps } from '../../course/content/gap-state.ts';
 import type { Experiment } from '../../course/content/experiments.ts';
 import type { Hint } from '../../course/content/hints.ts';
 import type { Questions } from '../../course/content/questions.ts';
-import { ALL_STEPS, fileOf, REQUIRED_STEPS, type Step } from '../../course/content/steps.ts';
+import { ALL_STEPS, indexOfStep, REQUIRED_STEPS, stepAt } from '../../course/content/course-steps.ts';
+import { fileOf, type Step } from '../../course/content/step.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Problem } from '../../course/language/problem.ts';
 import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
@@ -110,11 +111,13 @@ export interface Findings {
 
 /** `3 of 8`, or `9 (optional)`. */
 export function positionOf(step: Step): string {
-  return step.optional === true ? `${step.number} (optional)` : `${step.number} of ${REQUIRED_STEPS.at(-1)!.number}`;
+  if (step.optional === true) return `${step.number} (optional)`;
+  const position = `${REQUIRED_STEPS.indexOf(step) + 1} of ${REQUIRED_STEPS.length}`;
+  return REQUIRED_STEPS[step.number - 1] === step ? position : `${step.number} (${position})`;
 }
 
 export function stepOf(state: WatchState): Step {
-  return ALL_STEPS[state.progress.current - 1]!;
+  return stepAt(state.progress.current);
 }
 
 export function lessonPath(state: WatchState): string {
@@ -194,7 +197,7 @@ export function harmBelowFailure(state: WatchState): string | undefined {
 
 /** Whether the learner has yet to edit the step's file. */
 export function isUntouched({ saved, progress }: WatchState): boolean {
-  return saved.files[progress.current - 1]?.file === 'starter';
+  return saved.files[indexOfStep(progress.current)]?.file === 'starter';
 }
 
 /** The failing test that the screen explains. */

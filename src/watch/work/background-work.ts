@@ -1,5 +1,6 @@
 /** The work that follows a save, in the order that the learner needs it. */
-import { ALL_STEPS, hasFailureCard, kindOf, type Step } from '../../course/content/steps.ts';
+import { COURSE_STEPS } from '../../course/content/course-steps.ts';
+import { hasFailureCard, kindOf, type Step } from '../../course/content/step.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
@@ -227,7 +228,7 @@ export class BackgroundWork {
   /** Tests the steps whose files have changed since their last run. */
   async #testOtherSteps(signal: AbortSignal): Promise<void> {
     if (this.#session.state.code === 'steps') syncHistory(ROOT);
-    for (const [index, step] of ALL_STEPS.entries()) {
+    for (const [index, step] of COURSE_STEPS.entries()) {
       const { saved, progress } = this.#session.state;
       const [standing] = standingsOf(saved.files, progress.tested, [step]);
       if (standing !== 'unknown') continue;

@@ -1,6 +1,7 @@
 /** Works out which kind of test file is running. */
 import { expect } from 'vitest';
-import { ALL_STEPS, testFileOf, type Step } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { testFileOf, type Step } from '../../../src/course/content/step.ts';
 
 /** The step whose specification is running. Undefined in a learner's own test. */
 export function specifiedStep(): Step | undefined {

@@ -1,5 +1,7 @@
 /** Works out which step a test is running, and with which settings. */
-import { ALL_STEPS, kindOf, standardScenario, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
+import { kindOf, type Step } from '../../../src/course/content/step.ts';
 import type { Belief, GossipNode, NodeId, NodeSetup } from '../../../src/gossip/types.ts';
 import { STEP_TAG } from '../../../src/course/source/test-names.ts';
 import { noOtherFields, object, oneOf, refuse, ScenarioError, wholeNumber } from '../../../src/sim/checks.ts';

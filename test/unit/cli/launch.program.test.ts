@@ -460,7 +460,7 @@ test.each(['verify', 'reset 2'])('without solutions, %s says whom to ask', async
 test.each([
   ['package.json', 'package.json.txt', 'list', 'but package.json.txt exists: rename it'],
   ['solutions/02-push/push.ts', 'solutions/02-push/push.txt', 'reset 2', 'but solutions/02-push/push.txt exists'],
-  ['src/course/content/steps.ts', 'gone', 'list', 'src/course/content/steps.ts is missing'],
+  ['src/course/content/course-steps.ts', 'gone', 'list', 'src/course/content/course-steps.ts is missing'],
   ['src', 'gone', 'list', 'unpack or download the whole workshop again'],
 ])('when %s has become %s, %s says so in one sentence', async (name, instead, command, words) => {
   const root = workshopCopy();

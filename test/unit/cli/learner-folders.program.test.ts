@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { passesOnReference } from '../../../src/learner/take-home/on-reference.ts';
 import { ROOT, rumor } from '../support/cli.ts';
 import { keepSteps, temporaryFolder } from '../support/code-folder.ts';

@@ -2,7 +2,8 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fillGaps, gapsIn, starterOf } from '../../../src/course/content/gaps.ts';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { rumor } from '../support/cli.ts';
 import { workshopCopy } from '../support/terminal.ts';
 

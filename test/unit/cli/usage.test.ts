@@ -6,7 +6,7 @@ import { Refusal } from '../../../src/platform/refusal.ts';
 import { COMMANDS, run } from '../../../src/cli/cli.ts';
 import { AUTHORS } from '../../../src/cli/overview.ts';
 import { rumor, rumorHere } from '../support/cli.ts';
-import { ALL_STEPS, STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../../src/course/content/course-steps.ts';
 
 describe('what makes no sense gets one sentence that says what is allowed', () => {
   test.each([

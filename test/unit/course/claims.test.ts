@@ -5,7 +5,7 @@ import { createNode as probe } from '../../../solutions/05-failure-detection/fai
 import { createNode as suspect } from '../../../solutions/06-suspicion/suspicion.ts';
 import { createNode as sync } from '../../../solutions/07-anti-entropy/anti-entropy.ts';
 import { isMet, measureRun, observeRun, parseCondition, parseReading } from '../../../src/course/claims/claims.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { workloadOf } from '../../../src/sim/clients/workloads.ts';
 import { defineScenario, type Scenario } from '../../../src/sim/scenario.ts';

@@ -9,7 +9,8 @@
  * those 400 runs were stands beside it.
  */
 import { expect, test } from 'vitest';
-import { standardScenario, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import type { Fault, Scenario } from '../../../src/sim/scenario.ts';
 import { Simulation } from '../../../src/sim/simulate.ts';
 import { periodsToFirstProbe } from '../sim/first-probe-model.ts';
@@ -90,7 +91,7 @@ test('a cut of fifteen rounds: it gets worse before it gets better, and is whole
   for (const [round, least, most] of quantiles) expectMiddle(repaired.get(round)!, least, most);
   // 400 of the 400 runs were whole by round 40.
   expect(repaired.get(45)).toEqual(NONE);
-  const { faults } = STEPS[6]!.scenario;
+  const { faults } = STEPS[6]!.run;
   const buried = pairs(6, { faults: faults!, rounds: 45 });
   expectMiddle(buried, 760, 816);
   // None of the 400 had fewer than 739.

@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../src/course/content/hints.ts';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { reset } from '../../../src/learner/progress/replace-files.ts';
 import { learnersRepository } from '../learner/progress/repository.ts';
 

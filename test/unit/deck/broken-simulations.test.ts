@@ -2,7 +2,7 @@ import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findBrokenSimulations } from '../../../src/deck/broken-simulations.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { mistakeOf } from '../../../src/explore/liar/liar-code.ts';
 import { liarsOf } from '../../../src/explore/liar/liars.ts';
 import { UsageError } from '../../../src/platform/refusal.ts';

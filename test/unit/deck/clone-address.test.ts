@@ -5,6 +5,7 @@ import { cloneAddress, lacksCloneAddress } from '../../../src/deck/clone-address
 import { saveCourse } from '../../../src/distribution/course.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
+import { releasedUpTo } from '../../../src/course/content/released-steps.ts';
 
 test.each([
   ['{repository}', '../local', true],
@@ -22,7 +23,7 @@ test("a course's slides name the student edition, and never the instructor's rep
   const [root, folder] = [temporaryFolder(), temporaryFolder()];
   for (const cwd of [root, folder]) execFileSync('git', ['init', '--quiet'], { cwd });
   execFileSync('git', ['remote', 'add', 'origin', 'https://git.example.org/you/private.git'], { cwd: root });
-  saveCourse(root, { released: 0, folder });
+  saveCourse(root, { released: releasedUpTo(0), folder });
   expect(cloneAddress(root).address).toBe('(ask for the address)');
   execFileSync('git', ['remote', 'add', 'origin', 'git@git.example.org:you/students.git'], { cwd: folder });
   expect(cloneAddress(root)).toEqual({ address: 'https://git.example.org/you/students.git', folder: 'students' });

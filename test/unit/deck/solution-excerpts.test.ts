@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { withSolutionExcerpts } from '../../../src/deck/solution-excerpts.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 
 const SOURCE = `class Example {
   private isSmall(n: number): boolean {

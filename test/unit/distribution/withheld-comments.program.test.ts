@@ -5,7 +5,8 @@ import { limitsOf } from '../../../src/distribution/handout/limits.ts';
 import { startersToPublish } from '../../../src/distribution/publish/edition-files.ts';
 import { fillGaps } from '../../../src/course/content/gaps.ts';
 import { readText } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf, type Step } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../src/course/content/step.ts';
 import { knownStarters, MANIFEST_FILE, MANIFEST_SCHEMA, type Manifest } from '../../../src/course/source/edition.ts';
 import { withholdComments } from '../../../src/course/source/withheld-comments.ts';
 import { refreshStarters } from '../../../src/update/starters/refresh-starters.ts';
@@ -15,11 +16,12 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
 function publish(step: Step, hints: 'all' | 'none', previous?: Manifest): Manifest {
-  const starters = startersToPublish(new Handout(ROOT, { ...limitsOf(ROOT), released: 0, hints }), step, previous);
+  const starters = startersToPublish(new Handout(ROOT, { ...limitsOf(ROOT), released: [], hints }), step, previous);
   return {
     schema: MANIFEST_SCHEMA,
     version: 1,
     released: 0,
+    solutions: [],
     steps: { [step.folder]: { starters, tests: [], baseline: [] } },
   };
 }

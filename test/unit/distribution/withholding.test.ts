@@ -16,7 +16,9 @@ import { validateHelpers } from '../../../src/distribution/validate-course.ts';
 import { writeEdition } from '../../../src/distribution/publish/write-edition.ts';
 import { limitedLesson } from '../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { releasedUpTo } from '../../../src/course/content/released-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/variants.ts';
 import { currentStarter, MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../src/course/source/edition.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
@@ -31,7 +33,7 @@ function folderWith(files: Record<string, string>): string {
 
 function copyWithSteps(count: number, ...own: string[]): string {
   const folders = [...ALL_STEPS.slice(0, count).map(({ folder }) => folder), ...own];
-  return folderWith(Object.fromEntries(folders.map((folder) => [`steps/${folder}/README.md`, ''])));
+  return folderWith(Object.fromEntries(folders.map((folder) => [`solutions/${folder}/README.md`, ''])));
 }
 
 function listOf(...names: string[]): Record<string, string> {
@@ -60,18 +62,24 @@ test('an unreadable course file does not end withholding', () => {
 
 test('an upgrade keeps whatever either copy withholds', () => {
   const [old, root, folder] = [copyWithSteps(9), temporaryFolder(), temporaryFolder()];
-  saveCourse(old, { released: 2, folder, exclude: ['a'], hints: 'questions' });
+  saveCourse(old, { released: releasedUpTo(2), folder, exclude: ['a'], hints: 'questions' });
   importCourse(root, old);
-  saveCourse(old, { released: 5, folder, exclude: ['b'], hints: 'all' });
+  saveCourse(old, { released: releasedUpTo(5), folder, exclude: ['b'], hints: 'all' });
   importCourse(root, old);
-  expect(readCourse(root)).toEqual({ released: 2, folder, exclude: ['a', 'b'], include: [], hints: 'questions' });
+  expect(readCourse(root)).toEqual({
+    released: releasedUpTo(2),
+    folder,
+    exclude: ['a', 'b'],
+    include: [],
+    hints: 'questions',
+  });
 });
 
 test.each([10, 11])("an instructor's released step %i does not release a new step after an upgrade", (released) => {
   const [old, root] = [copyWithSteps(9, '10-flooding', '11-trees'), temporaryFolder()];
-  saveCourse(old, { released, folder: temporaryFolder() });
+  replaceFile(join(old, 'course.json'), JSON.stringify({ version: 1, released, folder: '../students' }));
   importCourse(root, old);
-  expect(limitsOf(root).released).toBe(9);
+  expect(limitsOf(root).released).toEqual([...releasedUpTo(9), ...['10-flooding', '11-trees'].slice(0, released - 9)]);
 });
 
 test("a removed step's code stays in the repository, so that pulling does not conflict with students' work", () => {
@@ -94,15 +102,20 @@ test("an upgrade names the instructor's changes, and not the new release's", () 
 
 test.each(SOLUTION_STYLES)('the %s solution is withheld until its step is released', (style) => {
   const source = styledSolution(ROOT, ALL_STEPS[0]!, style)!;
-  expect([0, 1].map((released) => leakFinder(ROOT, released)(source))).toEqual(['01', undefined]);
+  expect([0, 1].map((released) => leakFinder(ROOT, releasedUpTo(released))(source))).toEqual(['01', undefined]);
   for (const file of ['test/alternatives/01-peer-selection.md', 'solutions/01-peer-selection/README.md']) {
-    expect([0, 1].map((released) => isWithheld(file, { released, isCourse: true }))).toEqual([true, false]);
+    expect([0, 1].map((released) => isWithheld(file, { released: releasedUpTo(released), isCourse: true }))).toEqual([
+      true,
+      false,
+    ]);
   }
 });
 
 test("the student edition's pages link only to files that it has", () => {
   const all = repositoryFiles(ROOT).files;
-  const names = new Handout(ROOT, { ...limitsOf(ROOT), isCourse: true, released: 0 }).names.filter(isInEdition);
+  const names = new Handout(ROOT, { ...limitsOf(ROOT), isCourse: true, released: releasedUpTo(0) }).names.filter(
+    isInEdition,
+  );
   const files = new Map(names.map((name) => [name, readFileSync(join(ROOT, name))]));
   const withheld = all.filter((name) => !files.has(name));
   const pages = studentPages(files, withheld);
@@ -132,12 +145,17 @@ test("an edition shows only what an unreleased starter gains over the workshop's
     [name]: starter,
     [`solutions/${fileOf(step)}`]: `${solutionOf(ROOT, step)}\nconst answer = 42;\n`,
   });
-  const gains = (released: number) => describeStarterGains(root, { folder: join(root, 'none'), released });
+  const gains = (released: number) =>
+    describeStarterGains(root, { folder: join(root, 'none'), released: releasedUpTo(released) });
   expect(gains(step.number - 1)).toEqual([expect.stringContaining(`${name} gains`), '  + const answer = 42;']);
   expect(gains(step.number)).toEqual([]);
   const steps = { [step.folder]: { starters: ['// An older release'], tests: [], baseline: [] } };
-  const folder = folderWith({ [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, released: 0, steps }) });
-  expect(describeStarterGains(root, { folder, released: step.number - 1 })).toEqual(gains(step.number - 1));
+  const folder = folderWith({
+    [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, released: releasedUpTo(0), steps }),
+  });
+  expect(describeStarterGains(root, { folder, released: releasedUpTo(step.number - 1) })).toEqual(
+    gains(step.number - 1),
+  );
   replaceFile(join(root, name), currentStarter(root, step));
   expect(gains(step.number - 1)).toEqual([expect.stringContaining("differs from the workshop's starter")]);
 });
@@ -168,7 +186,7 @@ test.each([
     expect(limited).not.toContain(answer);
     expect(limited).toContain('Was your guess right?');
     expect(limited).toContain('\n\n## Now break it');
-    const findHint = hintFinder(ROOT, { released: 0, hints });
+    const findHint = hintFinder(ROOT, { released: releasedUpTo(0), hints });
     expect(findHint(complete)).toBeDefined();
     expect(findHint(limited)).toBeUndefined();
   }

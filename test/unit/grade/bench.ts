@@ -4,7 +4,8 @@ import { openBench, type Bench } from '../../../src/grade/scoring/judge.ts';
 import type { CellResult } from '../../../src/grade/sandbox/run-cell.ts';
 import type { Store } from '../../../src/grade/scoring/result-cache.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { fileOf, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../src/course/content/step.ts';
 
 /** A store that forgets everything when the test is over. */
 export function storeInMemory(): Store {

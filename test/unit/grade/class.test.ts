@@ -16,7 +16,8 @@ import type { Marked, StepResult, SubmissionResult } from '../../../src/grade/re
 import { openStore } from '../../../src/grade/scoring/result-cache.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { TestRunner } from '../../../src/runner/tests/runner.ts';
-import { fileOf, REQUIRED_STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../src/course/content/step.ts';
 import { makeClass, makeLink, solutions, type Expected, type Points } from './class.ts';
 
 /** Ten points a step. */

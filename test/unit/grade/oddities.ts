@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { zip } from '../../../src/platform/fs/zip-writer.ts';
-import { fileOf, STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../src/course/content/step.ts';
 import { ownOf } from './bench.ts';
 import { inCodePage } from './code-page.ts';
 

@@ -4,7 +4,7 @@ import { measureRun } from '../../../src/course/claims/claims.ts';
 import { trialArguments } from '../../../src/course/claims/decision.ts';
 import type { Figure } from '../../../src/course/claims/measures.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
-import { CLUSTER_STEP } from '../../../src/course/content/steps.ts';
+import { CLUSTER_STEP } from '../../../src/course/content/course-steps.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { describeSize, estimateTraffic, SIZING_READING, sizingRuns } from '../../../src/learner/model/cluster-size.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ruleOf, type Decision } from '../../../src/course/claims/decision.ts';
 import { APPLICATIONS } from '../../../src/course/content/applications.ts';
 import { parseExperiments } from '../../../src/course/content/experiments.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { DecisionPage, type TrialRunner } from '../../../src/learner/model/decision.ts';
 import { finishOf } from '../../../src/learner/model/finish.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { APPLICATIONS } from '../../../src/course/content/applications.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { stepBeyond, stepsKeptByCatchUp } from '../../../src/learner/model/catch-up.ts';
 import { applicationOf, awaitedStep, phaseOf } from '../../../src/learner/model/phase.ts';
 

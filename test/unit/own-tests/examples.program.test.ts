@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, type Step } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import type { Step } from '../../../src/course/content/step.ts';
 import { alternativesOf } from '../../../src/course/content/variants.ts';
 import { STEP_TAG } from '../../../src/course/source/test-names.ts';
 import { mistakeOf } from '../../../src/explore/liar/liar-code.ts';

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { hasOwnTests } from '../../../src/course/source/own-test-files.ts';
 import { inCopyOfSteps } from '../../../src/course/source/workspace.ts';
 import { checksum } from '../../../src/platform/fs/checksum.ts';

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { describeConditions } from '../../../src/playback/conditions.ts';
 import { clientWrite, restartNode, withFlag, withScenario } from '../../../src/playback/play-command.ts';
 import { simulatedScript } from '../../../src/cluster/simulated-script.ts';
-import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import { cutBetween } from '../../../src/sim/changes.ts';
 
 const step = ALL_STEPS[4]!;

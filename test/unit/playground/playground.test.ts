@@ -8,7 +8,7 @@ import { sentenceOf } from '../../../src/playground/sentence.ts';
 import { standInFor } from '../../../src/playground/stand-in.ts';
 import { DOWN_THE_MIDDLE, shownValues, type Action } from '../../../src/playground/state.ts';
 import { readText } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../../src/course/content/variants.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

@@ -4,7 +4,7 @@ import { PLACES } from '../../../src/playground/cluster.ts';
 import { sentenceOf } from '../../../src/playground/sentence.ts';
 import type { PlaygroundState } from '../../../src/playground/state.ts';
 import { codeOf, describeCode } from '../../../src/playground/step-code.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { FEATURES, nodesWith, spreadWith, stateWith, write } from './states.ts';
 
 const [pizza, sushi] = [write('pizza', 1, 4), write('sushi', 1, 9)];

@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ALL_STEPS, fileOf, reportedViewOf, standardScenario, viewsOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { reportedViewOf, standardScenario, viewsOf } from '../../../src/course/content/step-runs.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { Recording } from '../../../src/recording/recording.ts';

@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { ViewName } from '../../../src/recording/recording.ts';

@@ -4,7 +4,8 @@ import { snapshotTests } from '../../repository/golden-files.ts';
 import { checkArchive } from '../../../src/verify/solution-archive.ts';
 import { gapsIn } from '../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { ROOT } from '../support/cli.ts';
 import { treeWith } from '../verify/copied-tree.ts';
 

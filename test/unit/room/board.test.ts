@@ -7,7 +7,7 @@ import { serveBoard } from '../../../src/room/board/server.ts';
 import { Caller } from '../../../src/room/channel/caller.ts';
 import { startWebServer } from '../../../src/room/web-server.ts';
 import type { StepStatus } from '../../../src/course/content/step-status.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { solvedSteps } from '../../../src/learner/progress/catch-up-history.ts';
 import { catchUp } from '../../../src/learner/progress/replace-files.ts';
 import { lookAt } from '../../../src/learner/progress/written-files.ts';

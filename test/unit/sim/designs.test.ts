@@ -2,7 +2,8 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { measureRun, parseReading } from '../../../src/course/claims/claims.ts';
-import { ALL_STEPS, viewsOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { viewsOf } from '../../../src/course/content/step-runs.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { recordNodes, replayNodes } from '../../../src/course/source/recorded-nodes.ts';

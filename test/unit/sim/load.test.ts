@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS, standardScenario } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { demoFile } from '../../../src/course/source/recorded-nodes.ts';
 import { firstRoundOver } from '../../../src/sim/membership-load.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { measureRun, parseReading } from '../../../src/course/claims/claims.ts';
-import { CLUSTER_STEP } from '../../../src/course/content/steps.ts';
+import { CLUSTER_STEP } from '../../../src/course/content/course-steps.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { runCommand } from '../../../src/course/scenario/link.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';

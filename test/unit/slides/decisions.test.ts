@@ -4,7 +4,8 @@ import { isExercise, PATHS } from '../../../slides/slides.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { filesIn, readText } from '../../../src/course/content/material.ts';
-import { labelOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { labelOf } from '../../../src/course/content/step.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 
 const texts = Object.fromEntries(

@@ -9,6 +9,7 @@ import type { GossipNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { DEFAULT_KEY, type Fault } from '../../../src/sim/scenario.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
+import { releasedUpTo } from '../../../src/course/content/released-steps.ts';
 
 const SOURCE = readText(ROOT, RELIABLE.file);
 const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
@@ -72,11 +73,9 @@ test('only the UDP driver uses a clock or global randomness', () => {
 });
 
 test('students get the file with the solution for step 07', () => {
-  expect([0, 6, 7].map((released) => isWithheld(RELIABLE.file, { released, isCourse: true }))).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect(
+    [0, 6, 7].map((released) => isWithheld(RELIABLE.file, { released: releasedUpTo(released), isCourse: true })),
+  ).toEqual([true, true, false]);
 });
 
 test('an unknown addition is refused', () => {

@@ -9,7 +9,7 @@ import { placeLabels } from '../../../src/walkthrough/place-labels.ts';
 import { walkthroughsIn, type Script } from '../../../src/walkthrough/script.ts';
 import { traceWalkthrough } from '../../../src/walkthrough/trace.ts';
 import { filesIn, readText } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import type { Row } from '../../../src/recording/walkthrough.ts';

@@ -7,6 +7,7 @@ import type { CreateNode } from '../../../src/gossip/types.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { DEFAULT_KEY, defineScenario } from '../../../src/sim/scenario.ts';
 import { simulate } from '../../../src/sim/simulate.ts';
+import { releasedUpTo } from '../../../src/course/content/released-steps.ts';
 
 // Importing the file runs its driver.
 const printed: string[] = [];
@@ -79,9 +80,7 @@ test('a fanout larger than the cluster reaches each peer once', () => {
 
 test('the file imports nothing, and students get it with the solution for step 04', () => {
   expect(readText(ROOT, STANDALONE.file)).not.toMatch(/\b(import|require)\b/);
-  expect([0, 3, 4].map((released) => isWithheld(STANDALONE.file, { released, isCourse: true }))).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect(
+    [0, 3, 4].map((released) => isWithheld(STANDALONE.file, { released: releasedUpTo(released), isCourse: true })),
+  ).toEqual([true, true, false]);
 });

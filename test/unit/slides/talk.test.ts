@@ -6,7 +6,7 @@ import { readSettings, type Attributes } from '../../../src/playback/settings.ts
 import { withProtocolListings, withReliableListings } from '../../../src/deck/protocol-listing.ts';
 import { filesIn, readText, RELIABLE, STANDALONE } from '../../../src/course/content/material.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 
 const WORDS_PER_MINUTE = 130;

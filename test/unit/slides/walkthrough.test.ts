@@ -7,7 +7,7 @@ import { walkthroughProblems } from '../../../src/verify/walkthrough-checks.ts';
 import { parseScript, walkthroughsIn, type Script } from '../../../src/walkthrough/script.ts';
 import { traceWalkthrough } from '../../../src/walkthrough/trace.ts';
 import { readText, solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';
 import { parsePartialStep } from '../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

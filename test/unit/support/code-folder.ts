@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../src/course/content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { truePath } from '../../../src/platform/fs/true-path.js';
 import { writeReleaseList } from '../../release/release-list.ts';
 import { ROOT } from './cli.ts';
@@ -28,9 +29,7 @@ export function putStarters(root: string): void {
 
 /** Leaves a copy of the repository at `root` with its first steps: what a command does with eight, it does with two. */
 export function keepSteps(root: string, count: number): void {
-  const file = join(root, 'src/course/content/steps.ts');
-  const all = readFileSync(join(ROOT, 'src/course/content/steps.ts'), 'utf8');
-  writeFileSync(file, all.replace(/(export const ALL_STEPS[^]*?^\]);/m, `$1.slice(0, ${count});`));
+  writeFileSync(join(root, 'course-order.txt'), `1-${count}\n`);
 }
 
 /** The solutions in a folder of their own, with one file changed. */

@@ -2,6 +2,7 @@
  * Ends a test run that hangs, and says where. Vitest's own limits cannot interrupt a synchronous call, a top-level
  * await or a global setup, and they do not show which processes the test was waiting for.
  */
+import { appendFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node';
 import { descendantsOf, killDescendants } from './processes.ts';
 
@@ -83,6 +84,8 @@ export default class HangReporter implements Reporter {
     const heading = `${isHang ? 'Hang' : 'Still running'} after ${seconds} s: ${describePlace()}`;
     console.error([heading, ...descendantsOf(process.pid).map(({ row }) => `  ${row}`)].join('\n'));
     if (!isHang) return;
+    // The run ends without a report, and CI may show only the last lines of its output.
+    if (process.env.RUMOR_HANG_LOG !== undefined) appendFileSync(process.env.RUMOR_HANG_LOG, `${heading}\n`);
     killDescendants(process.pid);
     process.exit(1);
   }

@@ -1,6 +1,6 @@
 /** Step code that does something to whatever it receives, for tests that one save leaves the next one alone. */
 import { solutionOf } from '../../../src/course/content/material.ts';
-import type { Step } from '../../../src/course/content/steps.ts';
+import type { Step } from '../../../src/course/content/step.ts';
 import { SeededRandom } from '../../../src/host/node/random.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 

@@ -2,7 +2,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFailed, onTestFinished } from 'vitest';
-import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
 import { writeReleaseList } from '../../release/release-list.ts';

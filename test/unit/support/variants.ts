@@ -1,5 +1,5 @@
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import type { Step } from '../../../src/course/content/steps.ts';
+import type { Step } from '../../../src/course/content/step.ts';
 import { mistakesOf, type Variant } from '../../../src/course/content/variants.ts';
 
 /** The source of the single known mistake whose title starts with `title`. */

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { tellFinding } from '../../../src/verify/finding.ts';
 import { verify } from '../../../src/verify/verify.ts';
 import { COMMANDS } from '../../../src/cli/cli.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { treeWith } from './copied-tree.ts';
 
 const MISTAKES = 'test/mistakes/01-peer-selection.md';

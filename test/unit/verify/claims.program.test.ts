@@ -4,7 +4,7 @@ import { checkClaims } from '../../../src/verify/claims/check-claims.ts';
 import { checkEndings } from '../../../src/verify/claims/check-endings.ts';
 import { claimsIn, pagesWithClaims } from '../../../src/verify/claims/find-claims.ts';
 import { readText } from '../../../src/course/content/material.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { styledFolder } from '../../../src/course/source/code-folder.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../support/cli.ts';

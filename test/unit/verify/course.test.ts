@@ -1,7 +1,7 @@
 /** Gives `npm test` the checks of `node rumor verify --static`. */
 import { expect, test } from 'vitest';
 import { COMMANDS } from '../../../src/cli/cli.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { tellFinding } from '../../../src/verify/finding.ts';
 import { verify } from '../../../src/verify/verify.ts';
 import { ROOT } from '../support/cli.ts';

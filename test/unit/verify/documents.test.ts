@@ -10,7 +10,7 @@ import { compareQuote, quotesIn, requote, updateQuotes } from '../../../src/veri
 import { findStray, findStrayFolders } from '../../../src/verify/stray.ts';
 import { checkTypes, snippetsIn } from '../../../src/verify/types.ts';
 import { COMMANDS } from '../../../src/cli/cli.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../support/cli.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 
@@ -153,7 +153,7 @@ test('code in a lesson must compile beside the file of its step', async () => {
 
 test('files that belong to nothing are found', () => {
   const root = temporaryFolder();
-  for (const name of ['README.md', 'hints.md', 'select-peers.ts', 'notes.txt']) put(root, `steps/01-peer-selection/${name}`, '');
+  for (const name of ['README.md', 'hints.md', 'select-peers.ts', 'step.json', 'notes.txt']) put(root, `steps/01-peer-selection/${name}`, '');
   put(root, 'solutions/01-peer-selection/select-peers.ts', '');
   put(root, 'test/mistakes/09-nothing.md', '');
   expect(findStray(root, STEP, { inSteps: true }).map(({ where }) => where)).toEqual([

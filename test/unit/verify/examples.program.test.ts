@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { checkExamples } from '../../../src/verify/examples.ts';
 import { Runners } from '../../../src/verify/pooled-test-runner.ts';
-import { STEPS, testFileOf } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { testFileOf } from '../../../src/course/content/step.ts';
 import { treeWith } from './copied-tree.ts';
 
 const step = STEPS[2]!;

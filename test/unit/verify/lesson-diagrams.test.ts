@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { checkDiagram } from '../../../src/verify/lesson-diagrams.ts';
 import { readText } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 
 const PUSH = ALL_STEPS[1]!;

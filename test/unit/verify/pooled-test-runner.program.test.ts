@@ -2,7 +2,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { Runners } from '../../../src/verify/pooled-test-runner.ts';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { firstFailure } from '../../../src/runner/tests/outcome.ts';
 import { treeWith } from './copied-tree.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { searchVariants } from '../../../src/verify/counterexamples/search-variants.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { treeWith } from './copied-tree.ts';
 
 test('finds counterexamples for known mistakes, and reports a broken solution', async () => {

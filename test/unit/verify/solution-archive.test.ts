@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { checkArchive, archiveSolution } from '../../../src/verify/solution-archive.ts';
 import { earlierSolutionsOf } from '../../../src/course/content/material.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { HAS_GIT, temporaryFolder } from '../support/code-folder.ts';
 
 test.runIf(HAS_GIT)('reports a changed solution until it is archived, and skips drafts unknown to Git', () => {

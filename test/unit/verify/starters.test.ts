@@ -6,7 +6,7 @@ import { checkDerivation, stepsAreUntouched, updateStarter } from '../../../src/
 import { reset } from '../../../src/learner/progress/replace-files.ts';
 import { undo } from '../../../src/learner/progress/undo.ts';
 import { learnersRepository } from '../learner/progress/repository.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { HAS_GIT, temporaryFolder } from '../support/code-folder.ts';
 
 const [STEP] = STEPS as [(typeof STEPS)[0]];

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { checkStepImports } from '../../../src/verify/step-imports.ts';
 import { temporaryFolder } from '../support/code-folder.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { COUNTER, openingFrames } from '../../../src/course/content/applications.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
-import { APPLICATIONS_STEP } from '../../../src/course/content/steps.ts';
+import { APPLICATIONS_STEP } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { entry, failing, FAILURE, GREEN, openSession, tested } from './fake-session.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { readProblem, readWalkthrough } from '../../../src/course/content/walkthroughs.ts';
 import { showWelcome, welcomeLines } from '../../../src/watch/pages/welcome.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

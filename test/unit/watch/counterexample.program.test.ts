@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { solutionsWith } from '../support/code-folder.ts';
 import { mistakeSource } from '../support/variants.ts';
 import { entry, GREEN, openSession, tested } from './fake-session.ts';

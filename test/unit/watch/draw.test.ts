@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../src/course/content/step.ts';
 import { classifyTodo } from '../../../src/host/failure/failure.ts';
 import { textOf, widthOf } from '../../../src/platform/text/line.ts';
 import {

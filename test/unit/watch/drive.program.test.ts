@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { ENTRIES } from '../../../src/course/content/menu-entries.ts';
 import { activityIn } from '../../../src/learner/progress/folder-activity.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../src/learner/progress/store.ts';
-import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
+import { REQUIRED_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ROOT } from '../support/cli.ts';
 import { drive, HAS_TERMINAL, workshopCopy } from '../support/terminal.ts';
 

@@ -8,7 +8,7 @@ import { measureRun } from '../../../src/course/claims/claims.ts';
 import { isDecision, SEEDS } from '../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { takeawaysOf } from '../../../src/course/content/takeaways.ts';
 import { isRequired } from '../../../src/learner/model/flow.ts';
 import { loadCode } from '../../../src/course/source/load-code.ts';

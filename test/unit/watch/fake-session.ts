@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { callerNode } from '../../../src/host/node/caller-node.ts';
 import type { Change } from '../../../src/learner/model/record/activity.ts';
 import { AT_THE_START } from '../../../src/learner/progress/state-format.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { followLearner } from '../../../src/watch/session/follow-learner.ts';
 import { GREEN, openSession, RED, tested } from './fake-session.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CLUSTER_KEYS } from '../../../src/cluster/live.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { bindingsOn, WATCH_KEYS } from '../../../src/watch/actions/shortcuts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { keysOf, nameOf } from '../../../src/terminal/bindings.ts';

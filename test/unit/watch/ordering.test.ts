@@ -2,7 +2,7 @@
 import { setImmediate as settled } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { offerUpdate } from '../../../src/watch/actions/step-actions.ts';
 import { followLearner } from '../../../src/watch/session/follow-learner.ts';
 import {

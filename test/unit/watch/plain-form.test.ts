@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { REQUIRED_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, REQUIRED_STEPS } from '../../../src/course/content/course-steps.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { textOf } from '../../../src/platform/text/line.ts';
 import { found, GREEN, KEYS, openSession, RED, RESET, tested, type Move, type Setup } from './fake-session.ts';
@@ -7,7 +7,6 @@ import type { WatchEvent } from '../../../src/watch/session/reduce.ts';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { gapsOf } from '../../../src/runner/tests/hint-choice.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
 import { readWalkthrough } from '../../../src/course/content/walkthroughs.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { RunRequest } from '../../../src/course/scenario/wanted-run.ts';
 import { Recordings } from '../../../src/watch/work/recordings.ts';
-import { standardScenario, STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 
 const requestOf = (seed: number): RunRequest => ({ step: 2, code: 'steps', scenario: { ...standardScenario(STEPS[1]!), seed }, trace: false });
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../../src/course/content/course-steps.ts';
 import { shuffledGaps } from '../../../src/course/source/shuffled-hints.ts';
 import { currentHints } from '../../../src/watch/pages/hint.ts';
 import { offerUpdate } from '../../../src/watch/actions/step-actions.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { parseTakeaway, takeawaysOf } from '../../../src/course/content/takeaways.ts';
 import { isRequired } from '../../../src/learner/model/flow.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';

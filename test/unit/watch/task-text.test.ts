@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fillGaps, gapsIn, starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../../src/course/content/variants.ts';
 import { readWalkthrough } from '../../../src/course/content/walkthroughs.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { fillGaps, starterOf } from '../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
-import { ALL_STEPS, featuredScenario, STEPS } from '../../../src/course/content/steps.ts';
+import { ALL_STEPS, STEPS } from '../../../src/course/content/course-steps.ts';
+import { featuredScenario } from '../../../src/course/content/step-runs.ts';
 import type { WatchEvent } from '../../../src/watch/session/reduce.ts';
 import { runToView, standardRun } from '../../../src/watch/actions/view-run.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
 import { loadCode } from '../../../src/course/source/load-code.ts';
-import { STEPS } from '../../../src/course/content/steps.ts';
+import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { KNOB_DEFAULTS, nodeKnobs } from '../../../src/sim/knobs.ts';
 import { serveMaelstrom } from '../../../src/wire/maelstrom.ts';
 import { VirtualClock } from '../../../src/wire/memory.ts';

@@ -8,7 +8,8 @@ register();
 const { TestRunner } = await import('../../../src/runner/tests/runner.ts');
 const { startWarmProcess } = await import('../../../src/watch/work/warm-process.ts');
 const { ROOT } = await import('../../../src/platform/fs/root.ts');
-const { STEPS, fileOf } = await import('../../../src/course/content/steps.ts');
+const { STEPS } = await import('../../../src/course/content/course-steps.ts');
+const { fileOf } = await import('../../../src/course/content/step.ts');
 
 const [step] = STEPS;
 const file = join(ROOT, 'steps', fileOf(step));

@@ -1,5 +1,5 @@
 /** Keeps the Guide panel up to date, without changing it under a learner who is typing or using it. */
-import { hasFailureCard } from '../../../src/course/content/steps.ts';
+import { hasFailureCard } from '../../../src/course/content/step.ts';
 import { failingEventIn } from '../../../src/recording/events/failing-event.ts';
 import { afterFailure } from '../../../src/learner/model/flow.ts';
 import type { NodeHistory } from '../../../src/recording/events/history.ts';

@@ -9,15 +9,9 @@ import {
   type Application,
 } from '../../../src/course/content/applications.ts';
 import type { Experiment } from '../../../src/course/content/experiments.ts';
-import {
-  dependenciesOf,
-  featuredArguments,
-  kindOf,
-  labelOf,
-  STORE_STEP,
-  WHOLE_NODE,
-  type Step,
-} from '../../../src/course/content/steps.ts';
+import { dependenciesOf, STORE_STEP, WHOLE_NODE } from '../../../src/course/content/course-steps.ts';
+import { featuredArguments } from '../../../src/course/content/step-runs.ts';
+import { kindOf, labelOf, type Step } from '../../../src/course/content/step.ts';
 import type { Takeaway } from '../../../src/course/content/takeaways.ts';
 import { byHandPage } from '../../../src/learner/pages/by-hand.ts';
 import { pageOf } from '../../../src/learner/pages/flow-pages.ts';
@@ -381,6 +375,6 @@ function renderStandardRun(args: string, opensAtResult: boolean): HTMLElement {
 }
 
 /** The tour ends with the step that completes the protocol. */
-function tourLink({ number }: Step): string | undefined {
-  return number <= STORE_STEP.number ? linkToTour(number) : undefined;
+function tourLink({ number, isOwn }: Step): string | undefined {
+  return isOwn !== true && number <= STORE_STEP.number ? linkToTour(number) : undefined;
 }

@@ -3,7 +3,7 @@ import { articles } from 'generated:page';
 import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { withFlag, withScenario } from '../../../src/playback/play-command.ts';
 import type { Remedy } from '../../../src/course/content/incidents.ts';
-import { standardScenario } from '../../../src/course/content/steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import { NOT_PUBLISHED, type Investigation, type RemedyResult } from '../../../src/course/incidents/investigation.ts';
 import { HEADINGS } from '../../../src/course/incidents/pages.ts';
 import {

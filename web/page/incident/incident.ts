@@ -2,7 +2,7 @@
 import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { numberField, readField } from '../../../src/browser-viewer/number-field.ts';
 import type { Incident } from '../../../src/course/content/incidents.ts';
-import { dependenciesOf } from '../../../src/course/content/steps.ts';
+import { dependenciesOf } from '../../../src/course/content/course-steps.ts';
 import {
   investigate,
   type Investigation,

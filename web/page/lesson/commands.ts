@@ -8,7 +8,8 @@ import {
   type PlayCommand,
 } from '../../../src/playback/play-command.ts';
 import { simulatedScript } from '../../../src/cluster/simulated-script.ts';
-import { CLUSTER_STEP, standardScenario } from '../../../src/course/content/steps.ts';
+import { CLUSTER_STEP } from '../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../src/course/content/step-runs.ts';
 import type { Files, Lesson } from '../../protocol.ts';
 import { byId } from '../dom.ts';
 import { explore } from '../lab/lab.ts';

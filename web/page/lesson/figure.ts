@@ -1,7 +1,8 @@
 /** A run that a lesson quotes, drawn in place. It is recorded when it scrolls into view, and again after an edit. */
 import { button, el, setText } from '../../../src/browser-viewer/controls.ts';
 import { flagValue, withFlag, withScenario, type PlayCommand } from '../../../src/playback/play-command.ts';
-import { ALL_STEPS, featuredScenario } from '../../../src/course/content/steps.ts';
+import { stepAt } from '../../../src/course/content/course-steps.ts';
+import { featuredScenario } from '../../../src/course/content/step-runs.ts';
 import { isCutIn, toggleCut, toggleNode } from '../../../src/sim/changes.ts';
 import { prefersStillness } from '../../../src/browser-viewer/ticker.ts';
 import { byId } from '../dom.ts';
@@ -277,7 +278,7 @@ export class Figure {
   #shownCommand(): PlayCommand {
     const { recording } = this.stage;
     if (recording?.condition === undefined) return this.#command;
-    const step = ALL_STEPS[recording.step - 1]!;
+    const step = stepAt(recording.step);
     return withScenario(this.#command, step, featuredScenario(step), recording.scenario);
   }
 }

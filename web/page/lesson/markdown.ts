@@ -5,6 +5,7 @@ import { marked } from 'marked';
 import { button, el } from '../../../src/browser-viewer/controls.ts';
 import { showDialog } from '../dom.ts';
 import { focusEditor } from '../editor/editor.ts';
+import { courseLessons } from '../store.ts';
 
 /**
  * Renders course material from `folder`, which relative links start at. Never pass it anything that a learner wrote:
@@ -90,7 +91,7 @@ function adaptLink(link: HTMLAnchorElement, folder: string): void {
   const label = link.textContent;
   const isPage = (page: string): boolean => path.replace(/\/(README\.md)?$/, '') === page;
   const page =
-    lessons.find((each) => isPage(`steps/${each.folder}`))?.number ?? articles.find(({ id }) => isPage(id))?.id;
+    courseLessons.find((each) => isPage(`steps/${each.folder}`))?.number ?? articles.find(({ id }) => isPage(id))?.id;
   if (href.startsWith('#') && page === undefined) {
     link.replaceWith(...link.childNodes);
   } else if (Object.hasOwn(documents, path)) {

@@ -8,7 +8,7 @@ import type { Files, Lesson } from '../../protocol.ts';
 import { activityStore, addActivity } from '../../record-storage.ts';
 import { recorder as figureRecorder } from '../lesson/figure.ts';
 import { createRecorder } from '../simulation/recorder.ts';
-import { currentFiles, lessonOf } from '../store.ts';
+import { courseLessons, currentFiles, lessonOf } from '../store.ts';
 import { describeError } from '../syntax-error.ts';
 import { shownStanding, writtenSteps } from '../testing.ts';
 
@@ -28,7 +28,7 @@ export function pageHost(
     standings: () => lessons.map(shownStanding),
     files: writtenSteps,
     takeaways: () => lessons.map(({ takeaway }) => takeaway),
-    decisions: () => lessons.flatMap(({ experiments }) => experiments.filter(isDecision)),
+    decisions: () => courseLessons.flatMap(({ experiments }) => experiments.filter(isDecision)),
     incidents: () => articles.flatMap(({ incident }) => incident ?? []),
     hasSolution: (each) => lessonOf(each).solution !== undefined,
     activity: () => activityStore.read(),

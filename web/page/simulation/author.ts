@@ -1,6 +1,6 @@
 import { setText } from '../../../src/browser-viewer/controls.ts';
 import { adviceOnTodo, readGaps } from '../../../src/course/content/gap-state.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { findStep } from '../../../src/course/content/course-steps.ts';
 import type { RunFault } from '../../../src/runner/jobs/job.ts';
 import type { Author } from '../../protocol.ts';
 import { lessonOf, workOn } from '../store.ts';
@@ -24,7 +24,7 @@ export function showAuthor(label: HTMLElement, author: Author | undefined): HTML
 
 export function describeFault({ sentence, place, failure }: RunFault): string {
   if (failure?.kind === 'todo') {
-    const step = ALL_STEPS[failure.step - 1];
+    const step = findStep(failure.step);
     const lesson = step && lessonOf(step);
     const fix = lesson && adviceOnTodo(failure.text, readGaps(workOn(lesson).source, lesson.starter));
     if (fix !== undefined) return `This run stopped in step ${failure.step}. ${fix}`;

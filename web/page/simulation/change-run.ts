@@ -7,6 +7,7 @@ import type { Across } from '../../../src/playback/run-state.ts';
 import { cutBetween, roundAfterEnd, type Change } from '../../../src/sim/changes.ts';
 import type { Scenario } from '../../../src/sim/scenario.ts';
 import { asSentence } from '../../../src/platform/text/sentence.ts';
+import { indexOfStep } from '../../../src/course/content/course-steps.ts';
 
 export type ScenarioChange = (scenario: Scenario, round: number) => Change;
 
@@ -24,7 +25,7 @@ export function changeRun(command: PlayCommand, run: Replay, change: ScenarioCha
   const { scenario, said } = change(before, start);
   const edited = withScenario(
     withoutFlags(command, 'round', 'node'),
-    lessons[run.settings.step - 1]!,
+    lessons[indexOfStep(run.settings.step)]!,
     before,
     scenario,
   );

@@ -1,6 +1,6 @@
 /** The runs of the open incident, which has no editor beside it. */
 import { flagValue, withFlag, withoutFlags, type PlayCommand } from '../../../src/playback/play-command.ts';
-import { dependenciesOf } from '../../../src/course/content/steps.ts';
+import { dependenciesOf } from '../../../src/course/content/course-steps.ts';
 import type { Article, Lesson } from '../../protocol.ts';
 import { hasPassed } from '../testing.ts';
 

@@ -4,7 +4,7 @@ import type { Files, RunnerApi } from '../../protocol.ts';
 import { on } from '../events.ts';
 import { currentFiles } from '../store.ts';
 import { WorkerClient } from '../worker-client.ts';
-import { ALL_STEPS } from '../../../src/course/content/steps.ts';
+import { stepAt } from '../../../src/course/content/course-steps.ts';
 import { hasPassed } from '../testing.ts';
 import type { Stage } from './stage.ts';
 
@@ -29,7 +29,7 @@ export async function addGain(
 ): Promise<void> {
   const recording = stage.recording!;
   if (recording.fault !== undefined) return;
-  if (recording.author === 'learner' && !hasPassed(ALL_STEPS[recording.step - 1]!)) return;
+  if (recording.author === 'learner' && !hasPassed(stepAt(recording.step))) return;
   const gain = await recorder.call('compare', files, args).catch(() => undefined);
   if (gain !== undefined && stage.recording === recording) stage.showGain(gain);
 }

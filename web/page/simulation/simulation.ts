@@ -10,7 +10,8 @@ import {
   type PlayCommand,
 } from '../../../src/playback/play-command.ts';
 import type { Playhead } from '../../../src/playback/playhead.ts';
-import { featuredArguments } from '../../../src/course/content/steps.ts';
+import { indexOfStep } from '../../../src/course/content/course-steps.ts';
+import { featuredArguments } from '../../../src/course/content/step-runs.ts';
 import type { Spot } from '../../../src/course/scenario/replay.ts';
 import { isCutIn, toggleCut } from '../../../src/sim/changes.ts';
 import { knobRow, type Knobs } from '../../../src/sim/knobs.ts';
@@ -77,7 +78,11 @@ export function setUpSimulation(): void {
   };
   byId('partition').onclick = () => changeScenario(toggleCut);
   byId('reset-run').onclick = () =>
-    play(incident?.symptom ?? { args: featuredArguments(lessons[(stage.recording?.step ?? openLesson!.number) - 1]!) });
+    play(
+      incident?.symptom ?? {
+        args: featuredArguments(lessons[indexOfStep(stage.recording?.step ?? openLesson!.number)]!),
+      },
+    );
   byId('share').onclick = share;
   byId('save-scenario').onclick = () => saveFile(SCENARIO_FILE, new Blob([command.file!]));
   byId('transcript').onclick = () => {
@@ -242,7 +247,7 @@ async function rerun(
     recordedFiles = files;
     stage.said = said;
     stage.show(recording, head ?? requested, { compare, isQuick });
-    showSliders(lessons[recording.step - 1]!);
+    showSliders(lessons[indexOfStep(recording.step)]!);
     updateAddress();
     void addGain(stage, recorder, files, command.args);
   } catch (error) {
@@ -255,7 +260,7 @@ async function rerun(
       // A slider can conflict with the scenario, for example by removing a node that a fault names.
       command = recorded;
       flags.value = command.args;
-      showSliders(lessons[stage.recording.step - 1]!);
+      showSliders(lessons[indexOfStep(stage.recording.step)]!);
       stage.showProblem(`Not changed. ${message}`);
     } else {
       stage.showNothing(message);

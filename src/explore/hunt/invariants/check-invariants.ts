@@ -7,7 +7,7 @@ import { cooling, pushing } from './spreading.ts';
 import { refutation } from './refutation.ts';
 import { lastWriterWins } from './last-writer-wins.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
-import { hasFeature } from '../../../course/content/steps.ts';
+import { hasFeature } from '../../../course/content/course-steps.ts';
 
 /** Only the first violation is reported, so causes are listed before their consequences. */
 const INVARIANTS: readonly Invariant[] = [

@@ -3,7 +3,7 @@ import { messageText, type StepMessage } from '../../../host/node/notation.ts';
 import { receivedUpdates, isSameVersion, roundStart, sendsOf, wins, type Snapshot } from '../node-snapshot.ts';
 import { sameData, type Invariant } from './invariant.ts';
 import { formatList } from './node-lists.ts';
-import { hasFeature } from '../../../course/content/steps.ts';
+import { hasFeature } from '../../../course/content/course-steps.ts';
 
 interface Sent {
   readonly to: NodeId;

@@ -5,7 +5,7 @@ import { pendingProbe } from './probe-history.ts';
 import type { Mismatch, Invariant } from './invariant.ts';
 import { formatNodes } from './node-lists.ts';
 import { incarnationOf, memberIn, memberKey, memberUpdate, stateOf, versionOf } from '../../../host/node/membership.ts';
-import { hasFeature } from '../../../course/content/steps.ts';
+import { hasFeature } from '../../../course/content/course-steps.ts';
 import { updateText } from '../../../host/node/notation.ts';
 
 export const suspicion: Invariant = {

@@ -1,18 +1,19 @@
 import type { CreateNode, Message, NodeId } from '../../../gossip/types.ts';
 import type { Fault, Scenario } from '../../../sim/scenario.ts';
 import { Simulation } from '../../../sim/simulate.ts';
-import { standardScenario, STEPS } from '../../../course/content/steps.ts';
+import { stepWith, STORE_STEP } from '../../../course/content/course-steps.ts';
+import { standardScenario } from '../../../course/content/step-runs.ts';
 import { play, type Block, type Experiment, type Run } from './experiment.ts';
 
 const COMPARED = [5, 6, 7];
 
 /** The worlds with which lessons 06 and 07 open, and a node that comes back with all that it knew. */
-const SLOW = standardScenario(STEPS[5]!).faults;
-const CUT = standardScenario(STEPS[6]!).faults;
+const SLOW = standardScenario(stepWith('suspicion')).faults;
+const CUT = standardScenario(STORE_STEP).faults;
 const AWAY: readonly Fault[] = [{ type: 'crash', node: 17, at: 5 }, { type: 'recover', node: 17, at: 15 }];
 
 function* pairs(createNode: CreateNode, faults: readonly Fault[], rounds: readonly number[], seed: number): Run {
-  const scenario: Scenario = { ...standardScenario(STEPS[6]!), faults, seed, rounds: rounds.at(-1)! };
+  const scenario: Scenario = { ...standardScenario(STORE_STEP), faults, seed, rounds: rounds.at(-1)! };
   const pairs = new Map<number, number>();
   for (const playing = play(() => new Simulation<Message>(scenario, createNode), scenario.rounds); ; ) {
     const { done, value } = playing.next();

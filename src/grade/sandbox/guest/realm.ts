@@ -17,7 +17,8 @@ import { copyOf, Printer } from './stand-ins.ts';
 import type * as Vitest from './test-runner.ts';
 import { TextDecoder, TextEncoder } from './text.ts';
 import { withPrivateModules, type ModuleHost } from '../../../course/challenge/private-modules.ts';
-import { ALL_STEPS, fileOf, exportsOf, isIsolated, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS } from '../../../course/content/course-steps.ts';
+import { exportsOf, fileOf, isIsolated, type Step } from '../../../course/content/step.ts';
 
 /** A module as compiled. Only the tests get `Proxy`: with one, a value can be anything to whoever looks. */
 type Factory = (exports: object, require: (name: string) => unknown, module: { exports: object }, proxy: ProxyConstructor | undefined, globals: object) => void;

@@ -1,5 +1,6 @@
 /** Identifies the code behind a result, in the same way in both editions. Comments and spacing do not count. */
-import { ALL_STEPS, dependenciesOf, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf } from '../../../course/content/course-steps.ts';
+import type { Step } from '../../../course/content/step.ts';
 import { withoutComments } from '../../../course/content/without-comments.ts';
 import { fnvHash } from '../../../platform/text/fnv-hash.ts';
 import { pathOf } from './record.ts';

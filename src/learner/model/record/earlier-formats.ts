@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import { Row } from '../../../playground/row.ts';
 import type { Dare } from '../../../playground/state.ts';
 import { experimentIdFor } from '../../../course/content/experiment-id.ts';
-import { ALL_STEPS, idOf } from '../../../course/content/steps.ts';
+import { findStep } from '../../../course/content/course-steps.ts';
+import { idOf } from '../../../course/content/step.ts';
 import { STAGES } from '../../../course/incidents/progress.ts';
 import { Count, Finite, listOf, readValue, validEntries, validItems } from '../../../platform/schema.ts';
 import { fnvHash } from '../../../platform/text/fnv-hash.ts';
@@ -104,7 +105,7 @@ function convertItem(key: string, value: unknown, incidentIds: readonly string[]
       ? undefined
       : convert(Incident, (incident) => convertIncident(id, incident, !name.includes('/')));
   }
-  const step = ALL_STEPS[parseInt(name, 10) - 1];
+  const step = findStep(parseInt(name, 10));
   if (step === undefined) return undefined;
   if (kind === 'guess' || kind === 'review')
     return convert(v.string(), (answer) => noteAnswer(NO_ACTIVITY, step, kind, answer));

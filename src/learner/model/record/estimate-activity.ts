@@ -1,5 +1,5 @@
 /** Reads and writes the learner's latest estimate for a cluster. */
-import { CLUSTER_STEP } from '../../../course/content/steps.ts';
+import { CLUSTER_STEP, indexOfStep } from '../../../course/content/course-steps.ts';
 import type { ClusterSize } from '../cluster-size.ts';
 import type { Written } from '../standing.ts';
 import { write, type Activity, type Change } from './activity.ts';
@@ -21,5 +21,5 @@ export function noteEstimate(
 }
 
 function codeIn(files: readonly Written[]): string | undefined {
-  return files[CLUSTER_STEP.number - 1]?.codeId();
+  return files[indexOfStep(CLUSTER_STEP.number)]?.codeId();
 }

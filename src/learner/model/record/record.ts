@@ -1,6 +1,6 @@
 /** Everything that belongs to a learner. The editions differ only in where they store each part. */
 import * as v from 'valibot';
-import { fileOf, type Step } from '../../../course/content/steps.ts';
+import { fileOf, type Step } from '../../../course/content/step.ts';
 import { StepRecord } from '../../../course/content/submission-record.ts';
 import { resemblesAttempt } from '../../../course/source/resembles-attempt.ts';
 import type { Shape } from '../../../platform/schema.ts';

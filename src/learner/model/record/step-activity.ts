@@ -1,5 +1,6 @@
 /** Reads and writes the entries that belong to a step: passing versions, guesses, hints and finished experiments. */
-import { ALL_STEPS, idOf, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS } from '../../../course/content/course-steps.ts';
+import { idOf, type Step } from '../../../course/content/step.ts';
 import { standingOf, type Results, type Written } from '../standing.ts';
 import { entriesBelow, write, type Activity, type Change, type Entry } from './activity.ts';
 

@@ -1,5 +1,6 @@
 /** Chooses the current code when another copy's record arrives. The other parts of a record merge without a choice. */
-import { ALL_STEPS, dependenciesOf, type Step } from '../../../course/content/steps.ts';
+import { ALL_STEPS, dependenciesOf } from '../../../course/content/course-steps.ts';
+import type { Step } from '../../../course/content/step.ts';
 import { continuesSolution } from '../../../course/source/resembles-attempt.ts';
 import { isDone, type StepOutcome } from '../../../runner/tests/outcome.ts';
 import type { Written } from '../standing.ts';

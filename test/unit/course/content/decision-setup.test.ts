@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isDecision } from '../../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../../src/course/content/experiments.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 

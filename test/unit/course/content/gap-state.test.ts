@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { adviceOnTodo, isUnwritten, readGaps } from '../../../../src/course/content/gap-state.ts';
 import { starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { knownSolutions } from '../../../../src/course/source/edition.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

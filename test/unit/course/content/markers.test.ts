@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { fillGaps, gapsIn, markerProblems, starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../support/cli.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { numberingProblems, solutionProblems, stepProblems } from '../../../../src/course/content/step-problems.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { solutionProblems, stepProblems } from '../../../../src/course/content/step-problems.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 
 const FIRST = ALL_STEPS[0]!;
@@ -50,12 +50,4 @@ test.each([
 test('a comment may mention your code', () => {
   const lines = ['// Your code must not modify the list.', '// The round ends here.', START, ...CODE, END];
   expect(solutionProblems(FIRST, lines.join('\n'))).toEqual([]);
-});
-
-test.each([
-  [1, '01-flooding', /01-peer-selection and 01-flooding both have the number 1\..* begin with 02-/],
-  [3, '03-flooding', /Give it the number 2/],
-  [2, '01-flooding', /01-flooding is step 2/],
-])('a second step with the number %i and the folder %s is rejected', (number, folder, message) => {
-  expect(numberingProblems([FIRST, { ...FIRST, number, folder }])[0]?.problem).toMatch(message);
 });

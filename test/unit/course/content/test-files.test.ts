@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runsTest } from '../../../../src/course/content/declared-tests.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { testSyntaxErrors } from '../../../../src/course/content/test-syntax.ts';
 import { currentTests } from '../../../../src/course/content/test-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { describeIdleFlags } from '../../../../src/course/scenario/idle-flags.ts';
 import { SCENARIO_FLAGS, scenarioFromFlags } from '../../../../src/course/scenario/scenario-flags.ts';
 import { parse } from '../../../../src/terminal/usage.ts';

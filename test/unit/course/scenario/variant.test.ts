@@ -3,7 +3,7 @@ import { createNode as decay } from '../../../../solutions/04-rumor-decay/rumor-
 import { createNode as detection } from '../../../../solutions/05-failure-detection/failure-detection.ts';
 import type { CreateNode, Decay } from '../../../../src/gossip/types.ts';
 import { runTitle, isWritten } from '../../../../src/course/scenario/variant.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 
 const VARIANTS: readonly Decay[] = ['feedback-counter', 'feedback-coin', 'blind-counter', 'blind-coin'];
 

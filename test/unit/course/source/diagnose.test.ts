@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { diagnose, diagnoseStep } from '../../../../src/course/source/diagnose.ts';
 import { rootCause } from '../../../../src/course/source/diagnosis.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText } from '../../../../src/course/content/material.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { isDone } from '../../../../src/runner/tests/outcome.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { ROOT } from '../../support/cli.ts';

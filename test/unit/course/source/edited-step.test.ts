@@ -5,7 +5,8 @@ import { earlierSolutionsOf, solutionOf } from '../../../../src/course/content/m
 import { originOf } from '../../../../src/course/source/starter-origin.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { update } from '../../../../src/update/starters/update.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { diagnose } from '../../../../src/course/source/diagnose.ts';

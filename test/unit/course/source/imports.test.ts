@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { describe, expect, test } from 'vitest';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { readerOf, SETUP_FILES, testSources } from '../../../../src/course/content/test-files.ts';
 import { exportedNames, findImports, importedPaths, replaceImports } from '../../../../src/course/source/imports.ts';
 import { lookAt } from '../../../../src/learner/progress/written-files.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
 import { NPM } from '../../../../src/platform/process/npm-command.js';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { solutionLine, solutionsWith, temporaryFolder } from '../../support/code-folder.ts';
 import { findUnreadableStep } from '../../../../src/runner/tests/source-problems.ts';
 

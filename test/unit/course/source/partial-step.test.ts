@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 
 const SOLUTION = `class Node {
   /** Sends it. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { withoutMarks } from '../../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../../src/course/content/hints.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { hintsForFile, orderHints, shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 

@@ -18,7 +18,8 @@ import { ANY_REGISTRY } from '../../../../src/distribution/kit/lock.ts';
 import { readCourse, saveCourse } from '../../../../src/distribution/course.ts';
 import { writeEdition } from '../../../../src/distribution/publish/write-edition.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { releasedUpTo } from '../../../../src/course/content/released-steps.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { RELEASE_LIST } from '../../../../src/course/source/file-lists.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
@@ -26,8 +27,8 @@ import { writeReleaseList } from '../../../release/release-list.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
-const COURSE: Limits = { isCourse: true, released: 0, hints: 'all', exclude: [], include: [] };
-const NO_COURSE: Limits = { ...COURSE, isCourse: false, released: ALL_STEPS.length };
+const COURSE: Limits = { isCourse: true, released: releasedUpTo(0), hints: 'all', exclude: [], include: [] };
+const NO_COURSE: Limits = { ...COURSE, isCourse: false, released: releasedUpTo(ALL_STEPS.length) };
 const PUSH = 'solutions/02-push/push.ts';
 const SOLUTION = solutionOf(ROOT, ALL_STEPS[1]!);
 const HINTS_PATH = 'steps/02-push/hints.md';
@@ -103,14 +104,16 @@ describe('which files go out', () => {
   test('only the folders of released steps leave solutions/', () => {
     const names = ['answers.md', '01-exam.md', '00-quiz/a.md', '02-push.md', '02-push/notes.md', '03-merge/notes.md'];
     const root = copyOf(empty(...names.map((name) => `solutions/${name}`)));
-    expect(namesIn(new Handout(root, { ...COURSE, released: 2 }))).toEqual(['solutions/02-push/notes.md']);
+    expect(namesIn(new Handout(root, { ...COURSE, released: releasedUpTo(2) }))).toEqual([
+      'solutions/02-push/notes.md',
+    ]);
   });
 
   test("a course keeps the authors' material, and no handout has the instructor's attempts", () => {
     const authors = ['.github/workflows/ci.yml', 'docs/authoring.md', 'test/unit/a.test.ts'];
     const students = ['.github/workflows/pages.yml', 'test/02-push.test.ts', 'test/support/a.ts'];
     const root = copyOf(empty(...authors, ...students, 'steps/submission.json'));
-    expect(namesIn(new Handout(root, { ...COURSE, released: ALL_STEPS.length }))).toEqual(students);
+    expect(namesIn(new Handout(root, { ...COURSE, released: releasedUpTo(ALL_STEPS.length) }))).toEqual(students);
     expect(namesIn(new Handout(root, NO_COURSE))).toEqual([...authors, ...students].sort());
   });
 
@@ -144,8 +147,8 @@ describe('what the files contain', () => {
     const root = copyOf({ [HINTS_PATH]: HINTS });
     const hintsWith = (limits: Partial<Limits>) => new Handout(root, { ...COURSE, ...limits }).text(HINTS_PATH);
     expect(hintsWith({ hints: 'questions' })).toBe('# Hints for step 02\n\n## 1. push: to whom?\n\nWho needs it?\n');
-    expect(hintsWith({ hints: 'none', released: 1 })).toContain('## 1. Not released yet');
-    expect(hintsWith({ hints: 'none', released: 2 })).toBe(HINTS);
+    expect(hintsWith({ hints: 'none', released: releasedUpTo(1) })).toContain('## 1. Not released yet');
+    expect(hintsWith({ hints: 'none', released: releasedUpTo(2) })).toBe(HINTS);
     expect(hintsWith({})).toBe(HINTS);
   });
 
@@ -154,7 +157,8 @@ describe('what the files contain', () => {
     [HINTS, 'withheld hints for step 02'],
   ])('withheld material that the instructor pasted into a page stops the handout', (pasted, what) => {
     const root = copyOf({ [PUSH]: SOLUTION, [HINTS_PATH]: HINTS, 'docs/a.md': '' }, { 'docs/a.md': pasted });
-    const read = (released: number) => new Handout(root, { ...COURSE, hints: 'none', released }).text('docs/a.md');
+    const read = (released: number) =>
+      new Handout(root, { ...COURSE, hints: 'none', released: releasedUpTo(released) }).text('docs/a.md');
     expect(() => read(1)).toThrow(`docs/a.md contains ${what}`);
     expect(read(2)).toBe(pasted);
   });
@@ -168,7 +172,7 @@ describe('what the files contain', () => {
     const sections = { push: `${first}---\n${second}`, exam: slide('Exam'), quiz: slide('Quiz'), notes: 'Private' };
     const path = (name: string) => `slides/content/${name}.md`;
     const root = copyOf({}, Object.fromEntries(Object.entries(sections).map(([name, text]) => [path(name), text])));
-    const limits = { ...COURSE, released: 1, exclude: [path('exam'), path('quiz'), 'docs/exam.png'] };
+    const limits = { ...COURSE, released: releasedUpTo(1), exclude: [path('exam'), path('quiz'), 'docs/exam.png'] };
     const deck = handoutDeck(new Handout(root, limits), ['push', 'exam']);
     expect(deck.sections()).toEqual([path('exam'), path('push')]);
     expect(deck.text(path('exam'))).toBe('<!-- minutes=0 -->\n');
@@ -209,13 +213,13 @@ describe('--exclude and --include', () => {
     [[], ['solutions/answers.md'], 'files in that place never go out'],
   ])('excluding %j and including %j is refused', (exclude, include, message) => {
     const root = copyOf({}, empty('docs/exam.md', 'steps/README.md', 'solutions/answers.md'));
-    saveCourse(root, { released: 0, folder: root });
+    saveCourse(root, { released: releasedUpTo(0), folder: root });
     expect(() => chosenPaths(root, exclude, include)).toThrow(message);
   });
 
   test('a course remembers what it includes, and stops if that is gone', () => {
     const root = copyOf({}, empty('syllabus.pdf', 'docs/a.md'));
-    saveCourse(root, { released: 0, folder: root, include: ['syllabus.pdf'] });
+    saveCourse(root, { released: releasedUpTo(0), folder: root, include: ['syllabus.pdf'] });
     expect(chosenPaths(root, [], ['docs/a.md']).include).toEqual(['syllabus.pdf', 'docs/a.md']);
     saveCourse(root, { ...readCourse(root)!, include: ['gone.pdf'] });
     expect(() => chosenPaths(root, [], [])).toThrow('course.json includes gone.pdf: expected a file');
@@ -224,7 +228,7 @@ describe('--exclude and --include', () => {
   test.each(['WORKSHOP.md', 'slides/content'])("%s can be excluded although it is the release's", (path) => {
     const root = copyOf(empty('WORKSHOP.md', 'slides/content/push.md', 'docs/glossary.md'));
     expect(chosenPaths(root, [path], []).exclude).toEqual([path]);
-    saveCourse(root, { released: 0, folder: root, exclude: ['docs'] });
+    saveCourse(root, { released: releasedUpTo(0), folder: root, exclude: ['docs'] });
     expect(() => chosenPaths(root, [], [])).toThrow('course.json: students need docs/glossary.md');
   });
 
@@ -246,12 +250,12 @@ describe('--exclude and --include', () => {
 });
 
 describe('earlier builds', () => {
-  const limits: Limits = { ...COURSE, released: 3, hints: 'questions', exclude: ['a', 'b'] };
+  const limits: Limits = { ...COURSE, released: releasedUpTo(3), hints: 'questions', exclude: ['a', 'b'] };
 
   test.each<[Partial<Limits>, boolean]>([
     [{ exclude: ['b', 'a'] }, true],
-    [{ released: 2, hints: 'none' }, true],
-    [{ released: 4 }, false],
+    [{ released: releasedUpTo(2), hints: 'none' }, true],
+    [{ released: releasedUpTo(4) }, false],
     [{ hints: 'all' }, false],
     [{ exclude: ['a'] }, false],
     [{ include: ['c'] }, false],
@@ -285,7 +289,7 @@ describe('earlier builds', () => {
     const published = Object.entries({ [MANIFEST_FILE]: manifest, [PUSH]: SOLUTION, [HINTS_PATH]: HINTS });
     writeEdition(folder, new Map(published.map(([name, text]) => [name, Buffer.from(text)])));
     write(folder, { 'answers.md': SOLUTION });
-    expect(problemsOfHandouts(root, { folder, released: 1, hints: 'none' })).toEqual([
+    expect(problemsOfHandouts(root, { folder, released: releasedUpTo(1), hints: 'none' })).toEqual([
       expect.stringMatching(/answers.md contains the solution for step 02: remove/),
       expect.stringMatching(/push.ts is now kept back: run node rumor publish/),
       expect.stringMatching(/hints.md contains withheld hints for step 02: run node rumor publish/),

@@ -13,6 +13,7 @@ import { refreshStarters } from '../../../../src/update/starters/refresh-starter
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
+import { releasedUpTo } from '../../../../src/course/content/released-steps.ts';
 
 const STEP = 'steps/03-merge/merge.ts';
 
@@ -50,7 +51,9 @@ test.each([
 });
 
 test('the edition contains every file that its code imports', () => {
-  const names = new Handout(ROOT, { ...limitsOf(ROOT), isCourse: true, released: 0 }).names.filter(isInEdition);
+  const names = new Handout(ROOT, { ...limitsOf(ROOT), isCourse: true, released: releasedUpTo(0) }).names.filter(
+    isInEdition,
+  );
   const sources = names.filter((name) => /^(src|web|test)\/.*\.ts$/.test(name));
   const imported = sources.flatMap((name) => {
     const imports = readText(ROOT, name).matchAll(/^import (?!type )[^']*'(\.[^'?]+)/gm);
@@ -70,7 +73,7 @@ test.each([
   const root = repository();
   execFileSync('git', ['remote', 'add', 'origin', 'https://git.example.org/you/rumor.git'], { cwd: root });
   replaceFile(join(root, 'slides', 'content', 'opening.md'), `git clone ${slide}`);
-  expect(courseWarnings(root, { folder: root, released: 0 })).toEqual(
+  expect(courseWarnings(root, { folder: root, released: releasedUpTo(0) })).toEqual(
     expected.map((text) => expect.stringContaining(text)),
   );
 });
@@ -87,7 +90,7 @@ test.each([
   expect([inspectTarget(ROOT, folder), addressOf(folder)]).toEqual([undefined, undefined]);
   execFileSync('git', ['remote', 'add', name, address], { cwd: folder });
   expect(addressOf(folder)).toBe(recorded);
-  const warnings = courseWarnings(temporaryFolder(), { folder: publishTwice(folder), released: 0 });
+  const warnings = courseWarnings(temporaryFolder(), { folder: publishTwice(folder), released: releasedUpTo(0) });
   expect(warnings).toEqual([expect.stringContaining(`cannot find the course at ${recorded};`)]);
 });
 

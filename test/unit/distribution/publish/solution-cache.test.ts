@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { readerOf } from '../../../../src/course/content/test-files.ts';
 import { fingerprintOf } from '../../../../src/distribution/publish/solution-cache.ts';
 import { ROOT } from '../../support/cli.ts';

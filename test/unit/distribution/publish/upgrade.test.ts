@@ -8,7 +8,7 @@ import { previousFolderOf } from '../../../../src/distribution/publish/edition-f
 import { deliverHelpers, removeWithdrawn } from '../../../../src/update/provided-files.ts';
 import { writeEdition } from '../../../../src/distribution/publish/write-edition.ts';
 import { readText } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { serializeRecord } from '../../../../src/course/content/submission-record.ts';
 import { MANIFEST_FILE, MANIFEST_SCHEMA } from '../../../../src/course/source/edition.ts';
 import { backUpReplaced } from '../../../../src/learner/progress/backup-folders.js';
@@ -31,7 +31,7 @@ function folderWith(files: Record<string, string>): string {
 
 function manifestOf(folder: string, formerFolders?: string[]) {
   const steps = { [folder]: { starters: [STARTER], tests: [], baseline: [], formerFolders } };
-  return { schema: MANIFEST_SCHEMA, version: 1, released: 0, steps } as const;
+  return { schema: MANIFEST_SCHEMA, version: 1, released: 0, solutions: [], steps } as const;
 }
 
 function renumberedEdition(files: Record<string, string>): string {

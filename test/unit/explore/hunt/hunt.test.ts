@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { STEPS, type Step } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import type { Step } from '../../../../src/course/content/step.ts';
 import { failureLines } from '../../../../src/explore/hunt/render.ts';
 import { SEARCH_SCENARIOS } from '../../../../src/explore/hunt/scenarios.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';

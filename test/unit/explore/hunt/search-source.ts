@@ -1,6 +1,6 @@
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { loadCode } from '../../../../src/course/source/load-code.ts';
-import type { Step } from '../../../../src/course/content/steps.ts';
+import type { Step } from '../../../../src/course/content/step.ts';
 import { findCounterexample } from '../../../../src/explore/hunt/find-counterexample.ts';
 import { toCounterexample, type Counterexample } from '../../../../src/explore/hunt/sequence-diagram.ts';
 import type { StepMessage } from '../../../../src/host/node/notation.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { mistakeOf } from '../../../../src/explore/liar/liar-code.ts';
 import { choicesOf, liarsOf } from '../../../../src/explore/liar/liars.ts';
 import { sideBySide } from '../../../../src/explore/liar/side-by-side.ts';

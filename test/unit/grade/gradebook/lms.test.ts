@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { rumorHere } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 import { ownOf } from '../bench.ts';

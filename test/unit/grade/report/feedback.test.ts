@@ -1,7 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { releasedUpTo } from '../../../../src/course/content/released-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { parseCsv } from '../../../../src/grade/gradebook/csv-editor.ts';
 import { describeFillResult, fill } from '../../../../src/grade/gradebook/fill-gradebook.ts';
 import { describeUndelivered, writeFeedback } from '../../../../src/grade/report/deliver-feedback.ts';
@@ -67,7 +69,7 @@ export const push = () => Symbol.keyFor(selectPeers);
 export const createNode = push;`;
 
 async function feedbackOn(files: Record<string, string>, released = 0) {
-  const bench = { ...(await benchFor(2)), released };
+  const bench = { ...(await benchFor(2)), released: releasedUpTo(released) };
   const result = await judge(bench, { name: 'ann', path: 'ann', files: new Map(Object.entries(files)) });
   const report = { steps: bench.steps, results: [result], twins: [] };
   return { result, texts: [renderFeedback(result, report), renderGradescope(report)] };

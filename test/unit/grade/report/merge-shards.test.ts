@@ -1,7 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { grade } from '../../../../src/grade/grade.ts';
 import { mergeShards } from '../../../../src/grade/report/merge-shards.ts';
 import { renderCsv } from '../../../../src/grade/report/csv.ts';

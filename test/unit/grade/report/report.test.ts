@@ -5,7 +5,8 @@ import { renderCsv } from '../../../../src/grade/report/csv.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';
 import { renderTable } from '../../../../src/grade/report/table.ts';
 import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { benchFor, ownOf } from '../bench.ts';
 
 describe('a name of somebody who wants more than a row', () => {

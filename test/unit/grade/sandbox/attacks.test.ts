@@ -3,7 +3,7 @@ import { judge, type Bench } from '../../../../src/grade/scoring/judge.ts';
 import type { StepResult } from '../../../../src/grade/result-format.ts';
 import { ATTACKS, LAST_WINS, LAST_WINS_UNCOUNTED, PLAIN_WRONG, READS_UNCOUNTED } from './attacks.ts';
 import { benchFor, ownOf } from '../bench.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
 /** Long for these tests, and short for us: a loop costs that much of the processor, up to three times over. */

@@ -7,7 +7,8 @@ import { afterAll, expect, test } from 'vitest';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { PLAIN_WRONG } from './attacks.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rumor-memory-'));

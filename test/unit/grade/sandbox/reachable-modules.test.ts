@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
-import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../../src/course/content/step.ts';
 import { judge, openBench, type Bench } from '../../../../src/grade/scoring/judge.ts';
 import { withinReach } from '../../../../src/grade/sandbox/reachable-modules.ts';
 import { ownOf, storeInMemory } from '../bench.ts';

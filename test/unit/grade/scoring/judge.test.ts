@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
+import { RUBRICS } from '../../../../src/course/declarations/declared-course.ts';
 import { pointsOf } from '../../../../src/grade/result.ts';
 import { withResumedAttempts } from '../../../../src/grade/scoring/authorship.ts';
 import { withReference } from '../../../../src/grade/scoring/course-helpers.ts';
@@ -13,7 +15,6 @@ import {
   withLooseHelpers,
   withMisplacedWork,
 } from '../../../../src/grade/scoring/misplaced-work.ts';
-import { RUBRICS } from '../../../../src/grade/scoring/rubrics.ts';
 import { ownOf, solutionOf, storeInMemory } from '../bench.ts';
 
 const [PEERS, PUSH] = [ALL_STEPS[0]!, ALL_STEPS[1]!];

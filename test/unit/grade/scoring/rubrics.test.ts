@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest';
 import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
+import { RUBRICS } from '../../../../src/course/declarations/declared-course.ts';
+import { untestedCriteria } from '../../../../src/grade/scoring/rubric.ts';
 import { mark } from '../../../../src/grade/result.ts';
 import type { TestResult } from '../../../../src/grade/result-format.ts';
 import { addBaselines, judge, setUp } from '../../../../src/grade/scoring/judge.ts';
-import { RUBRICS, untestedCriteria } from '../../../../src/grade/scoring/rubrics.ts';
 import { solutionOf, storeInMemory } from '../bench.ts';
 
 const bench = await setUp(ALL_STEPS, storeInMemory());

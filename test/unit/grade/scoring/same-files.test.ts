@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { findTwins, fingerprintsOf, fingerprintsOfSolutions } from '../../../../src/grade/scoring/same-files.ts';
 import { ROOT } from '../../support/cli.ts';
 

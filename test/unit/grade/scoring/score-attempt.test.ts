@@ -1,7 +1,8 @@
 import { runInNewContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { starterOf, withoutMarks } from '../../../../src/course/content/gaps.ts';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import type { RunResult } from '../../../../src/grade/result-format.ts';
 import { compileModule } from '../../../../src/grade/sandbox/compile.ts';
 import { emptyValueOf } from '../../../../src/grade/scoring/empty-value.ts';

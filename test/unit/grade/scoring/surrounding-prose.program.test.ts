@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { ALL_STEPS, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { alternativesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import type { SubmissionResult } from '../../../../src/grade/result-format.ts';
 import { compileAll } from '../../../../src/grade/sandbox/compile.ts';

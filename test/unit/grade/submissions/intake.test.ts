@@ -11,7 +11,8 @@ import { shareOf } from '../../../../src/grade/archives/limits.ts';
 import { findPeople, type Submission } from '../../../../src/grade/submissions/take-in.ts';
 import { takeIn, onDisk } from '../../../../src/grade/submissions/on-disk.ts';
 import { zip } from '../../../../src/platform/fs/zip-writer.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { tar } from '../class.ts';
 import { inCodePage } from '../code-page.ts';
 

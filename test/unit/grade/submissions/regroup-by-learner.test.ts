@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { regroupByLearner } from '../../../../src/grade/submissions/regroup-by-learner.ts';
 import type { Entry } from '../../../../src/grade/archives/entry.ts';
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findCompiler } from '../../../../src/course/source/compiler.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { checkLanguage, errorsIn } from '../../../../src/learner/language/check-language.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';

@@ -25,5 +25,5 @@ test.each(examples)('the example on line $line prints what its comments say', ({
 });
 
 test('the primer gives away no step', () => {
-  expect(leakFinder(ROOT, 0)(readText(ROOT, PRIMER))).toBeUndefined();
+  expect(leakFinder(ROOT, [])(readText(ROOT, PRIMER))).toBeUndefined();
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { gapsIn } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { allLines, problemLines } from '../../../../src/learner/language/problem-lines.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';

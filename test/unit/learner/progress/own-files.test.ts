@@ -5,7 +5,7 @@ import { readText } from '../../../../src/course/content/material.ts';
 import { nearMiss } from '../../../../src/course/source/misnamed-steps.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { fakeCourse } from '../record/support.ts';
 import { importWork } from '../../../../src/update/import/import-work.ts';
 import { reset } from '../../../../src/learner/progress/replace-files.ts';

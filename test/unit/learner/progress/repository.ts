@@ -1,6 +1,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileOf, STEPS, type Step } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf, type Step } from '../../../../src/course/content/step.ts';
 import { RECORD_FILE } from '../../../../src/course/content/submission-record.ts';
 import { ROOT } from '../../support/cli.ts';
 import { reusedFolder } from '../../support/reused-folder.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { standingOf, standingsOf, type Tested, type Written } from '../../../../src/learner/model/standing.ts';
 import { activeSteps, lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { catchUp, reset } from '../../../../src/learner/progress/replace-files.ts';
-import { REQUIRED_STEPS, STEPS } from '../../../../src/course/content/steps.ts';
+import { REQUIRED_STEPS, STEPS } from '../../../../src/course/content/course-steps.ts';
 import { learnersRepository } from './repository.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');

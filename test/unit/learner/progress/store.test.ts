@@ -26,7 +26,7 @@ test('a first start has nothing to remember, and says nothing', () => {
   expect(loadProgress(join(temporaryFolder(), 'state.json'))).toEqual({ progress: AT_THE_START, found: false, writable: true });
 });
 
-test.each([['not JSON', '{"version": 1, "cur'], ['empty', ''], ['null', 'null'], ['a step there is not', '{"version":1,"current":77,"done":[],"hints":{}}'], ['no version', '{"current":2}']])(
+test.each([['not JSON', '{"version": 1, "cur'], ['empty', ''], ['null', 'null'], ['a step there is not', '{"version":1,"current":777,"done":[],"hints":{}}'], ['no version', '{"current":2}']])(
   'a file that makes no sense (%s) is kept aside, and told about',
   (_what, text) => {
     const file = join(temporaryFolder(), 'state.json');

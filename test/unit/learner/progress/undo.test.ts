@@ -7,7 +7,8 @@ import { catchUp, reset } from '../../../../src/learner/progress/replace-files.t
 import { saveProgress, STATE_FILE } from '../../../../src/learner/progress/store.ts';
 import { AT_THE_START } from '../../../../src/learner/progress/state-format.ts';
 import { listed } from '../../../../src/cli/commands/undo.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { learnersRepository, numbers } from './repository.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');

@@ -8,7 +8,8 @@ import { backupsIn } from '../../../../src/learner/progress/backups.ts';
 import { catchUp, readBasis, reset } from '../../../../src/learner/progress/replace-files.ts';
 import { loadProgress, moveTo, STATE_FILE } from '../../../../src/learner/progress/store.ts';
 import { undo } from '../../../../src/learner/progress/undo.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { learnersRepository, numbers } from './repository.ts';
 
 const NOW = new Date('2026-01-02T03:04:05.678Z');

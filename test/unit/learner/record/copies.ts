@@ -5,7 +5,8 @@ import { compileFunction } from 'node:vm';
 import { build } from 'esbuild';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, type Step } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import type { Step } from '../../../../src/course/content/step.ts';
 import type { Activity, Change } from '../../../../src/learner/model/record/activity.ts';
 import { pathOf } from '../../../../src/learner/model/record/record.ts';
 import { backupsIn, bytesIn } from '../../../../src/learner/progress/backups.ts';
@@ -23,6 +24,7 @@ import { importWork } from '../../../../src/update/import/import-work.ts';
 import { unpackSteps } from '../../../../src/update/import/unpack-steps.ts';
 import { putStarters, temporaryFolder } from '../../support/code-folder.ts';
 import { fakeCourse, outcomeOf } from './support.ts';
+import { BUNDLED_COURSE } from '../../../../src/course/declarations/bundled-course.ts';
 
 export interface Copy {
   /** A terminal's folder, which another terminal can import. */
@@ -120,6 +122,7 @@ const { outputFiles } = await build({
   write: false,
   globalName: 'page',
   plugins: [
+    BUNDLED_COURSE,
     {
       name: 'fakes',
       setup({ onResolve, onLoad }) {

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { decisionsOf } from '../../../../src/course/content/experiments.ts';
-import { ALL_STEPS, CLUSTER_STEP } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS, CLUSTER_STEP } from '../../../../src/course/content/course-steps.ts';
 import { DecisionPage } from '../../../../src/learner/model/decision.ts';
 import { estimateIn } from '../../../../src/learner/model/record/estimate-activity.ts';
 import { findingsOf } from '../../../../src/learner/model/findings.ts';

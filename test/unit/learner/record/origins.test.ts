@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { BACKUPS } from '../../../../src/learner/progress/backups.ts';
 import { pathOf } from '../../../../src/learner/model/record/record.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';

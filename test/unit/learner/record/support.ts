@@ -3,7 +3,7 @@ import { ActivityStore, type TextStorage } from '../../../../src/learner/model/r
 import { courseIn } from '../../../../src/learner/progress/folder-course.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { StepOutcome } from '../../../../src/runner/tests/outcome.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 
 /** Storage that refuses a text longer than `limit`. */
 export function memoryStorage() {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { NO_ACTIVITY } from '../../../../src/learner/model/record/activity.ts';
 import { pathOf } from '../../../../src/learner/model/record/record.ts';
 import { planTransfer } from '../../../../src/learner/model/record/transfer.ts';

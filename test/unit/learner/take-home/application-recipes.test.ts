@@ -6,7 +6,7 @@ import { bundleLibrary, loadLibrary } from '../../../../bench/serf/load-library.
 import { VirtualNetwork } from '../../../../bench/serf/virtual-network.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';
-import { APPLICATIONS_STEP } from '../../../../src/course/content/steps.ts';
+import { APPLICATIONS_STEP } from '../../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import type { Applications, Counter } from '../../../../src/sim/clients/applications.ts';
 import { ApplicationStores, oncePerStore } from '../../../../take-home/application-store.ts';

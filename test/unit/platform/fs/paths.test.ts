@@ -3,7 +3,7 @@ import { join, posix, win32 } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { codeFolder } from '../../../../src/course/source/code-folder.ts';
 import { slashed } from '../../../../src/platform/fs/slashed.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { truePath } from '../../../../src/platform/fs/true-path.js';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';

@@ -35,12 +35,12 @@ test('a stack names the line in the TypeScript file', () => {
 
 test('a bundled command follows each edit of its source, and runs in the folder that it was started from', async () => {
   const [root, other] = [workshopCopy(), workshopCopy()];
-  const steps = join(root, 'src/course/content/steps.ts');
+  const steps = join(root, 'src/learner/progress/test-steps.ts');
   const original = readFileSync(steps, 'utf8');
   const list = async (folder: string) => (await rumor(['list'], {}, folder)).stdout;
   expect(await list(root)).toContain('Peer selection');
-  writeFileSync(steps, original.replace("'Peer selection'", "'Peer Selection'"));
-  expect(await list(root)).toContain('Peer Selection');
+  writeFileSync(steps, original.replace("'not started'", "'Not Started'"));
+  expect(await list(root)).toContain('Not Started');
   writeFileSync(join(other, 'steps/01-peer-selection/select-peers.ts'), '(');
   expect(await list(other)).toMatch(/Peer selection +does not run/);
   writeFileSync(steps, original);

@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, standardScenario } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../../src/course/content/step-runs.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { withoutWorld } from '../../../../src/host/node/forbid-globals.ts';

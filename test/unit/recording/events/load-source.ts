@@ -2,7 +2,8 @@ import { dirname, join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { buildSync } from 'esbuild';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf, kindOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf, kindOf } from '../../../../src/course/content/step.ts';
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import type { CreateNode } from '../../../../src/gossip/types.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -33,7 +34,7 @@ export function solutionWith(number: number, original = '', replacement = ''): C
 /** Plays the run of a `play` command, and inspects one node. */
 export function inspect(args: string, createNode: CreateNode, node: number, options: Partial<SessionOptions> = {}) {
   const { scenario, step, app } = runForArguments(args.split(' '), 'solutions').request;
-  const view = app ?? ALL_STEPS[step - 1]!.topic;
+  const view = app ?? ALL_STEPS[step - 1]!.view;
   const session = new Session({ scenario, view, inspect: { node }, ...options }, createNode, INSTRUMENTS);
   session.record();
   return { history: session.history!, film: session.recording };

@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readText } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, featuredArguments, fileOf } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { featuredArguments } from '../../../../src/course/content/step-runs.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';
 import { styledFolder } from '../../../../src/course/source/code-folder.ts';
 import { inCopyOfSteps } from '../../../../src/course/source/workspace.ts';

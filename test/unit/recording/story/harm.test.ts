@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, featuredScenario, type Step } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { featuredScenario } from '../../../../src/course/content/step-runs.ts';
+import type { Step } from '../../../../src/course/content/step.ts';
 import { mistakesOf, styledSolution } from '../../../../src/course/content/variants.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { harmIn } from '../../../../src/recording/story/harm.ts';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { APPLICATIONS, describeCost, runOf } from '../../../../src/course/content/applications.ts';
-import { ALL_STEPS, featuredArguments } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { featuredArguments } from '../../../../src/course/content/step-runs.ts';
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { describeGrowth } from '../../../../src/recording/story/gain.ts';
 import { storyOf } from '../../../../src/recording/story/story.ts';

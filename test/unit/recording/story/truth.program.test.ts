@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
 import { runForArguments } from '../../../../src/course/scenario/command-line.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

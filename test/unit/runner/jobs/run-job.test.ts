@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { runJob } from '../../../../src/runner/jobs/run-job.ts';
 import { Supervisor, type Child, type ChildListener } from '../../../../src/runner/supervisor.ts';
 

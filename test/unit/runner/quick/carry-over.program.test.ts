@@ -2,7 +2,9 @@
 import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS, fileOf, standardScenario, type Step } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../../src/course/content/step-runs.ts';
+import { fileOf, type Step } from '../../../../src/course/content/step.ts';
 import { HUNTER, huntInChild } from '../../../../src/explore/hunt/run-in-child.ts';
 import { isHuntable } from '../../../../src/explore/hunt/scenarios.ts';
 import { removeFile, removeFolder } from '../../../../src/platform/fs/remove.js';

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { standardScenario, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { standardScenario } from '../../../../src/course/content/step-runs.ts';
 import { record } from '../../../../src/runner/recording/record.ts';
 import { solutionsWith } from '../../support/code-folder.ts';
 

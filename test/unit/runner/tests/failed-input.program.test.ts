@@ -1,6 +1,6 @@
 import { afterAll, expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { hasEvents, historiesIn, printedFor } from '../../../../src/runner/tests/failed-input.ts';
 import { firstFailure, FAILING_EVENT_VARIABLE, INSPECT_VARIABLE } from '../../../../src/runner/tests/outcome.ts';

@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { Runners } from '../../../../src/verify/pooled-test-runner.ts';
 import { fillGaps, gapsIn, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { styledSolution } from '../../../../src/course/content/variants.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

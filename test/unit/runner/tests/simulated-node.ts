@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import type { TestRunner } from '../../../../src/runner/tests/runner.ts';
 import { ROOT } from '../../support/cli.ts';
 

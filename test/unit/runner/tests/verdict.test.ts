@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fillGaps, starterOf } from '../../../../src/course/content/gaps.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { findPastedCode } from '../../../../src/course/content/pasted-code.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { alternativesOf, mistakesOf } from '../../../../src/course/content/variants.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';

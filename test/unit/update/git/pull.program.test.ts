@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { parseRecord, serializeRecord } from '../../../../src/course/content/submission-record.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { describeTestSource } from '../../../../src/course/source/edited-tests.ts';
 import { MANIFEST_FILE } from '../../../../src/course/source/edition.ts';
 import { CHECKSUMS_FILE, RELEASE_LIST } from '../../../../src/course/source/file-lists.ts';

@@ -7,7 +7,7 @@ import { backUp, backupsIn, bytesIn } from '../../../../src/learner/progress/bac
 import { activityIn } from '../../../../src/learner/progress/folder-activity.ts';
 import { undoTo } from '../../../../src/learner/progress/undo.ts';
 import { fakeCourse } from '../../learner/record/support.ts';
-import { ALL_STEPS } from '../../../../src/course/content/steps.ts';
+import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 const [STEP, HELPER, LESSON] = ['steps/02-push/push.ts', 'steps/lib/mine.ts', 'steps/02-push/README.md'] as const;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { earlierSolutionsOf, readText } from '../../../../src/course/content/material.ts';
 import { originOf } from '../../../../src/course/source/starter-origin.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { mergeStarter } from '../../../../src/update/starters/merge-starter.ts';
 import { ROOT } from '../../support/cli.ts';
 import { versions } from './step-versions.ts';

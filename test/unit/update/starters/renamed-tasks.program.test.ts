@@ -7,7 +7,8 @@ import { readText, solutionOf } from '../../../../src/course/content/material.ts
 import { RENAMED_TASKS } from '../../../../src/course/content/renamed-tasks.ts';
 import { shuffledGaps } from '../../../../src/course/source/shuffled-hints.ts';
 import { readPartialStep } from '../../../../src/course/source/partial-step.ts';
-import { fileOf, STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
+import { fileOf } from '../../../../src/course/content/step.ts';
 import { tryTransform } from '../../../../src/course/source/esbuild.ts';
 import { lookAt } from '../../../../src/learner/progress/written-files.ts';
 import { outdated, update } from '../../../../src/update/starters/update.ts';

@@ -1,6 +1,6 @@
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { earlierSolutionsOf, solutionOf } from '../../../../src/course/content/material.ts';
-import { STEPS } from '../../../../src/course/content/steps.ts';
+import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { ROOT } from '../../support/cli.ts';
 
 /** For each step: an earlier solution (`old`), its starter (`before`), and the current starter (`now`). */

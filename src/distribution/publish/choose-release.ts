@@ -1,0 +1,34 @@
+/** Works out which solutions `publish` releases, and names the difference. */
+import { ALL_STEPS, COURSE_STEPS, isBefore } from '../../course/content/course-steps.ts';
+import { pickStep } from '../../course/content/pick-step.ts';
+import type { Released } from '../../course/content/released-steps.ts';
+import type { Manifest } from '../../course/source/edition.ts';
+import { previousFolderOf } from './edition-files.ts';
+
+/** What an edition has released, under the folders that renumbered steps have now. */
+export function releasedIn(previous: Manifest | undefined): Released {
+  if (previous === undefined) return [];
+  const current = (folder: string): string | undefined =>
+    ALL_STEPS.find((step) => previousFolderOf(step, previous) === folder)?.folder;
+  return previous.solutions.map((folder) => current(folder) ?? folder).sort();
+}
+
+/** `last` is the value of `--solutions`. Only 0 changes anything about a step that is left out. */
+export function chooseRelease(before: Released, last: string | undefined): Released {
+  if (last === undefined) return before;
+  if (/^0+$/.test(last)) return [];
+  const { number } = pickStep(last, COURSE_STEPS);
+  const taught = COURSE_STEPS.filter((step) => !isBefore(number, step.number)).map(({ folder }) => folder);
+  const leftOut = before.filter((folder) => !COURSE_STEPS.some((step) => step.folder === folder));
+  return [...taught, ...leftOut].sort();
+}
+
+export function describeReleaseChange(before: Released, after: Released): string[] {
+  const added = after.filter((folder) => !before.includes(folder));
+  const withdrawn = before.filter((folder) => !after.includes(folder));
+  return [
+    ...(added.length > 0 ? [`Released now: ${added.join(', ')}.`] : []),
+    ...(withdrawn.length > 0 ? [`Withdrawn now: ${withdrawn.join(', ')}.`] : []),
+    ...(withdrawn.length > 0 ? ['Warning: withdrawn solutions remain in any git history.'] : []),
+  ];
+}
