@@ -41,7 +41,7 @@ const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 const ROOMS = ['test/unit/**/[^.]*.test.ts'];
 
 /** These share a folder with the instructor's tests, but take only milliseconds. */
-const CHEAP = 'explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text|zip';
+const CHEAP = 'course-slides|explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text|zip';
 
 /** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
 const INSTRUCTOR = [
@@ -83,6 +83,23 @@ const EXHAUSTIVE = [
   'wire/serf/bridge',
 ].map((files) => `test/unit/${files}.test.ts`);
 
+/**
+ * These read the wording of our lessons, hints, slides, incidents or timetables, which an instructor may change. They
+ * are the maintainer's, so `npm test` leaves them out, unless it is given `--project=course`.
+ */
+const OUR_COURSE = [
+  'course/{content/{decision-setup,experiments,solution-styles},declarations/recorded-course}',
+  'course/{incidents/investigation,irregular-markdown,source/{partial-step,shuffled-hints}}',
+  'deck/solution-excerpts',
+  'learner/{findings,pages,record/earlier-formats,take-home/export}',
+  'playground/playground',
+  'room/timetable',
+  'runner/tests/hint-choice',
+  'slides/{agenda,concepts,decisions,talk}',
+  'verify/{course,documents,lesson-diagrams}',
+  'watch/{applications,incidents,plain-form,session,takeaway}',
+].map((files) => `test/unit/${files}.test.ts`);
+
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
@@ -112,7 +129,8 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', ...annotations, ...(learnerFiles ? [nextActionReporter] : hangReporter)],
     projects: learnerFiles ? [steps] : [
-      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },
+      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE, ...OUR_COURSE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },
+      { test: { name: 'course', include: OUR_COURSE, ...SHARED, ...PATIENT } },
       { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },

@@ -42,4 +42,4 @@ jobs:
           node-version: 26
           cache: npm
       - run: npm ci
-      - run: npm test -- --project=exhaustive
+      - run: npm test -- --project=course --project=exhaustive

@@ -2,6 +2,7 @@
 import type { Part } from '../room/slide-state.ts';
 import { minutesOf, type Path, type Slide } from './slide-format.ts';
 import { stepOfSection } from './course-slides.ts';
+import { isInCourse } from '../course/content/course-steps.ts';
 import { labelOf } from '../course/content/step.ts';
 
 export interface Row {
@@ -92,7 +93,8 @@ export function planClass(slides: readonly Slide[], rows: readonly Row[], path: 
     const isPause = PAUSE.test(row.topic);
     const name = nameOf(row, section);
     // A topic's details follow a colon.
-    const title = row.topic.startsWith('room') ? row.topic : row.topic.split(':')[0];
+    const topic = row.topic.replace(/, step (\d+)/, (mention, step) => (isInCourse(Number(step)) ? mention : ''));
+    const title = topic.startsWith('room') ? topic : topic.split(':')[0];
     const index = parts.findIndex((part) => part.name === name);
     if (index >= 0) {
       parts[index] = { ...parts[index]!, title };

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { COURSE_STEPS } from '../course/content/course-steps.ts';
+import { ALL_STEPS } from '../course/content/course-steps.ts';
 import type { Step } from '../course/content/step.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { replaceFile } from '../platform/fs/replace-file.ts';
@@ -19,7 +19,7 @@ export function checkVsCodeTask(root: string, step: Step, update: boolean): Find
   const problem = `does not offer step ${step.number}; run ${regenerateCommand('starters')}`;
   // The task is only a shortcut, so an instructor's own step can do without it.
   if (!update) return step.isOwn === true ? [] : [{ where: TASKS_FILE, problem }];
-  const numbers = COURSE_STEPS.map(({ number }) => `"${number}"`);
+  const numbers = ALL_STEPS.map(({ number }) => `"${number}"`);
   replaceFile(file, text.replace(offered, `"options": [${numbers.join(', ')}]`));
   return [];
 }

@@ -10,7 +10,7 @@ import type { GossipSim } from '../../slides/element/gossip-sim.ts';
 import { goTo, openBrowser, openDeck, SKIP, slideCalled, watch } from './open.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const COPIED = ['slides', 'src', 'solutions', 'steps', 'test/mistakes', 'rumor.js', 'package.json', 'package-lock.json', 'tsconfig.json'];
+const COPIED = ['course-order.txt', 'generated', 'slides', 'src', 'solutions', 'steps', 'test/mistakes', 'rumor.js', 'package.json', 'package-lock.json', 'tsconfig.json'];
 
 /** A presenter's own copy of the repository, so that saving a step disturbs nobody. */
 async function copyInto(folder: string): Promise<void> {

@@ -107,7 +107,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     const folder = await mkdtemp(join(tmpdir(), 'rumor-withheld-'));
     onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
     const files = ['package.json', 'tsconfig.json'];
-    for (const name of ['slides', 'src', 'steps', 'test/mistakes', ...files]) {
+    for (const name of ['course-order.txt', 'generated', 'slides', 'src', 'steps', 'test/mistakes', ...files]) {
       await cp(join(ROOT, name), join(folder, name), { recursive: true });
     }
     await symlink(join(ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction');

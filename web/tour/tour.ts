@@ -11,7 +11,7 @@ import { TourFigure } from './figure.ts';
 import { playgroundFor } from './playgrounds.ts';
 import { runFor, trialsOf } from './runs.ts';
 import { onSwipe } from './swipe.ts';
-import { FIRST_STEP } from '../../src/course/content/course-steps.ts';
+import { FIRST_STEP, isInCourse } from '../../src/course/content/course-steps.ts';
 
 const SCREENS = parseTour(markdown, decisions);
 /** A clicker sends Page Up and Page Down, or arrows. */
@@ -186,6 +186,7 @@ function showPlace(screen: Screen, choice: string | undefined): void {
   byId('tour-chapters').replaceChildren(...chapters);
   byId<HTMLAnchorElement>('tour-walkthrough').href = `${linkTo(screen, choice)}&walkthrough`;
   byId<HTMLAnchorElement>('tour-write').href = linkToTask(chapter.step);
+  byId('tour-write').hidden = !isInCourse(chapter.step);
   byId('tour-more').hidden = isLast(screen) || SCREENS[index + 1]!.chapter === chapter;
 }
 

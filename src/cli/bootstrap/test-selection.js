@@ -5,7 +5,7 @@ import { isAbsolute, join, relative, resolve } from 'node:path';
 
 const QUICK_PROJECTS = ['rooms', 'solutions'];
 /** `your-code` takes over the tests of the steps that are begun from `solutions`. */
-const FILTERED_PROJECTS = ['your-code', 'exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
+const FILTERED_PROJECTS = ['your-code', 'course', 'exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
 const UPDATE_MODES = ['all', 'new', 'none', 'true', 'false'];
 
 /** These run a learner's code or need a browser, so a filter has to name their folder. */

@@ -1,7 +1,7 @@
 /** Finds a workshop folder's steps, and works out whatever their declarations do not say. */
 import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { bytesIfReadable, readIfThere } from '../../platform/fs/files.ts';
+import { bytesIfReadable } from '../../platform/fs/files.ts';
 import { describeMisnamed, describeMissingFile } from '../../platform/fs/missing-file.js';
 import { UsageError } from '../../platform/refusal.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
@@ -12,6 +12,7 @@ import { jsonIn } from '../source/read-json.ts';
 import { checkRuns, parseDeclaration, type Declaration } from './declaration.ts';
 import { checkOrder, describeNeed, ORDER_FILE, parseOrder } from './order.ts';
 import { readRecordedCourse, type DeclaredCourse } from './recorded-course.ts';
+import { decode } from '../../platform/text/encoding.ts';
 
 const STEP_FOLDER = /^(?!00)\d\d-[^.]+$/;
 const LESSON_TITLE = /^# +(?:Step \d+: *)?(.*\S)/m;
@@ -25,7 +26,7 @@ const PLAIN_NODE: Inherited = { settings: ['fanout'], run: { rounds: 30 }, view:
 export function readDeclaredCourse(root: string): DeclaredCourse {
   const recorded = readRecordedCourse(root);
   const known = recorded.steps.map(({ folder }) => folder);
-  const text = readIfThere(join(root, ORDER_FILE));
+  const text = readText(join(root, ORDER_FILE));
   if (text === undefined) throw new UsageError(describeMissingFile(root, join(root, ORDER_FILE)));
   const order = parseOrder(text, [...new Set([...known, ...addedFolders(root, known)])]);
   const folders = [...new Set([...order, ...known.toSorted()])];
@@ -48,6 +49,11 @@ export function absentFolders(root: string, steps: readonly Step[]): string[] {
 function addedFolders(root: string, known: readonly string[]): string[] {
   const isCopy = (name: string): boolean => known.some((folder) => name.toLowerCase().startsWith(folder.toLowerCase()));
   return namesIn(join(root, 'solutions')).filter((name) => STEP_FOLDER.test(name) && !isCopy(name));
+}
+
+function readText(file: string): string | undefined {
+  const bytes = bytesIfReadable(file);
+  return bytes && decode(bytes);
 }
 
 function namesIn(folder: string): string[] {
@@ -105,14 +111,14 @@ class StepReader {
   }
 
   #titleOf(folder: string, recorded: Step | undefined): string {
-    const lesson = readIfThere(join(this.#root, 'steps', folder, 'README.md')) ?? '';
+    const lesson = readText(join(this.#root, 'steps', folder, 'README.md')) ?? '';
     return LESSON_TITLE.exec(lesson)?.[1] ?? recorded?.title ?? capitalized(idOf({ folder }).replaceAll('-', ' '));
   }
 
   /** A starter has its solution's imports. The file in `steps/` may hold a learner's work instead. */
   #importsOf(step: Pick<Step, 'folder' | 'file'>, recorded: Step | undefined): { imports: number[]; base?: Step } {
     const entry = `solutions/${fileOf(step)}`;
-    const read = (name: string): string | undefined => readIfThere(join(this.#root, name));
+    const read = (name: string): string | undefined => readText(join(this.#root, name));
     const others: string[] = [];
     const { files } = importGraph([entry], read, (name) => {
       const folder = /^solutions\/([^/]+)\//.exec(name)?.[1] ?? '';

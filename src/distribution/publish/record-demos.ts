@@ -6,7 +6,7 @@ import { comparedRuns } from '../../course/claims/comparison.ts';
 import { isDecision } from '../../course/claims/decision.ts';
 import type { CreateNode } from '../../gossip/types.ts';
 import { readText } from '../../course/content/material.ts';
-import { OFFERS, REQUIRED_STEPS, stepAt } from '../../course/content/course-steps.ts';
+import { ALL_STEPS, OFFERS, REQUIRED_STEPS, stepAt } from '../../course/content/course-steps.ts';
 import { isRunnable } from '../../course/content/released-steps.ts';
 import { featuredScenario, standardScenario } from '../../course/content/step-runs.ts';
 import type { Step } from '../../course/content/step.ts';
@@ -68,7 +68,8 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
   }));
   const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
-  const withheld = REQUIRED_STEPS.filter((step) => !isRunnable(released, step));
+  // The tour also shows the decisions of steps that are left out.
+  const withheld = ALL_STEPS.filter((step) => step.optional !== true && !isRunnable(released, step));
   const decisions = withheld.flatMap((step) => experimentsOf(ROOT, step)).filter(isDecision);
   const recorded = await Promise.all(decisions.map(async (each) => [each, await recordTrials(each)] as const));
   for (const [decision, trials] of recorded) {

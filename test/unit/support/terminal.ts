@@ -20,7 +20,7 @@ export const HAS_TERMINAL = (process.env['CI'] !== undefined && process.platform
 /** A copy of the repository in which nobody has worked yet, whatever has been done in this one. */
 export function workshopCopy(): string {
   const root = reusedFolder();
-  for (const part of ['rumor.js', 'src', 'generated', 'bench', 'steps', 'solutions', 'docs/diagrams', 'test/checks', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
+  for (const part of ['rumor.js', 'course-order.txt', 'src', 'generated', 'bench', 'steps', 'solutions', 'docs/diagrams', 'test/checks', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
     mkdirSync(join(root, part, '..'), { recursive: true });
     // The tests in steps/ are the learner's, and may loop or fail.
     cpSync(join(ROOT, part), join(root, part), { recursive: true, filter: (path) => !path.endsWith('.test.ts') });

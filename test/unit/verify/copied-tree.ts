@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { putStarters, temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
 
-const COPIED = ['rumor.js', 'src', 'generated', 'bench', 'steps', 'solutions', 'package.json', 'tsconfig.json', 'LICENSE', 'README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'docs', 'AGENTS.md'];
+const COPIED = ['rumor.js', 'course-order.txt', 'src', 'generated', 'bench', 'steps', 'solutions', 'package.json', 'tsconfig.json', 'LICENSE', 'README.md', 'CONTRIBUTING.md', 'WORKSHOP.md', 'docs', 'AGENTS.md'];
 
 /** One text in one file, and what stands there instead. */
 export type Change = readonly [file: string, text: string, changed: string];

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 // Inside a workshop, nothing would be moved.
 const home = mkdtempSync(join(tmpdir(), 'rumor-'));
 const putAway = join(home, 'node_modules', 'rumor-has-it');
-for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'src', 'steps', 'generated']) {
+for (const part of ['rumor.js', 'rumor.cmd', 'package.json', 'src', 'steps', 'generated', 'course-order.txt']) {
   cpSync(part, join(putAway, part), { recursive: true });
 }
 spawnSync(process.execPath, [join(putAway, 'rumor.js'), 'doctor', '--help'], { cwd: home, stdio: 'inherit' });

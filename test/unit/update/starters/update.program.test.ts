@@ -13,7 +13,15 @@ import { learnersRepository, numbers } from '../../learner/progress/repository.t
 
 function runnable() {
   const { root, read, write, solution } = learnersRepository();
-  for (const name of ['src', 'test', 'package.json', 'tsconfig.json', 'vitest.config.ts'])
+  for (const name of [
+    'course-order.txt',
+    'generated',
+    'src',
+    'test',
+    'package.json',
+    'tsconfig.json',
+    'vitest.config.ts',
+  ])
     cpSync(join(ROOT, name), join(root, name), {
       recursive: true,
       filter: (path) => !/(node_modules|unit)$/.test(path),
