@@ -38,8 +38,18 @@ export const VITEST_FAILED = /\bTests\b.*\d+ failed[^]*for file changes/;
 export const VITEST_FINISHED = /\bTests\b.*\d+ passed[^]*for file changes/;
 
 /** What the programs need to run. */
-const WORKSHOP_FOLDERS = ['src', 'steps', 'solutions', 'test', 'edition', 'incidents', 'take-home', 'docs'];
-const WORKSHOP_FILES = ['rumor.js', 'package.json', 'tsconfig.json', 'vitest.config.ts', 'LICENSE'];
+const WORKSHOP_FOLDERS = [
+  'src',
+  'steps',
+  'solutions',
+  'test',
+  'edition',
+  'generated',
+  'incidents',
+  'take-home',
+  'docs',
+];
+const WORKSHOP_FILES = ['rumor.js', 'course-order.txt', 'package.json', 'tsconfig.json', 'vitest.config.ts', 'LICENSE'];
 
 /** Each program gets its own workshop, with `code` as its steps. It must be below ours, to find the packages. */
 export function copyWorkshop(to: string, code: string): void {

@@ -96,14 +96,16 @@ function protocolLoader(content: DeckContent, file: string): string {
   return content.text(file) === undefined ? 'undefined' : `() => import(${idOf(file, '?protocol')})`;
 }
 
-function ownSteps(): OwnStep[] {
+function ownSteps(content: DeckContent): OwnStep[] {
   return REQUIRED_STEPS.filter(({ isOwn }) => isOwn === true).map((step) => {
     const { headline = '', points = [] } = takeawayOf(ROOT, step) ?? {};
     const price = points.find(({ label }) => label === 'Price')?.text;
     // A headline begins with the name of the idea, and the slide already has the step's title.
     const asCell = (text: string): string => capitalized(text).replace(/\.$/, '');
     const idea = headline === step.title ? undefined : asCell(headline.replace(/^[^:]*: /, ''));
-    return { number: step.number, title: step.title, idea, price: price && asCell(price) };
+    const lesson = content.text(`steps/${step.folder}/README.md`) ?? '';
+    const question = /^# .*\s+(.*\?)\r?$/m.exec(lesson)?.[1];
+    return { number: step.number, title: step.title, question, idea, price: price && asCell(price) };
   });
 }
 
@@ -135,7 +137,7 @@ function courseModule(content: DeckContent): string {
     `export const standalone = ${protocolLoader(content, STANDALONE.file)};`,
     `export const reliable = ${protocolLoader(content, RELIABLE.file)};`,
     `export const questions = ${JSON.stringify(Object.fromEntries(questions))};`,
-    `export const ownSteps = ${JSON.stringify(ownSteps())};`,
+    `export const ownSteps = ${JSON.stringify(ownSteps(content))};`,
     `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
     `export const decisions = ${JSON.stringify(Object.fromEntries(decisions))};`,
     `export const trials = {${trials.join(', ')}};`,

@@ -4,10 +4,12 @@ import { idOf, labelOf, type Step } from '../course/content/step.ts';
 import { escapeMarkup } from '../platform/text/markup.ts';
 import type { Path, Slide } from './slide-format.ts';
 
-/** What an instructor's own step says about itself in its lesson's recap. */
+/** What an instructor's own step says about itself in its lesson. */
 export interface OwnStep {
   readonly number: number;
   readonly title: string;
+  /** The lesson's first paragraph, if that is a question. */
+  readonly question?: string | undefined;
   readonly idea?: string | undefined;
   readonly price?: string | undefined;
 }
@@ -71,12 +73,18 @@ export function withStepText(markdown: string, path: Path, ownSteps: readonly Ow
 }
 
 /** Empty if the template asks for a price, and the lesson names none. */
-function ownStepText({ number, title, idea = '', price }: OwnStep, template: string): string {
+function ownStepText({ number, title, idea = '', question = idea, price }: OwnStep, template: string): string {
   if (price === undefined && template.includes('PRICE')) return '';
-  const values: Record<string, string> = { NUMBER: labelOf(number), TITLE: title, IDEA: idea, PRICE: price ?? '' };
+  const values: Record<string, string> = {
+    NUMBER: labelOf(number),
+    TITLE: title,
+    QUESTION: question,
+    IDEA: idea,
+    PRICE: price ?? '',
+  };
   const asText = (value: string): string =>
     escapeMarkup(value).replace(/[{}|*_`[\]\\]/g, (character) => `&#${character.charCodeAt(0)};`);
-  return `{step ${number}: ${template.replace(/NUMBER|TITLE|IDEA|PRICE/g, (name) => asText(values[name]!))}}`;
+  return `{step ${number}: ${template.replace(/NUMBER|TITLE|QUESTION|IDEA|PRICE/g, (name) => asText(values[name]!))}}`;
 }
 
 /** A table's rows may all be about steps that are left out. */

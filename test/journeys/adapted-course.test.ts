@@ -117,11 +117,11 @@ test.runIf(HAS_BROWSER)('the served deck follows the order, plays the step, and 
       })
       // The page reloads after a save.
       .catch(() => '');
-  await expect.poll(messagesInRound2).toContain('132');
+  await expect.poll(messagesInRound2).toContain('132 messages');
   const solution = instructor.read(`solutions/${OWN_FILE}`);
   instructor.write(`solutions/${OWN_FILE}`, solution.replace('member !== setup.id', 'member > setup.id'));
   onTestFinished(() => instructor.write(`solutions/${OWN_FILE}`, solution));
-  await expect.poll(messagesInRound2).toMatch(/\b66\b/);
+  await expect.poll(messagesInRound2).toContain('66 messages');
   expect(errors).toEqual([]);
 });
 

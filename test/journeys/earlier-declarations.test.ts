@@ -39,7 +39,7 @@ function adapt(old: Workshop): void {
   const starter = fillGaps(old.read('solutions/11-flooding/flooding.ts'), () => ["throw new Error('TODO');"]);
   old.write('steps/11-flooding/flooding.ts', starter);
   edit(old, STEPS, /(export const ALL_STEPS[^]*?)^\];/m, `$1${REGISTRATION}];`);
-  edit(old, STEPS, 'scenario: { rounds: 100, k: 2 }', 'scenario: { nodes: 17, rounds: 100, k: 2 }');
+  edit(old, STEPS, 'scenario: { rounds: 100, k: 2 }', 'scenario: { nodes: 47, rounds: 100, k: 2 }');
   edit(old, RUBRICS, /('01-peer-selection': \{\s*scored: \[)[^\]]*/, "$1'can pick every peer'");
   edit(old, RUBRICS, /^\};\n$/m, "  '11-flooding': { scored: ['reaches every node in one round'] },\n};\n");
   old.write('course.json', JSON.stringify({ version: 1, released: 2, folder: '../students' }));
@@ -56,7 +56,7 @@ async function expectConverted(copy: Workshop): Promise<void> {
     stressRuns: declared('02-push').stressRuns,
     points: { scored: ['reaches every node in one round'] },
   });
-  expect((await copy.run('play', '4', '--code', 'solutions')).stdout).toContain('17 nodes');
+  expect((await copy.run('play', '4', '--code', 'solutions')).stdout).toContain('47 nodes');
   const submission = temporaryFolder();
   cpSync(join(ROOT, 'solutions'), join(submission, 'ann/steps'), { recursive: true });
   new Workshop(submission).write(
