@@ -4,8 +4,8 @@
 export type Path = (typeof PATHS)[number];
 export const PATHS = ['90', 'half', 'day', 'all', 'talk'] as const;
 
-const HEADER =
-  /^\s*<!-- minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: talk=(\d+))?(?: needs=(\d+))?(?: class="([\w -]+)")? -->\n/;
+const MINUTES = /minutes=(\d+)(?: short=(\d+))?(?: day=(\d+))?(?: talk=(\d+))?/.source;
+const HEADER = new RegExp(String.raw`^\s*<!-- ${MINUTES}(?: needs=(\d+))?(?: class="([\w -]+)")? -->\n`);
 const EXAMPLE = '<!-- minutes=4 short=2 day=5 class="step" -->';
 
 /** One slide: its Markdown, and what its first line says about it. */

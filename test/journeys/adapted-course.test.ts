@@ -25,7 +25,8 @@ const EARLIER = [1, 2, 3, 4].map(stepAt);
 const ANSWER = [
   'const effects: Effect<Push>[] = [];',
   'for (const to of setup.members) {',
-  "  if (to !== setup.id && news.length > 0) effects.push({ type: 'send', to, message: { type: 'push', updates: news } });",
+  '  if (to === setup.id || news.length === 0) continue;',
+  "  effects.push({ type: 'send', to, message: { type: 'push', updates: news } });",
   '}',
   'return effects;',
 ];

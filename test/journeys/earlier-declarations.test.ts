@@ -15,7 +15,7 @@ const REGISTRATION = `  {
     file: 'flooding.ts',
     title: 'Flooding',
     topic: 'values',
-    scenario: { nodes: 9, rounds: 5, bandwidth: Infinity },
+    scenario: { nodes: 13, rounds: 5, bandwidth: Infinity },
     stressRuns: STRESS_RUNS.push,
     entry: 'node',
     settings: PUSH,
@@ -52,7 +52,7 @@ async function expectConverted(copy: Workshop): Promise<void> {
   expect(declared('01-peer-selection').points.scored).toEqual(['can pick every peer']);
   expect(declared('11-flooding')).toMatchObject({
     view: 'values',
-    run: { nodes: 9, bandwidth: 'unlimited' },
+    run: { nodes: 13, bandwidth: 'unlimited' },
     stressRuns: declared('02-push').stressRuns,
     points: { scored: ['reaches every node in one round'] },
   });
@@ -62,7 +62,8 @@ async function expectConverted(copy: Workshop): Promise<void> {
   new Workshop(submission).write(
     'ann/steps/11-flooding/flooding.ts',
     fillGaps(copy.read('solutions/11-flooding/flooding.ts'), () => [
-      "return setup.members.flatMap((to) => (news.length > 0 ? { type: 'send', to, message: { type: 'push', updates: news } } : []));",
+      'if (news.length === 0) return [];',
+      "return setup.members.map((to) => ({ type: 'send', to, message: { type: 'push', updates: news } }));",
     ]),
   );
   // This code also pushes to itself, which fails a test that the rubric does not count.

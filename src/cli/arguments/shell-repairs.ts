@@ -1,6 +1,4 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { filesIn } from '../../course/content/material.ts';
 import type { Command } from '../../terminal/usage.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
@@ -23,14 +21,6 @@ export function withoutStrayQuote(word: string): string[] {
   const [, folder, rest = ''] = /^([^"]+)"( [^"]*)?$/.exec(word) ?? [];
   if (folder === undefined || !existsSync(folder) || existsSync(word)) return [word];
   return [folder, ...rest.split(' ').filter(Boolean)];
-}
-
-/** The files that `part-*.json` means, or the word itself if there are none. Shells on Windows leave this to us. */
-export function expandStars(word: string): string[] {
-  if (!basename(word).includes('*') || existsSync(word)) return [word];
-  const pattern = new RegExp(`^(?!\\.)${basename(word).replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`, 'i');
-  const names = filesIn(dirname(word), '.').filter((name) => pattern.test(name));
-  return names.length === 0 ? [word] : names.map((name) => join(dirname(word), name));
 }
 
 /** npm 9 and 10 take a beginning of one of their own settings for the whole of it. */

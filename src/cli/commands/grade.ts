@@ -32,7 +32,7 @@ import { progressBar } from '../../terminal/progress.ts';
 import type { Command } from '../../terminal/usage.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
-import { expandStars } from '../arguments/shell-repairs.ts';
+import { expandStars } from '../arguments/expand-stars.ts';
 import { suggestSimilarFile } from '../../course/source/misplaced-files.ts';
 import { renderGradescope, renderGradescopeFailure } from '../../grade/report/gradescope.ts';
 import { readManifest } from '../../course/source/edition.ts';

@@ -43,7 +43,7 @@ function folderOf(number: number, folders: readonly string[]): string {
   if (folder === undefined) refuse(`there is no step ${label}, because no folder in solutions/ begins with ${label}-`);
   if (twin === undefined) return folder;
   const free = labelOf(Math.max(...folders.map(numberOfFolder)) + 1);
-  const fix = `Give your own step a free number, such as ${free}, here, in its folders' and files' names, and in imports`;
+  const fix = `Give your own step a free number, such as ${free}: here, in its files' paths, and in imports`;
   return refuse(`${folder} and ${twin} both have the number ${label}. ${fix}`);
 }
 

@@ -66,8 +66,8 @@ export const catchUp: Entry = {
     session.ask({
       name,
       text:
-        `Catch up to which step (${describeNumbers(COURSE_STEPS.slice(1))})? Earlier steps that fail will be backed up ` +
-        'and replaced with the solutions. Any other key cancels.',
+        `Catch up to which step (${describeNumbers(COURSE_STEPS.slice(1))})? Earlier steps that fail ` +
+        'will be backed up and replaced with the solutions. Any other key cancels.',
       onKey(key) {
         if (!readStepNumber(session, key, onStep)) onStep(undefined);
         return true;
