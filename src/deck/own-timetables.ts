@@ -5,7 +5,7 @@ import { idOf, labelOf } from '../course/content/step.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import type { Part } from '../room/slide-state.ts';
 import { readDecks } from './check-sections.ts';
-import { PATHS } from './slide-format.ts';
+import { PATHS, type Slide } from './slide-format.ts';
 import { HEADINGS, planClass, readTimetable } from './timetable.ts';
 
 /** Returns lines to print. There are none for the deck as it was released. */
@@ -17,12 +17,23 @@ export async function describeOwnTimetables(root: string): Promise<string[]> {
     const rows = readTimetable(guide, path);
     const parts = planClass(deckOf(path), rows, path);
     const isAsInGuide = totalOf(parts) === totalOf(rows) && (path === 'talk' || !isAdapted);
-    return isAsInGuide ? [] : ['', `${HEADINGS[path]} (?path=${path})`, ...formatTimetable(parts, rows[0]?.start ?? 0)];
+    if (isAsInGuide) return [];
+    const notes = path === 'talk' ? [] : describeUntimed(deckOf(path));
+    return ['', `${HEADINGS[path]} (?path=${path})`, ...formatTimetable(parts, rows[0]?.start ?? 0), ...notes];
   });
-  if (tables.length === 0) return [];
-  const untimed = REQUIRED_STEPS.filter((step) => !deckOf('all').some(({ section }) => section === idOf(step)));
-  const notes = untimed.map(({ number }) => `Step ${labelOf(number)} has no slides, so these times do not include it.`);
-  return ['Your deck gives these timetables, which replace those in WORKSHOP.md.', ...notes, ...tables];
+  return tables.length === 0
+    ? []
+    : ['Your deck gives these timetables, which replace those in WORKSHOP.md.', ...tables];
+}
+
+function describeUntimed(slides: readonly Slide[]): string[] {
+  const own = REQUIRED_STEPS.filter(({ isOwn }) => isOwn === true);
+  return own
+    .filter((step) => !slides.some(({ section }) => section === idOf(step)))
+    .map(
+      ({ number }) =>
+        `   Step ${labelOf(number)} has no slides with minutes for this timetable, so it is not included.`,
+    );
 }
 
 function totalOf(parts: readonly Pick<Part, 'minutes'>[]): number {

@@ -142,6 +142,13 @@ test('no change of the order releases a solution', async () => {
     const refusal = 'course-order.txt: 11-flooding needs 03-merge, which comes after it. Put 03-merge first\n';
     expect(await instructor.run(command)).toMatchObject({ code: 2, stderr: refusal });
   }
+
+  // In a repository, the starter of a step that is left out stays, because students may have worked on it.
+  new Workshop(students).git('init', '--quiet');
+  instructor.write('course-order.txt', '01-04\n');
+  await succeed(instructor, 'publish', students);
+  const files = [`steps/${OWN_FILE}`, 'steps/11-flooding/README.md', 'test/11-flooding.test.ts'];
+  expect(files.map((name) => existsSync(join(students, name)))).toEqual([true, false, false]);
   instructor.write('course-order.txt', '01-04 11\n');
   await succeed(instructor, 'publish', students);
 });
@@ -168,7 +175,10 @@ test.runIf(HAS_TERMINAL)("a student finishes it in the terminal, and the instruc
   watch.press('\x03');
   await watch.ended;
 
-  expect(await student.run('step', '5')).toMatchObject({ code: 2, stderr: expect.stringContaining('not part of') });
+  for (const command of ['step 5', 'play 5', 'hunt 5', 'liar 5', 'incident', 'scorecard', 'cluster']) {
+    const refused = await student.run(...command.split(' '));
+    expect(refused, command).toMatchObject({ code: 2, stderr: expect.stringContaining('not part of this course') });
+  }
   expect(await succeed(student, 'hand-in', 'ann')).toMatch(/Flooding.* done.*10 of 10 points/);
   const report = JSON.parse(await succeed(instructor, 'grade', join(students, 'ann.zip'), '--json'));
   expect(report.submissions[0].steps.map(({ step }: { step: number }) => step)).toEqual([1, 2, 3, 4, 11]);
@@ -195,7 +205,9 @@ test.runIf(HAS_BROWSER)('a student finishes it in the browser', async () => {
     .poll(() => page.locator('#step-cards .number').allTextContents())
     .toEqual(['01', '02', '03', '04', '11']);
   await page.goto(`${url}#11`);
-  await page.click('#guide .waiting .primary:text("Catch up")');
+  await page.click('#tests .waiting button:text("Catch up")');
+  await page.click('#dialog .primary:text("Use the solutions")');
+  await expect.poll(() => page.locator('#tests .waiting').count()).toBe(0);
   await replaceCode(page, withGap(ANSWER));
   await expect.poll(() => page.textContent('#tests .takeaway')).toContain('every node has the update');
   await page.click('#tests .success .primary:has-text("Finish the course")');

@@ -62,11 +62,11 @@ async function expectConverted(copy: Workshop): Promise<void> {
   new Workshop(submission).write(
     'ann/steps/11-flooding/flooding.ts',
     fillGaps(copy.read('solutions/11-flooding/flooding.ts'), () => [
-      'if (news.length === 0) return [];',
-      "return setup.members.map((to) => ({ type: 'send', to, message: { type: 'push', updates: news } }));",
+      'const peers = setup.members.filter((id) => id !== setup.id);',
+      "return peers.map((to) => ({ type: 'send', to, message: { type: 'push', updates: news } }));",
     ]),
   );
-  // This code also pushes to itself, which fails a test that the rubric does not count.
+  // This code also pushes without news, which fails a test that the rubric does not count.
   expect((await copy.run('grade', join(submission, 'ann'), '--steps', '11')).stdout).toMatch(/^ann +10 /m);
 }
 

@@ -27,7 +27,7 @@ const ROOMS: Readonly<Record<string, readonly string[]>> = {
   explore: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'view', 'course', 'runner'],
   grade: ['gossip', 'platform', 'host', 'terminal', 'course', 'runner'],
   learner: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playground', 'terminal-viewer', 'runner', 'explore', 'grade'],
-  distribution: ['gossip', 'platform', 'sim', 'terminal', 'course', 'playback', 'runner', 'grade'],
+  distribution: ['gossip', 'platform', 'host', 'sim', 'terminal', 'course', 'playback', 'runner', 'grade'],
   update: ['platform', 'terminal', 'course', 'runner', 'grade', 'learner', 'distribution'],
   watch: ['gossip', 'platform', 'host', 'sim', 'terminal', 'recording', 'course', 'playback', 'terminal-viewer', 'runner', 'explore', 'grade', 'learner', 'update'],
   room: ['gossip', 'platform', 'datagram', 'host', 'sim', 'wire', 'terminal', 'recording', 'course', 'playback', 'walkthrough', 'browser-viewer', 'cluster', 'runner', 'distribution'],

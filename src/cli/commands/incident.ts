@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { isFullyWritten } from '../../course/content/gap-state.ts';
 import { readIncidents, type Incident } from '../../course/content/incidents.ts';
-import { ALL_STEPS, dependenciesOf } from '../../course/content/course-steps.ts';
+import { OFFERS, stepsRunBy, STORE_STEP } from '../../course/content/course-steps.ts';
 import { fileOf } from '../../course/content/step.ts';
 import {
   investigate,
@@ -75,6 +75,8 @@ export const incident: Command = {
     'node rumor incident 1 --remedy b',
   ],
   async run(args) {
+    if (!OFFERS.incidents)
+      throw new UsageError(`the incidents run on step ${STORE_STEP.number}, which is not part of this course`);
     const hasAction = checkActions(args);
     const incidents = readIncidents(ROOT);
     const display = displayOf({ plain: args.on('plain') });
@@ -324,7 +326,6 @@ function layOut(page: IncidentPage, args: Arguments): Line[] {
 }
 
 function isStepWritten(): boolean {
-  const step = ALL_STEPS.find(({ reward }) => reward === 'incidents')!;
-  const sources = [...dependenciesOf(step), step].map((each) => readIfThere(join(ROOT, 'steps', fileOf(each))));
+  const sources = stepsRunBy(STORE_STEP).map((each) => readIfThere(join(ROOT, 'steps', fileOf(each))));
   return sources.every((source) => source !== undefined && isFullyWritten(source));
 }

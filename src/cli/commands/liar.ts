@@ -4,6 +4,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { wantedRun } from '../../course/scenario/command-line.ts';
 import { SCENARIO_FLAGS } from '../../course/scenario/scenario-flags.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
+import { isInCourse } from '../../course/content/course-steps.ts';
 import type { Step } from '../../course/content/step.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-code.ts';
@@ -61,7 +62,10 @@ async function showScore(args: Arguments, step: Step): Promise<number> {
 
 function selectLiar({ positionals }: Arguments): { step: Step; number: number; asked: Liar } {
   const [first, second = '1', ...more] = positionals;
-  const step = pickStep(first);
+  const step = pickStep(
+    first,
+    STEPS.filter(({ number }) => isInCourse(number)),
+  );
   const liars = liarsOf(step);
   if (liars.length === 0) throw new UsageError(`step ${step.number} has no liars; choose a step from 1 to 7`);
   const asked = /^\d+$/.test(second) ? liars[Number(second) - 1] : undefined;

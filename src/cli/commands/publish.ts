@@ -19,7 +19,7 @@ import { describeChangedTests } from '../../distribution/publish/changed-tests.t
 import { editionFiles, previousFolderOf } from '../../distribution/publish/edition-files.ts';
 import { inspectTarget, writeEdition } from '../../distribution/publish/write-edition.ts';
 import type { HintLimit } from '../../course/content/hints.ts';
-import { hasSolutions } from '../../course/content/material.ts';
+import { filesIn, hasSolutions } from '../../course/content/material.ts';
 import { ALL_STEPS, COURSE_STEPS } from '../../course/content/course-steps.ts';
 import { describeRelease, isReleased } from '../../course/content/released-steps.ts';
 import { changeTogether } from '../../platform/fs/change-together.ts';
@@ -29,7 +29,7 @@ import { UsageError } from '../../platform/refusal.ts';
 import { describeStarterGains } from '../../distribution/publish/starter-changes.ts';
 import { validateCourse } from '../../distribution/validate-course.ts';
 import { readManifest, type Manifest } from '../../course/source/edition.ts';
-import { chooseRelease, describeReleaseChange, releasedIn } from '../../distribution/publish/choose-release.ts';
+import { chooseRelease, describeReleaseChange } from '../../distribution/publish/choose-release.ts';
 
 const NO_ADDRESS =
   'Publish again once that folder has a git remote, so that forks and template copies find the course.';
@@ -69,8 +69,10 @@ export const publish: Command = {
       throw new UsageError('publish needs a copy with all the solutions');
     const folder = resolve(named);
     const previous = inspectTarget(ROOT, folder);
-    const releasedBefore = releasedIn(previous);
-    const released = chooseRelease(releasedBefore, args.text('solutions'));
+    const releasedBefore = previous?.solutions ?? [];
+    // A step that was renamed or renumbered has to be released again.
+    const kept = releasedBefore.filter((name) => filesIn(ROOT, `solutions/${name}`).length > 0);
+    const released = chooseRelease(kept, args.text('solutions'));
     const saved = readCourse(ROOT);
     const isFirst = saved === undefined || !hasCourseRules(ROOT);
     const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;

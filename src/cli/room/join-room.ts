@@ -2,7 +2,7 @@ import { transform } from 'esbuild';
 import { codeFolder } from '../../course/source/code-folder.ts';
 import { solutionIfGiven } from '../../course/content/material.ts';
 import { ROOT } from '../../platform/fs/root.ts';
-import { indexOfStep, STEPS } from '../../course/content/course-steps.ts';
+import { FIRST_STEP, indexOfStep, STEPS } from '../../course/content/course-steps.ts';
 import { joinWithOwnCode, type RoomConnection } from '../../room/join-room.ts';
 import { joinHosted } from '../../room/join-hosted.ts';
 import { sanitizeName, validateName } from '../../room/badge.ts';
@@ -34,7 +34,7 @@ const REJOIN_ADVICE = ' If this continues, press q and rejoin with the code on t
 export async function joinRoom(args: Arguments): Promise<number> {
   const { address, secret } = await findRoom(args.positionals);
   const projector = parseAddress(address)!;
-  const code = codeFolder(args.text('code') ?? 'steps', STEPS[0]!);
+  const code = codeFolder(args.text('code') ?? 'steps', FIRST_STEP);
   // If esbuild is blocked, fail now. Later it would look like a bug in the learner's steps.
   await transform('');
   const open = STEPS.find((step) => solutionIfGiven(ROOT, step) === undefined && !isComplete(code, step.number));

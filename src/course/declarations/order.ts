@@ -1,7 +1,7 @@
 /** The file that says which steps a course has, and in which order. */
 import { UsageError } from '../../platform/refusal.ts';
 import { CONFLICT_MARKER, conflictIn } from '../source/conflict-markers.ts';
-import { kindOf, labelOf, numberOfFolder, type Step } from '../content/step.ts';
+import { isSameName, kindOf, labelOf, numberOfFolder, type Step } from '../content/step.ts';
 
 export const ORDER_FILE = 'course-order.txt';
 
@@ -25,6 +25,11 @@ export function parseOrder(text: string, folders: readonly string[]): string[] {
   if (order.length === 0) refuse(`it names no step. ${EXAMPLE}`);
   const repeated = order.find((folder, index) => order.indexOf(folder) < index);
   if (repeated !== undefined) refuse(`it names ${repeated} twice. Keep one of them`);
+  for (const folder of order) {
+    // A learner's results and a step's slides go by this name, and so does a step that is renumbered.
+    const namesake = folders.find((other) => other !== folder && isSameName(other, folder));
+    if (namesake !== undefined) refuse(`${folder} and ${namesake} differ only in their number. Rename your own step`);
+  }
   return order;
 }
 
@@ -50,6 +55,12 @@ function folderOf(number: number, folders: readonly string[]): string {
 /** Throws unless each step of the course comes after those that it needs. `steps` ends with those left out. */
 export function checkOrder(steps: readonly Step[]): void {
   const course = steps.filter(({ isLeftOut }) => isLeftOut !== true);
+  for (const step of steps) {
+    // The grader tells a loose file's step by its name.
+    const twin = steps.find((other) => other !== step && other.file === step.file);
+    if (twin !== undefined)
+      refuse(`${step.folder} and ${twin.folder} both have the file ${step.file}. Rename your own`);
+  }
   const store = steps.find(({ isOwn, features }) => isOwn !== true && features?.includes('sync'));
   for (const [index, step] of course.entries()) {
     const isNeeded = (other: Step): boolean =>

@@ -1,5 +1,5 @@
 /** Finds a workshop folder's steps, and works out whatever their declarations do not say. */
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { bytesIfReadable } from '../../platform/fs/files.ts';
 import { describeMisnamed, describeMissingFile } from '../../platform/fs/missing-file.js';
@@ -48,7 +48,10 @@ export function absentFolders(root: string, steps: readonly Step[]): string[] {
 /** A copy of a step's folder, such as `03-merge copy`, is no step. Neither is the same name in another case. */
 function addedFolders(root: string, known: readonly string[]): string[] {
   const isCopy = (name: string): boolean => known.some((folder) => name.toLowerCase().startsWith(folder.toLowerCase()));
-  return namesIn(join(root, 'solutions')).filter((name) => STEP_FOLDER.test(name) && !isCopy(name));
+  // A student edition has recorded all of its steps, and may keep the folders that they once had.
+  const names = existsSync(join(root, 'edition', 'edition.json')) ? [] : namesIn(join(root, 'solutions'));
+  const hasFiles = (name: string): boolean => namesIn(join(root, 'solutions', name)).length > 0;
+  return names.filter((name) => STEP_FOLDER.test(name) && !isCopy(name) && hasFiles(name));
 }
 
 function readText(file: string): string | undefined {

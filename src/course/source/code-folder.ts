@@ -14,6 +14,9 @@ import { insteadOf, suggestSimilarFile } from './misplaced-files.ts';
 
 /** The absolute path, without links, of a folder that holds the code of `step`. A name without a slash may be `steps`, `solutions` or a solution style. */
 export function codeFolder(named: string, step: Step, flag = '--code'): string {
+  if (named === 'steps' && step.isLeftOut === true) {
+    throw new UsageError(`this runs your step ${step.number}, which is not part of this course`);
+  }
   const folder = isAbsolute(named) ? named : [resolve(named), join(ROOT, named)].find((path) => existsSync(path));
   const style = SOLUTION_STYLES.find((each) => each === named);
   if (folder === undefined && style !== undefined) {

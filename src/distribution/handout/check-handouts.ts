@@ -14,6 +14,7 @@ import { buildsBeyond } from './builds.ts';
 import { Handout } from './handout.ts';
 import { limitsOf } from './limits.ts';
 import { hasCourseRules, PACKAGE_RULES } from './package-rules.ts';
+import { isCodeOfRemovedStep } from '../publish/write-edition.ts';
 
 const PUBLISH = 'run node rumor publish again';
 
@@ -36,7 +37,8 @@ function problemsOfEdition(handout: Handout, folder: string): string[] {
   );
   return names.flatMap((name) => {
     const file = join(folder, name);
-    if (published.has(name) && handout.keepsBack(name)) return [`${file} is now kept back: ${PUBLISH}`];
+    const isKeptBack = handout.keepsBack(name) && !isCodeOfRemovedStep(name);
+    if (published.has(name) && isKeptBack) return [`${file} is now kept back: ${PUBLISH}`];
     const bytes = readFileSync(file);
     const isAsPublished = checksum(bytes) === published.get(name);
     // A lesson and its hints are published whole unless the course limits them.

@@ -1,17 +1,7 @@
 /** Works out which solutions `publish` releases, and names the difference. */
-import { ALL_STEPS, COURSE_STEPS, isBefore } from '../../course/content/course-steps.ts';
-import { pickStep } from '../../course/content/pick-step.ts';
+import { COURSE_STEPS, isBefore } from '../../course/content/course-steps.ts';
 import type { Released } from '../../course/content/released-steps.ts';
-import type { Manifest } from '../../course/source/edition.ts';
-import { previousFolderOf } from './edition-files.ts';
-
-/** What an edition has released, under the folders that renumbered steps have now. */
-export function releasedIn(previous: Manifest | undefined): Released {
-  if (previous === undefined) return [];
-  const current = (folder: string): string | undefined =>
-    ALL_STEPS.find((step) => previousFolderOf(step, previous) === folder)?.folder;
-  return previous.solutions.map((folder) => current(folder) ?? folder).sort();
-}
+import { pickStep } from '../../course/content/pick-step.ts';
 
 /** `last` is the value of `--solutions`. Only 0 changes anything about a step that is left out. */
 export function chooseRelease(before: Released, last: string | undefined): Released {

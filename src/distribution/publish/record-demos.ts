@@ -32,6 +32,7 @@ import { experimentsOf } from '../../course/content/experiments.ts';
 import type { Handout } from '../handout/handout.ts';
 import { recordTrials } from './record-trials.ts';
 import { solutionEntries } from './solution-cache.ts';
+import { NodeFault } from '../../host/node/node-fault.ts';
 
 /** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
 type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
@@ -110,7 +111,13 @@ function cachedRecorder(): Recorder {
     const entry = findEntry(step, input);
     const cached = entry === undefined ? undefined : readEntry(entry);
     if (cached !== undefined) return Buffer.from(cached, 'base64');
-    const demo = compress(record(await loadCode(join(ROOT, 'solutions'), step)));
+    const demo = await loadCode(join(ROOT, 'solutions'), step)
+      .then((createNode) => compress(record(createNode)))
+      .catch((error: unknown) => {
+        if (!(error instanceof NodeFault)) throw error;
+        const advice = `To see where, run node rumor play ${step.number} --code solutions`;
+        throw new UsageError(`cannot record a run of the solution for ${step.folder}: ${error.message}. ${advice}`);
+      });
     if (entry !== undefined) writeEntry(entry, demo.toString('base64'));
     return demo;
   };

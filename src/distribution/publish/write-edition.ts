@@ -69,7 +69,8 @@ export function writeEdition(folder: string, files: ReadonlyMap<string, Buffer>)
   return { changed, kept, removed };
 }
 
-function isCodeOfRemovedStep(name: string): boolean {
+/** An edition keeps such a file, because students may have worked on it. */
+export function isCodeOfRemovedStep(name: string): boolean {
   const folder = /^steps\/(\d\d-[^/]+)\/[^/]+\.ts$/.exec(name)?.[1];
   return folder !== undefined && !ALL_STEPS.some((step) => step.folder === folder);
 }

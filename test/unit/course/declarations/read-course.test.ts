@@ -123,6 +123,13 @@ describe('an own step', () => {
       '21-more and 20-our-way import each other',
     ],
     [{ [OWN]: importing('../04-apps/apps.ts') }, '01-04 20', 'needs 04-apps, which is optional'],
+    [{ 'solutions/20-sync/sync.ts': '' }, '20', '20-sync and 03-sync differ only in their number'],
+    [{ [OWN]: '', 'solutions/21-our-way/our-way.ts': '' }, '21', '21-our-way and 20-our-way differ only'],
+    [
+      { 'solutions/20-our-way/push.ts': '', 'steps/20-our-way/step.json': '{ "file": "push.ts" }' },
+      '20',
+      '20-our-way and 02-push both have the file push.ts',
+    ],
     [{ 'solutions/20-our-way/main.ts': '' }, '20', 'solutions/20-our-way/our-way.ts is missing'],
     [{ [OWN]: '', 'steps/20-our-way/step.json.txt': '{}' }, '20', 'steps/20-our-way/step.json.txt exists: rename it'],
   ])('is refused with its cause: %#', (files, order, message) => {

@@ -286,7 +286,13 @@ describe('earlier builds', () => {
     const root = copyOf({ [PUSH]: SOLUTION, [HINTS_PATH]: HINTS }, empty('dist/rumor-kit.zip'));
     const folder = temporaryFolder();
     const manifest = JSON.stringify({ schema: MANIFEST_SCHEMA, released: 2, steps: {} });
-    const published = Object.entries({ [MANIFEST_FILE]: manifest, [PUSH]: SOLUTION, [HINTS_PATH]: HINTS });
+    const ofLeftOutStep = { 'steps/11-ours/ours.ts': '' };
+    const published = Object.entries({
+      [MANIFEST_FILE]: manifest,
+      [PUSH]: SOLUTION,
+      [HINTS_PATH]: HINTS,
+      ...ofLeftOutStep,
+    });
     writeEdition(folder, new Map(published.map(([name, text]) => [name, Buffer.from(text)])));
     write(folder, { 'answers.md': SOLUTION });
     expect(problemsOfHandouts(root, { folder, released: releasedUpTo(1), hints: 'none' })).toEqual([
