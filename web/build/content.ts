@@ -51,7 +51,9 @@ export async function lessonOf(handout: Handout, step: Step): Promise<Lesson> {
     isInCourse: (course ?? readManifest(ROOT)) !== undefined,
     solution: reference.solution(step),
     references: reference.versions(step),
-    testsChecksum: checksum(Buffer.from([...currentTests(ROOT).sources.get(step.number)!.values()].join())),
+    testsChecksum: checksum(
+      Buffer.from([...currentTests(ROOT).sources.get(step.number)!.values(), JSON.stringify(step.run)].join()),
+    ),
     plainSolution: reference.plainSolution(step),
     why: reference.why(step),
   };

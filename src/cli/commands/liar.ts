@@ -4,7 +4,7 @@ import { ROOT } from '../../platform/fs/root.ts';
 import { wantedRun } from '../../course/scenario/command-line.ts';
 import { SCENARIO_FLAGS } from '../../course/scenario/scenario-flags.ts';
 import { slashed } from '../../platform/fs/slashed.ts';
-import { isInCourse } from '../../course/content/course-steps.ts';
+import { isInCourse, STEPS } from '../../course/content/course-steps.ts';
 import type { Step } from '../../course/content/step.ts';
 import { isHuntable } from '../../explore/hunt/scenarios.ts';
 import { differingLines, mistakeOf, writeLiar } from '../../explore/liar/liar-code.ts';

@@ -71,8 +71,8 @@ export const publish: Command = {
     const previous = inspectTarget(ROOT, folder);
     const releasedBefore = previous?.solutions ?? [];
     // A step that was renamed or renumbered has to be released again.
-    const kept = releasedBefore.filter((name) => filesIn(ROOT, `solutions/${name}`).length > 0);
-    const released = chooseRelease(kept, args.text('solutions'));
+    const stillThere = releasedBefore.filter((name) => filesIn(ROOT, `solutions/${name}`).length > 0);
+    const released = chooseRelease(stillThere, args.text('solutions'));
     const saved = readCourse(ROOT);
     const isFirst = saved === undefined || !hasCourseRules(ROOT);
     const hints = parseHintLimit(args.text('hints'), '--hints') ?? saved?.hints;

@@ -20,7 +20,9 @@ export function solutionEntries(engine: readonly string[]): EntryFinder {
   return (step, input) => {
     if (!fingerprints.has(step)) fingerprints.set(step, fingerprintOf(step, read));
     const solution = fingerprints.get(step);
-    return solution === undefined ? undefined : entryFor([version, solution, JSON.stringify(input)], 'txt');
+    // A decision's runs start from the step's own.
+    const settings = JSON.stringify([input, step.kind, step.run, step.view, step.features]);
+    return solution === undefined ? undefined : entryFor([version, solution, settings], 'txt');
   };
 }
 

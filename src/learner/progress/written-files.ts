@@ -56,7 +56,8 @@ export function lookAt(root: string, code: string): Written[] {
     const others = isComplete ? [] : filesBelow(resolve(root, code)).map((name) => read(resolve(root, code, name)));
     for (const [name, text] of files) hashed.set(name, text);
     hash.update(joinTexts([...files.values(), ...others]));
-    const tests = [...sources.get(step.number)!.values()].map(checksumOfTestSource).join();
+    // Tests may play the step's declared run.
+    const tests = [...sources.get(step.number)!.values(), JSON.stringify(step.run)].map(checksumOfTestSource).join();
     let id: string | undefined;
     const codeId = (): string => (id ??= codeIdOf(step, textsByPath()));
     return { fingerprint: hash.copy().update(tests).digest('hex').slice(0, 16), file, allReference, isCaughtUp, source, codeId };

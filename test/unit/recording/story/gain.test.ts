@@ -174,7 +174,7 @@ test.each([
 });
 
 test('a comparison uses the last step that has its own node, and names the new mechanism', () => {
-  expect(baselineOf({ ...ALL_STEPS[6]!, number: 11 })).toBe(7);
+  expect(baselineOf({ ...ALL_STEPS[6]!, number: 11, imports: [1, 2, 3, 4, 5, 6, 7, 8] })).toBe(7);
   const gain = { ...suspicion.gain, mechanism: 'flooding' };
   expect(storyOf({ ...suspicion, gain }).ending).toMatch(/^Without flooding, /);
 });
