@@ -84,7 +84,7 @@ const EXHAUSTIVE = [
 ].map((files) => `test/unit/${files}.test.ts`);
 
 /**
- * These read the wording of our lessons, hints, slides, incidents or timetables, which an instructor may change. They
+ * These read the wording of our lessons, hints, slides, incidents or manual, which an instructor may change. They
  * are the maintainer's, so `npm test` leaves them out, unless it is given `--project=course`.
  */
 const OUR_COURSE = [
@@ -93,6 +93,7 @@ const OUR_COURSE = [
   'deck/solution-excerpts',
   'learner/{findings,pages,record/earlier-formats,take-home/export}',
   'playground/playground',
+  'repository/command-reference',
   'room/timetable',
   'runner/tests/hint-choice',
   'slides/{agenda,concepts,decisions,talk}',

@@ -17,10 +17,14 @@ import { generalPages, stepPages } from '../../src/verify/verify.ts';
 import { checkVsCodeTask } from '../../src/verify/vscode-task.ts';
 import { COMMANDS } from '../../src/cli/cli.ts';
 import { readDocument } from '../../src/course/content/read-document.ts';
-import { ALL_STEPS } from '../../src/course/content/course-steps.ts';
+import { ALL_STEPS, COURSE_STEPS } from '../../src/course/content/course-steps.ts';
 import { ROOT } from '../../src/platform/fs/root.ts';
 import { RUBRICS } from '../../src/course/declarations/declared-course.ts';
-import { formatRecordedCourse, RECORDED_COURSE_FILE } from '../../src/course/declarations/recorded-course.ts';
+import {
+  formatRecordedCourse,
+  ORIGINAL_COURSE,
+  RECORDED_COURSE_FILE,
+} from '../../src/course/declarations/recorded-course.ts';
 import { replaceFile } from '../../src/platform/fs/replace-file.ts';
 
 const MAX_PRINTERS = 4;
@@ -75,16 +79,21 @@ async function recordAllMessages(): Promise<Finding[]> {
   }
 }
 
+/** The manual's examples are about the course as it was released, as in `verify`. */
 async function updateAllQuotes(): Promise<Finding[]> {
-  const pages = [...ALL_STEPS.flatMap(stepPages), ...generalPages(ROOT)].filter((page) => existsSync(join(ROOT, page)));
   const length = Math.min(availableParallelism(), MAX_PRINTERS);
-  await Promise.all(Array.from({ length }, () => updateQueuedPages(pages)));
+  async function update(pages: readonly string[], env: NodeJS.ProcessEnv): Promise<void> {
+    const queue = pages.filter((page) => existsSync(join(ROOT, page)));
+    await Promise.all(Array.from({ length }, () => updateQueuedPages(queue, env)));
+  }
+  await update(COURSE_STEPS.flatMap(stepPages), {});
+  await update(generalPages(ROOT), ORIGINAL_COURSE);
   return [];
 }
 
 /** A printer runs one command at a time, so several share the queue. */
-async function updateQueuedPages(queue: string[]): Promise<void> {
-  const printer = new Printer(ROOT);
+async function updateQueuedPages(queue: string[], env: NodeJS.ProcessEnv): Promise<void> {
+  const printer = new Printer(ROOT, env);
   try {
     while (queue.length > 0) await updateQuotes(ROOT, readDocument(ROOT, queue.shift()!), printer);
   } finally {
