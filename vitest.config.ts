@@ -20,8 +20,8 @@ const WORKER_SETUP = 'test/unit/support/worker-setup.ts';
 
 /** These limits only end what will never succeed. The hang reporter enforces them where Vitest cannot. */
 const PATIENT = { testTimeout: 360_000, hookTimeout: 360_000, expect: { poll: { timeout: 180_000 } } };
-/** The longest journey takes five minutes in CI. Each of its waits has the usual limit. */
-const JOURNEY_TIMEOUT = 900_000;
+/** The longest journey takes eight minutes in CI. Each of its waits has a limit of its own. */
+const JOURNEY_TIMEOUT = 1_200_000;
 /** A student edition lacks this file. */
 const hangReporter = [join(root, 'test/unit/support/hang-reporter.ts')].filter((file) => existsSync(file));
 

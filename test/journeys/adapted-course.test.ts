@@ -87,7 +87,7 @@ test('the four changes of the page give a course that check and npm test accept'
 });
 
 test('verify accepts it', async () => {
-  expect(await shell('node rumor verify')).toMatch(/11-flooding[^]*All checks passed/);
+  expect(await shell('node rumor verify')).toMatch(/11  Flooding +ok[^]*All checks passed/);
 });
 
 test.runIf(HAS_BROWSER)('the served deck follows the order, plays the step, and follows its solution', async () => {

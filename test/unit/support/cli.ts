@@ -7,6 +7,10 @@ import { killTree, withTimeout } from './processes.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
 
+/** These may have to record every solution's runs first, which takes over three minutes on a busy machine. */
+const RECORDING_COMMANDS = ['publish', 'kit', 'web', 'slides'];
+const RECORDING_MINUTES = 10;
+
 export interface Finished {
   readonly code: number | null;
   readonly stdout: string;
@@ -36,8 +40,9 @@ export function rumor(args: readonly string[], env: NodeJS.ProcessEnv = {}, root
     console.error(`node rumor ${args.join(' ')} was still running. It printed:\n${stdout}${stderr}`);
     killTree(child);
   });
+  const minutes = RECORDING_COMMANDS.includes(args[0] ?? '') ? RECORDING_MINUTES : undefined;
   const finished = new Promise<Finished>((done) => child.on('close', (code) => done({ code, stdout, stderr: withoutBusy(stderr) })));
-  return withTimeout(finished, () => `node rumor ${args.join(' ')} to exit. It printed:\n${stdout}${stderr}`);
+  return withTimeout(finished, () => `node rumor ${args.join(' ')} to exit. It printed:\n${stdout}${stderr}`, minutes);
 }
 
 /**

@@ -42,14 +42,14 @@ export function killTree(child: ChildProcess): void {
  * Rejects if `promise` is still pending after some minutes. When a whole test times out instead, Vitest's JSON report
  * says neither what the test was waiting for nor where.
  */
-export function withTimeout<T>(promise: Promise<T>, describeWait: () => string): Promise<T> {
+export function withTimeout<T>(promise: Promise<T>, describeWait: () => string, minutes = WAIT_MINUTES): Promise<T> {
   const callSite = new Error().stack?.replace(/^.*\n/, '');
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
-      const error = new Error(`Waited ${WAIT_MINUTES} minutes for ${describeWait()}`);
+      const error = new Error(`Waited ${minutes} minutes for ${describeWait()}`);
       error.stack = `${String(error)}\n${callSite}`;
       reject(error);
-    }, WAIT_MINUTES * 60_000);
+    }, minutes * 60_000);
     promise.finally(() => clearTimeout(timer)).then(resolve, reject);
   });
 }
