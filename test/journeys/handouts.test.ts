@@ -186,7 +186,7 @@ describe('every handout has what is released, and no marker that should stay', (
       execFileSync('unshare', [...ISOLATED, ...print], { cwd: instructor.root });
       // The PDF is printed from the deck that the command has just built.
       expect(built('slides/index.html')).toBe(deck);
-      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-none/);
+      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-0-none/);
     }
   });
 

@@ -113,7 +113,7 @@ function inQuickRunner(workshop: Workshop, sources: readonly string[]): { outcom
 function inGrader(workshop: Workshop, sources: readonly string[]): (StepOutcome | string)[] {
   return runScript(
     workshop,
-    `import { STEPS } from './src/course/content/steps.ts';
+    `import { STEPS } from './src/course/content/course-steps.ts';
     import { compileAll } from './src/grade/sandbox/compile.ts';
     import { Cell } from './src/grade/sandbox/run-cell.ts';
     import { explainUnsupported } from './src/grade/sandbox/unsupported-test.ts';

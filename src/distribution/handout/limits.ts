@@ -5,6 +5,7 @@ import { EVERY_STEP, withheldSteps, type Released } from '../../course/content/r
 import { readManifest } from '../../course/source/edition.ts';
 import { checksum } from '../../platform/fs/checksum.ts';
 import { readCourse, type Course } from '../course.ts';
+import { numberOfFolder } from '../../course/content/step.ts';
 
 export interface Limits {
   /** A course also keeps the authors' material, such as the workshop's own tests, which quote solutions. */
@@ -24,28 +25,29 @@ export function limitsOf(root: string, course: Course | undefined = readCourse(r
   return { isCourse: course !== undefined, released, hints, exclude, include };
 }
 
-const STAMP = /rumor-handout((?:\.[\da-f]{16})*)-(none|questions|all)-([\da-f]{16})/;
+const STAMP = /rumor-handout-([\da-f]+)-(none|questions|all)-([\da-f]{16})/;
 
-/** Every built file contains this text, so that its limits are known without searching it. */
+/** Every built file contains this text, so that its limits are known without searching it. A kit names a file so. */
 export function stampOf({ released, hints, exclude, include }: Limits): string {
-  // An own step that is left out is kept back, like an excluded file.
+  // An own step that is left out is kept back, like an excluded file, and its number may be used again.
   const own = ALL_STEPS.filter(({ isOwn }) => isOwn === true).map(({ folder }) => folder);
-  const paths = sumOf(JSON.stringify([exclude.toSorted(), include.toSorted(), own.toSorted()]));
-  return `rumor-handout${released.map((folder) => `.${sumOf(folder)}`).join('')}-${hints}-${paths}`;
+  const absent = released.filter((folder) => !EVERY_STEP.includes(folder));
+  const paths = [exclude, include, own, absent].map((names) => names.toSorted());
+  return `rumor-handout-${bitsOf(released).toString(16)}-${hints}-${checksum(Buffer.from(JSON.stringify(paths)))}`;
 }
 
-function sumOf(text: string): string {
-  return checksum(Buffer.from(text));
+/** One bit for each step's number. */
+function bitsOf(released: Released): bigint {
+  return released.reduce((bits, folder) => bits | (1n << BigInt(numberOfFolder(folder))), 0n);
 }
 
 /** Whether a built file has nothing that these limits keep back. One without a stamp may have anything. */
 export function isWithinLimits(built: string, limits: Limits): boolean {
   if (!limits.isCourse) return true;
-  const [, released = '', hints, paths] = STAMP.exec(built) ?? [];
+  const [, released, hints, paths] = STAMP.exec(built) ?? [];
   if (paths === undefined) return false;
   const allowedHints = HINT_LIMITS.slice(0, HINT_LIMITS.indexOf(limits.hints) + 1);
   const hasAllowedHints = withheldSteps(limits.released).length === 0 || allowedHints.some((each) => each === hints);
-  const allowed = limits.released.map(sumOf);
-  const isReleasedNow = released.split('.').every((sum) => sum === '' || allowed.includes(sum));
+  const isReleasedNow = (BigInt(`0x${released}`) & ~bitsOf(limits.released)) === 0n;
   return isReleasedNow && hasAllowedHints && stampOf(limits).endsWith(paths);
 }

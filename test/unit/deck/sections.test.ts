@@ -1,5 +1,6 @@
 import { cpSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkSections } from '../../../src/deck/check-sections.ts';
 import { Refusal } from '../../../src/platform/refusal.ts';
@@ -21,6 +22,8 @@ function copyOfSlides(): string {
   ]) {
     cpSync(join(ROOT, part), join(root, part), { recursive: true });
   }
+  const original = pathToFileURL(join(ROOT, 'src/deck/course-slides.ts')).href;
+  writeFileSync(join(root, 'src/deck/course-slides.ts'), `export * from ${JSON.stringify(original)};`);
   return root;
 }
 

@@ -43,9 +43,11 @@ function listOf(...names: string[]): Record<string, string> {
 test.each([
   ['', 'the file is empty'],
   ['{\n"version": 1,\n}', 'line 2'],
-  ['{ "version": 2 }', 'newer version'],
+  ['{ "version": 3 }', 'newer version'],
   ['{ "version": 1, "released": 0, "folder": "x", "exlude": [] }', 'unknown key "exlude"'],
   ['{ "version": 1, "released": "3" }', '"released" must be'],
+  ['{ "version": 2, "released": [3], "folder": "x" }', '"released" must be'],
+  ['{ "version": 1, "released": 11, "folder": "x" }', 'there is no such step'],
   ['{ "version": 1, "released": -1 }', '"released" must be'],
   ['{ "version": 1, "released": 0, "folder": "x", "exclude": "y" }', '"exclude" must be'],
   ['{ "version": 1, "released": 0, "folder": "x", "include": [1] }', '"include" must be'],
@@ -53,7 +55,7 @@ test.each([
 ])('the course file %j gets its cause, and an upgrade from it withholds everything', (text, cause) => {
   const root = temporaryFolder();
   expect(() => importCourse(root, folderWith({ 'course.json': text }))).toThrow(cause);
-  expect(limitsOf(root).released).toBe(0);
+  expect(limitsOf(root).released).toEqual([]);
 });
 
 test('an unreadable course file does not end withholding', () => {
@@ -151,7 +153,7 @@ test("an edition shows only what an unreleased starter gains over the workshop's
   expect(gains(step.number)).toEqual([]);
   const steps = { [step.folder]: { starters: ['// An older release'], tests: [], baseline: [] } };
   const folder = folderWith({
-    [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, released: releasedUpTo(0), steps }),
+    [MANIFEST_FILE]: JSON.stringify({ schema: MANIFEST_SCHEMA, released: 0, steps }),
   });
   expect(describeStarterGains(root, { folder, released: releasedUpTo(step.number - 1) })).toEqual(
     gains(step.number - 1),

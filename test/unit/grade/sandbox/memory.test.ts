@@ -29,7 +29,7 @@ function crowd(people: number): Buffer {
 const address = (file: string): string => JSON.stringify(pathToFileURL(join(ROOT, file)).href);
 const GRADE = `
 import { grade } from ${address('src/grade/grade.ts')};
-import { STEPS } from ${address('src/course/content/steps.ts')};
+import { STEPS } from ${address('src/course/content/course-steps.ts')};
 import { findSubmissions } from ${address('src/grade/submissions/find-submissions.ts')};
 const known = new Map();
 const store = { get: (key) => known.get(key), set: (key, result) => void known.set(key, result) };
