@@ -5,6 +5,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../platform/refusal.ts';
+import { MANIFEST_FILE } from '../course/source/edition.ts';
 
 export const EARLIER_FILES = [
   'src/course/content/steps.ts',
@@ -14,7 +15,9 @@ export const EARLIER_FILES = [
 
 export const CONVERT_BY_HAND = 'See "Steps and points from 0.7.0" in docs/upgrading.md';
 
+/** In a student edition, they are only left over from the previous one. */
 export function earlierDeclarations(root: string): string[] {
+  if (existsSync(join(root, MANIFEST_FILE))) return [];
   return EARLIER_FILES.filter((name) => existsSync(join(root, name)));
 }
 

@@ -9,7 +9,7 @@ import { formatJson } from '../course/declarations/format-json.ts';
 import { ORDER_FILE } from '../course/declarations/order.ts';
 import { readDeclaredCourse } from '../course/declarations/read-course.ts';
 import { readRecordedCourse, type DeclaredCourse } from '../course/declarations/recorded-course.ts';
-import { CONVERT_BY_HAND, earlierDeclarations } from '../distribution/earlier-declarations.ts';
+import { CONVERT_BY_HAND, EARLIER_FILES, earlierDeclarations } from '../distribution/earlier-declarations.ts';
 import { changeTogether } from '../platform/fs/change-together.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { deleteFile, replaceFile } from '../platform/fs/replace-file.ts';
@@ -40,6 +40,10 @@ interface EarlierExports {
 export async function convertDeclarations(root: string): Promise<string[]> {
   const names = earlierDeclarations(root);
   if (names.length === 0) return [];
+  // Before 0.6.0, steps had other properties, and converting them would change every run.
+  if (readIfThere(join(root, EARLIER_FILES[0]!))?.includes('STRESS_RUNS') === false) {
+    return [`${names.join(' and ')} cannot be converted automatically. If you edited them: ${CONVERT_BY_HAND}.`];
+  }
   try {
     const recorded = readRecordedCourse(root);
     const files = convertedFiles(root, recorded, await loadEarlier(root, names, recorded));
