@@ -8,7 +8,7 @@ import { gitOutput } from '../platform/process/git-output.ts';
 export const KNOWN = [
   ...['.ci', '.devcontainer', '.github', '.vscode', 'docs', 'slides', 'solutions', 'src', 'steps', 'take-home', 'test'],
   ...['.gitattributes', '.gitignore', '.npmignore', '.npmrc', 'AGENTS.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'LICENSE', 'README.md', 'WORKSHOP.md', 'package-lock.json', 'package.json', 'rumor.js', 'tsconfig.json', 'vitest.config.ts'],
-  ...['bench', 'course-order.txt', 'generated', 'incidents', 'pnpm-workspace.yaml', 'rumor.cmd', 'web'],
+  ...['bench', 'course-order.txt', 'generated', 'incidents', 'packages', 'pnpm-workspace.yaml', 'rumor.cmd', 'web'],
 ];
 
 /** What is made here, at any depth of the folders that are known. */

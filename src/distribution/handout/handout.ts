@@ -36,7 +36,7 @@ import { ORDER_FILE } from '../../course/declarations/order.ts';
 const SOLUTION_CODE = /^(?:solutions|test\/(?:earlier|mistakes|alternatives))\/([^/]+)/;
 const STEP_TESTS = /^test\/(\d\d-[^/]+\.test\.ts$|checks\/|support\/|setup\/)/;
 const STEP_MATERIAL = /^(?:steps\/(\d\d-[^/]+)\/|(?:test|test\/checks|docs\/diagrams)\/(\d\d-[^/.]+)\.)/;
-const FOR_AUTHORS = /^(test\/|\.ci\/|\.github\/|docs\/((adapting|authoring)\.md$|example-step\/))/;
+const FOR_AUTHORS = /^((packages\/[^/]+\/)?test\/|\.ci\/|\.github\/|docs\/((adapting|authoring)\.md$|example-step\/))/;
 /** Run in the student edition, this cannot publish anything that students do not already have. */
 const PAGES_WORKFLOW = '.github/workflows/pages.yml';
 const NPM_SETTINGS = /(^|\/)\.npmrc$/;

@@ -110,7 +110,8 @@ describe('which files go out', () => {
   });
 
   test("a course keeps the authors' material, and no handout has the instructor's attempts", () => {
-    const authors = ['.github/workflows/ci.yml', 'docs/authoring.md', 'test/unit/a.test.ts'];
+    const ofPackages = ['packages/labs/test/a.test.ts', 'packages/labs/test/golden/a.txt'];
+    const authors = ['.github/workflows/ci.yml', 'docs/authoring.md', ...ofPackages, 'test/unit/a.test.ts'];
     const students = ['.github/workflows/pages.yml', 'test/02-push.test.ts', 'test/support/a.ts'];
     const root = copyOf(empty(...authors, ...students, 'steps/submission.json'));
     expect(namesIn(new Handout(root, { ...COURSE, released: releasedUpTo(ALL_STEPS.length) }))).toEqual(students);
