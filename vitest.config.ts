@@ -26,88 +26,82 @@ const JOURNEY_TIMEOUT = 1_200_000;
 const hangReporter = [join(root, 'test/unit/support/hang-reporter.ts')].filter((file) => existsSync(file));
 
 /**
- * Vite reads every imported name through a getter, which slows simulations down. Node loads `src` from our cache
+ * Vite reads every imported name through a getter, which slows simulations down. Node loads our source from its cache
  * instead, except for coverage, which Vitest counts only in files that Vite has loaded.
  */
 const NATIVE_SOURCE = process.env.NODE_V8_COVERAGE
   ? {}
-  : { setupFiles: [WORKER_SETUP], server: { deps: { external: [new RegExp(`^${escapeRegExp(slashed(root))}/src/`)] } } };
+  : { setupFiles: [WORKER_SETUP], server: { deps: { external: [new RegExp(`^${escapeRegExp(slashed(root))}/(src|packages(?!/[^/]+/test/))/`)] } } };
 
 /** A process for each file would be most of what a small test costs. Simulations make much short-lived garbage. */
 const ONE_PROCESS = { isolate: false, execArgv: ['--max-semi-space-size=64'] };
 const SHARED = { ...ONE_PROCESS, ...NATIVE_SOURCE };
 
 /** On a USB stick, a Mac puts a file `._name` beside each of ours: no test begins with a dot. */
-const ROOMS = ['test/unit/**/[^.]*.test.ts'];
+const ROOMS = ['{test/unit,packages/*/test}/**/[^.]*.test.ts'];
+const NOT_OURS = ['**/node_modules/**'];
+const JOURNEYS = ['{test,packages/*/test}/journeys/[^.]*.test.ts'];
 
 /** These share a folder with the instructor's tests, but take only milliseconds. */
-const CHEAP = 'course-slides|explain|explain-score|gradescope|node-shims|protocol-listing|regroup-by-learner|solution-excerpts|tar|text|zip';
+const CHEAP = 'course-slides|explain|explain-score|gradescope|handout|node-shims|protocol-listing|regroup-by-learner|text|wildcards';
 
 /** These start the grader's sandbox or build the instructor's files, which takes minutes in total. */
 const INSTRUCTOR = [
-  'test/unit/{grade,distribution}/[^.]*.test.ts',
-  'test/unit/verify/before-class.test.ts',
-  `test/unit/grade/{archives,hand-in,report,sandbox,submissions}/!(.*|${CHEAP}).test.ts`,
-  'test/unit/grade/gradebook/lms.test.ts',
-  'test/unit/grade/scoring/{authorship,course-helpers,gap-credit,inconclusive,rubrics}.test.ts',
-  `test/unit/{deck,distribution/kit}/**/!(.*|${CHEAP}).test.ts`,
+  `packages/{grading,publishing}/test/!(.*|${CHEAP}).test.ts`,
+  `packages/grading/test/{hand-in,report,sandbox,submissions}/!(.*|${CHEAP}).test.ts`,
+  'packages/grading/test/gradebook/lms.test.ts',
+  'packages/grading/test/scoring/{authorship,course-helpers,gap-credit,inconclusive,rubrics}.test.ts',
+  'packages/publishing/test/kit/kit.test.ts',
+  `packages/classroom/test/deck/!(.*|${CHEAP}).test.ts`,
+  'packages/authoring/test/verify/before-class.test.ts',
 ];
 
 /** What needs programs, terminals and test runners of its own: most of what all tests cost. CI runs it whole; `npm test` keeps one walk. */
 const PROGRAMS = [
-  'test/unit/**/[^.]*.program.test.ts',
+  '{test/unit,packages/*/test}/**/[^.]*.program.test.ts',
   // These also start processes or run long simulations.
-  'test/unit/bench/{bare-loop,fuzz-*}.test.ts',
-  'test/unit/verify/command.test.ts',
-  'test/unit/repository/picture.test.ts',
-  'test/unit/cli/usage.test.ts',
-  'test/unit/cluster/liar.test.ts',
-  'test/unit/course/source/earlier-files.test.ts',
-  'test/unit/host/watchdog/cpu-limit.test.ts',
+  'test/unit/{cli/usage,course/source/earlier-files,host/watchdog/cpu-limit}.test.ts',
+  'packages/authoring/test/{bench/bare-loop,bench/fuzz-*,release/picture,verify/command}.test.ts',
+  'packages/labs/test/liar/cluster.test.ts',
 ];
 
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
-  'playback/{run,tour}',
-  'room/reconnecting-relay',
-  'course/traffic-chart',
-  'explore/hunt/{hunt,record-events}',
-  'learner/language/rules',
-  'learner/record/transfers',
-  'learner/take-home/{application-recipes,protocol,store-contract}',
-  'watch/{close-up,draw,experiment,keys,layout,ordering}',
-  'recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
-  'sim/theory',
-  'slides/{reliable-gossip,scene-layout,standalone,walkthrough}',
-  'terminal-viewer/{counts,events/page,film,frame,layout,network,printed-picture}',
-  'wire/serf/bridge',
-].map((files) => `test/unit/${files}.test.ts`);
+  'test/unit/{course/traffic-chart,learner/language/rules,sim/theory}',
+  'test/unit/recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
+  'test/unit/terminal-viewer/{counts,events/page,film,frame,layout,network,printed-picture}',
+  'test/unit/watch/{close-up,draw,experiment,keys,layout,ordering}',
+  'packages/browser/test/record/transfers',
+  'packages/canvas/test/{run,tour}',
+  'packages/classroom/test/{player/{reliable-gossip,scene-layout,standalone,walkthrough},room/reconnecting-relay}',
+  'packages/labs/test/hunt/{hunt,record-events}',
+  'packages/library/test/{application-recipes,protocol,serf/bridge,store-contract}',
+].map((files) => `${files}.test.ts`);
 
 /**
  * These read the wording of our lessons, hints, slides, incidents or manual, which an instructor may change. They
  * are the maintainer's, so `npm test` leaves them out, unless it is given `--project=course`.
  */
 const OUR_COURSE = [
-  'course/{content/{decision-setup,experiments,solution-styles},declarations/recorded-course}',
-  'course/{incidents/investigation,irregular-markdown,source/{partial-step,shuffled-hints}}',
-  'deck/solution-excerpts',
-  'learner/{findings,pages,record/earlier-formats,take-home/export}',
-  'playground/playground',
-  'repository/command-reference',
-  'room/timetable',
-  'runner/tests/hint-choice',
-  'slides/{agenda,concepts,decisions,talk}',
-  'verify/{course,documents,lesson-diagrams}',
-  'watch/{applications,incidents,plain-form,session,takeaway}',
-].map((files) => `test/unit/${files}.test.ts`);
+  'test/unit/course/{content/{decision-setup,solution-styles},declarations/recorded-course}',
+  'test/unit/course/{incidents/investigation,irregular-markdown,source/{partial-step,shuffled-hints}}',
+  'test/unit/learner/{findings,pages,record/earlier-formats}',
+  'test/unit/{repository/engine-example,runner/tests/hint-choice}',
+  'test/unit/watch/{applications,incidents,plain-form,session,takeaway}',
+  'packages/authoring/test/{release/command-reference,verify/{course,documents,experiments,lesson-diagrams}}',
+  'packages/canvas/test/playground/playground',
+  'packages/classroom/test/{deck/solution-excerpts,player/{agenda,concepts,decisions,talk},room/timetable}',
+  'packages/grading/test/scoring/solution-styles',
+  'packages/library/test/export',
+].map((files) => `${files}.test.ts`);
 
 /** Often they wait for what they have started: one worker more than cores leaves no core idle meanwhile. Vitest wants a place in its order for that. */
 const WAITING = { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 1 } };
 
 /** They have their own configurations, which a student edition lacks. `npm test -- PATH` asks for them by name. */
-const browserProjects = ['slides', 'web']
-  .filter((name) => process.argv.includes(`--project=${name}`))
-  .map((name) => `test/${name}/vitest.config.ts`);
+const browserProjects = Object.entries({ slides: 'classroom', web: 'browser' })
+  .filter(([name]) => process.argv.includes(`--project=${name}`))
+  .map(([, folder]) => `packages/${folder}/test/browser/vitest.config.ts`);
 
 /** Vitest adds this reporter by itself only if the configuration names no other. */
 const annotations = process.env.GITHUB_ACTIONS === 'true' ? ['github-actions'] : [];
@@ -130,12 +124,12 @@ export default defineConfig({
     maxWorkers: '100%',
     reporters: ['default', ...annotations, ...(learnerFiles ? [nextActionReporter] : hangReporter)],
     projects: learnerFiles ? [steps] : [
-      { test: { name: 'rooms', include: ROOMS, exclude: [...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE, ...OUR_COURSE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },
+      { test: { name: 'rooms', include: ROOMS, exclude: [...NOT_OURS, ...JOURNEYS, ...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE, ...OUR_COURSE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },
       { test: { name: 'course', include: OUR_COURSE, ...SHARED, ...PATIENT } },
       { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
-      { test: { name: 'programs', include: PROGRAMS, exclude: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
+      { test: { name: 'programs', include: PROGRAMS, exclude: [...NOT_OURS, ...INSTRUCTOR], ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
-      { test: { name: 'journeys', include: ['test/journeys/[^.]*.test.ts'], ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
+      { test: { name: 'journeys', include: JOURNEYS, ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
       // The tests that learners read import from `steps/`; what answers is up to the project.

@@ -8,13 +8,15 @@ import { Refusal, UsageError } from '../platform/refusal.ts';
 import { wantsPlain } from '../terminal/colour.ts';
 import { startStatusLine } from '../terminal/progress.ts';
 import { endWithReader } from '../terminal/signals.ts';
-import { describeUnused, helpOf, parse, type Commands } from '../terminal/usage.ts';
+import { describeUnused, helpOf, parse } from '../terminal/usage.ts';
+import type { Commands, Context, Package } from './command.ts';
 import { refuseLostFlags, withoutStrayQuote, withPlainDashes } from './arguments/shell-repairs.ts';
 import { overview } from './overview.ts';
 import { charsetProblem } from '../terminal/charset.js';
+import { listedPackages } from './bootstrap/package-list.js';
 
-/** The commands, loaded when they are asked for: a help page should not wait for a test runner. */
-export const COMMANDS: Commands = {
+/** The workshop's own commands, loaded when they are asked for: a help page should not wait for a test runner. */
+const COMMANDS: Commands = {
   start: async () => (await import('./commands/start.ts')).start,
   step: async () => (await import('./commands/step.ts')).step,
   list: async () => (await import('./commands/list.ts')).list,
@@ -24,41 +26,34 @@ export const COMMANDS: Commands = {
   update: async () => (await import('./commands/update.ts')).update,
   undo: async () => (await import('./commands/undo.ts')).undo,
   play: async () => (await import('./commands/play.ts')).play,
-  hunt: async () => (await import('./commands/hunt.ts')).hunt,
-  liar: async () => (await import('./commands/liar.ts')).liar,
   incident: async () => (await import('./commands/incident.ts')).incident,
   cluster: async () => (await import('./commands/cluster.ts')).cluster,
-  room: async () => (await import('./commands/room.ts')).room,
-  'hand-in': async () => (await import('./commands/hand-in.ts')).handIn,
-  'take-home': async () => (await import('./commands/take-home.ts')).takeHome,
-  lab: async () => (await import('./commands/lab.ts')).lab,
-  scorecard: async () => (await import('./commands/scorecard.ts')).scorecard,
-  serf: async () => (await import('./commands/serf.ts')).serf,
-  maelstrom: async () => (await import('./commands/maelstrom.ts')).maelstrom,
   typecheck: async () => (await import('./commands/typecheck.ts')).typecheck,
-  verify: async () => (await import('./commands/verify.ts')).verify,
-  bench: async () => (await import('./commands/bench.ts')).bench,
-  check: async () => (await import('./commands/check.ts')).check,
-  web: async () => (await import('./commands/web.ts')).web,
-  kit: async () => (await import('./commands/kit.ts')).kit,
-  publish: async () => (await import('./commands/publish.ts')).publish,
-  grade: async () => (await import('./commands/grade.ts')).grade,
-  slides: async () => (await import('./commands/slides.ts')).slides,
 };
 
 const WRONG_USE = 2;
 
+export function contextOf(packages: readonly Package[]): Context {
+  return {
+    packages,
+    commands: packages.reduce((all, { commands }) => ({ ...all, ...commands }), COMMANDS),
+    secondOpinion: packages.find((each) => each.secondOpinion)?.secondOpinion,
+    checkRepository: packages.find((each) => each.checkRepository)?.checkRepository,
+    unpackSubmission: packages.find((each) => each.unpackSubmission)?.unpackSubmission,
+  };
+}
+
 /** Runs the command line, and leaves the exit code in `process.exitCode`. */
-export async function main(argv: readonly string[]): Promise<void> {
+export async function main(argv: readonly string[], packages: readonly Package[]): Promise<void> {
   endWithReader();
   startStatusLine(argv.includes('--plain') || wantsPlain(process.env));
-  process.exitCode = await runPolitely(argv);
+  process.exitCode = await runPolitely(argv, contextOf(packages));
 }
 
 /** Answers with the exit code. What makes no sense, and what the file system refuses, gets a sentence on standard error. */
-export async function runPolitely(argv: readonly string[]): Promise<number> {
+export async function runPolitely(argv: readonly string[], context: Context): Promise<number> {
   try {
-    return await run(argv);
+    return await run(argv, context);
   } catch (thrown) {
     const error = fileTrouble(thrown) ?? thrown;
     if (!(error instanceof Refusal)) throw error;
@@ -68,29 +63,31 @@ export async function runPolitely(argv: readonly string[]): Promise<number> {
 }
 
 /** The command whose name has the same letters, or begins alike. */
-function meant(name: string): string {
+function meant(name: string, commands: Commands): string {
   const letters = (text: string): string => text.toLowerCase().replace(/[^a-z]/g, '');
   const wanted = letters(name);
   // Two letters begin too many words.
   if (wanted.length < 3) return '';
-  const near = Object.keys(COMMANDS).find((each) => letters(each).startsWith(wanted) || wanted.startsWith(letters(each)));
+  const near = Object.keys(commands).find((each) => letters(each).startsWith(wanted) || wanted.startsWith(letters(each)));
   return near === undefined ? '' : ` (did you mean ${near}?)`;
 }
 
 /** Answers with the exit code. Throws a {@link Refusal} at what makes no sense. */
-export async function run([name = 'start', ...rest]: readonly string[]): Promise<number> {
+export async function run([name = 'start', ...rest]: readonly string[], context: Context): Promise<number> {
+  const { commands } = context;
   // Nothing of ours begins with dashes and is no flag, so the `--` of npm's form means nothing here.
   const argv = rest.flatMap(withoutStrayQuote).filter((word) => word !== '--').map(withPlainDashes);
   if (['help', '--help', '-h'].includes(name)) {
-    if (Object.hasOwn(COMMANDS, argv[0] ?? '')) return run([argv[0]!, '--help']);
+    if (Object.hasOwn(commands, argv[0] ?? '')) return run([argv[0]!, '--help'], context);
     const topic = argv.find((word) => !word.startsWith('-'));
-    if (topic !== undefined) process.stderr.write(`Warning: there is no help page for ${JSON.stringify(topic)}${meant(topic)}\n`);
-    process.stdout.write(overview());
+    if (topic !== undefined) process.stderr.write(`Warning: there is no help page for ${JSON.stringify(topic)}${meant(topic, commands)}\n`);
+    process.stdout.write(overview(context.packages));
     return 0;
   }
-  const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  const load = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (load === undefined) {
-    throw new UsageError(`unknown command ${JSON.stringify(name)}${meant(name)}; run node rumor help for a list`);
+    const advice = `run node rumor help for a list${describeAbsentPackages()}`;
+    throw new UsageError(`unknown command ${JSON.stringify(name)}${meant(name, commands)}; ${advice}`);
   }
   const command = await load();
   if (argv.includes('--help') || argv.includes('-h')) {
@@ -111,7 +108,13 @@ export async function run([name = 'start', ...rest]: readonly string[]): Promise
   // Every command starts here, so only a newly unpacked package loads this module.
   if (existsSync(join(ROOT, PACKED_FILE))) (await import('../update/starters/packed-steps.ts')).startOnStarters(ROOT);
   (await import('../update/starters/own-starters.ts')).addOwnStarters(ROOT).forEach(print);
-  return command.run(args, COMMANDS);
+  return command.run(args, context);
+}
+
+/** The lessons and the manual also name the commands of packages that were deleted. */
+function describeAbsentPackages(): string {
+  const absent = listedPackages(ROOT).filter(({ isPresent }) => !isPresent);
+  return absent.length === 0 ? '' : `. This copy lacks these packages: ${absent.map(({ name }) => name).join(', ')}`;
 }
 
 /** A file that cannot be written must not keep every command from running. */

@@ -9,6 +9,7 @@ import { tellWhatIsMissing } from './bootstrap/packages.js';
 import { refusePath, refuseTempFolder } from './bootstrap/folders.js';
 import { isSetUp, setUp } from './bootstrap/set-up.js';
 import { portForUi } from './bootstrap/ui-port.js';
+import { findPackageProblem, packageIndexes } from './bootstrap/package-list.js';
 import { findConfigProblem } from './bootstrap/check-config.js';
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
@@ -71,7 +72,7 @@ async function runCommand(argv) {
   const refusal = refusePath(ROOT) ?? refuseTempFolder();
   if (refusal !== undefined) return tell(refusal);
   const conflicts = command === 'update' && !rest.includes('--help') ? await adviseOnConflicts() : undefined;
-  const spoiled = conflicts ?? findConfigProblem(ROOT);
+  const spoiled = conflicts ?? findConfigProblem(ROOT) ?? findPackageProblem(ROOT);
   if (spoiled !== undefined) return tell(spoiled, 2);
   if (NOT_FOR_STUDENTS.test(command) && existsSync(join(ROOT, 'edition', 'edition.json'))) {
     return tell(`${command} needs the instructor's copy, which has the solutions; to test your steps, run npm start.`, 2);
@@ -136,17 +137,24 @@ async function runOurs(command, argv) {
   });
   if (RUN_TESTS.includes(command)) await import('vitest/node');
   if (!EVERYDAY.includes(command)) await tryEsbuild();
-  const { main } = await loadCli(command);
-  await main(argv);
+  const [{ main }, ...indexes] = await loadCli(command);
+  await main(
+    argv,
+    indexes.map((index) => index.default),
+  );
 }
 
+/** Returns the exports of the command line, and of each package's index. */
 async function loadCli(command) {
+  const modules = [join(ROOT, 'src', 'cli', 'cli.ts'), ...packageIndexes(ROOT)];
   if (BUNDLED.includes(command)) {
+    (await import('../platform/loader/cache.js')).cacheBytecode();
     const { loadProgram } = await import('../platform/loader/bundle.js');
-    return loadProgram(join(ROOT, 'src', 'cli', 'cli.ts'), new RegExp(`^\\./commands/(?!${command}\\.ts)`));
+    const unused = command === 'start' ? 'commands' : '(commands|watch)';
+    return loadProgram(modules, new RegExp(`^\\./${unused}/(?!${command}\\.ts)`));
   }
   await import('../platform/loader/register.js');
-  return import('./cli.ts');
+  return Promise.all(modules.map((file) => import(pathToFileURL(file).href)));
 }
 
 /** In this process, so that keys, signals and the exit code are Vitest's own. It looks for our settings where it is started. */

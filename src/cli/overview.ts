@@ -1,58 +1,38 @@
-/** What somebody wants, and the command for it, or two of them. */
-type Wish = readonly [command: string, wish: string];
+import type { Help, HelpRow, Package } from './command.ts';
 
-interface Group {
-  readonly title: string;
-  readonly wishes: readonly Wish[];
-}
-
-/** By who needs them. All of it fits on a screen of 80 by 24, so the authors get one line. */
-const GROUPS: readonly Group[] = [
-  {
-    title: 'Usage: node rumor <command>. Most of the time, npm start is all you need.',
-    wishes: [
-      ['start', 'watch mode: test the current step on every save'],
-      ['step 3', 'run the tests for step 3 once'],
-      ['play 4', 'watch a run: --nodes 200 --loss 0.1 --seed 7 --kill 17@5'],
-      ['lab, incident', 'compare with published results; diagnose a real failure'],
-      ['list', 'show your progress on all steps'],
-      ['hint 3', 'show the next hint for step 3'],
-      ['catch-up 4', 'skip to step 4: back up and replace earlier steps that fail'],
-      ['reset 2', 'back up step 2 and restore its starter'],
-      ['undo', 'restore the files that catch-up, reset or update replaced'],
-    ],
-  },
-  {
-    title: 'More commands',
-    wishes: [
-      ['ui, doctor', 'see your tests in a browser; check this machine'],
-      ['update, scorecard', 'update the starter code; measure your step 9 protocol'],
-      ['hunt 4, liar 4', 'search your step 4 for bugs, or diagnose one that we hid'],
-      ['cluster, serf', 'run real processes over UDP; join a HashiCorp Serf cluster'],
-      ['take-home ../mine', 'export your steps as a standalone library'],
-      ['hand-in ann', 'test your steps and create ann.zip to submit'],
-    ],
-  },
-  {
-    title: 'For instructors (see WORKSHOP.md)',
-    wishes: [
-      ['check ann.zip', "test a learner's work; alone, check the course material"],
-      ['slides, room', 'show the slides; run the whole class as one cluster'],
-      ['kit, web', 'build an offline kit; serve the browser edition'],
-      ['publish, grade', 'write a copy without solutions; grade submissions'],
-    ],
-  },
+const EVERYDAY: readonly HelpRow[] = [
+  ['start', 'watch mode: test the current step on every save'],
+  ['step 3', 'run the tests for step 3 once'],
+  ['play 4', 'watch a run: --nodes 200 --loss 0.1 --seed 7 --kill 17@5'],
+  ['list', 'show your progress on all steps'],
+  ['hint 3', 'show the next hint for step 3'],
+  ['catch-up 4', 'skip to step 4: back up and replace earlier steps that fail'],
+  ['reset 2', 'back up step 2 and restore its starter'],
+  ['undo', 'restore the files that catch-up, reset or update replaced'],
 ];
 
-/** Commands of who works on the workshop itself. */
-export const AUTHORS = ['test', 'verify', 'typecheck', 'bench', 'maelstrom'] as const;
+const WORKSHOP: Help = {
+  learners: [
+    ['ui, doctor', 'see your tests in a browser; check this machine'],
+    ['update', 'update the starter code, or import work from another copy'],
+    ['incident, cluster', 'diagnose a real failure; run real processes over UDP'],
+  ],
+  authors: ['test', 'typecheck'],
+};
 
-/** `node rumor help`: the right command for a wish, on one screen. */
-export function overview(): string {
-  const width = Math.max(...GROUPS.flatMap(({ wishes }) => wishes.map(([command]) => command.length)));
+/** `node rumor help`. With every package, it still fits on a screen of 80 by 24. */
+export function overview(packages: readonly Package[]): string {
+  const all = [WORKSHOP, ...packages.map(({ help = {} }) => help)];
+  const groups = [
+    { title: 'Usage: node rumor <command>. Most of the time, npm start is all you need.', rows: EVERYDAY },
+    { title: 'More commands', rows: all.flatMap(({ learners = [] }) => learners) },
+    { title: 'For instructors (see WORKSHOP.md)', rows: all.flatMap(({ instructors = [] }) => instructors) },
+  ].filter(({ rows }) => rows.length > 0);
+  const width = Math.max(...groups.flatMap(({ rows }) => rows.map(([example]) => example.length)));
+  const format = ([example, purpose]: HelpRow): string => `  ${example.padEnd(width)}  ${purpose}`;
   return [
-    ...GROUPS.flatMap(({ title, wishes }) => [title, ...wishes.map(([command, wish]) => `  ${command.padEnd(width)}  ${wish}`)]),
-    `For authors: ${AUTHORS.join(', ')}. Flags: play --help`,
+    ...groups.flatMap(({ title, rows }) => [title, ...rows.map(format)]),
+    `For authors: ${all.flatMap(({ authors = [] }) => authors).join(', ')}. Flags: play --help`,
     '',
   ].join('\n');
 }

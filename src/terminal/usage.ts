@@ -1,7 +1,8 @@
 import { parseArgs } from 'node:util';
 import { parseWith, type Arguments, type Grammar } from '../platform/arguments.ts';
 
-export interface Command extends Grammar {
+/** How a command is used. */
+export interface Usage extends Grammar {
   readonly summary: string;
   /** What follows the name: `<step> [flags]`. */
   readonly usage: string;
@@ -9,12 +10,7 @@ export interface Command extends Grammar {
   readonly examples?: readonly string[];
   /** The arguments that have no effect. The default is every positional one, if `usage` shows none. */
   unused?(args: Arguments): readonly string[];
-  /** Answers with the exit code. `commands` are all there are, this one among them. */
-  run(args: Arguments, commands: Commands): Promise<number>;
 }
-
-/** Commands by name, loaded when they are asked for. */
-export type Commands = Readonly<Record<string, () => Promise<Command>>>;
 
 /** Reads the command line of `command`. Throws a UsageError at an unknown or incomplete flag. */
 export function parse(command: Grammar, argv: readonly string[], onWarning?: (warning: string) => void): Arguments {
@@ -22,7 +18,7 @@ export function parse(command: Grammar, argv: readonly string[], onWarning?: (wa
 }
 
 /** A warning that names the arguments which have no effect, if there are any. */
-export function describeUnused(command: Command, args: Arguments): string | undefined {
+export function describeUnused(command: Usage, args: Arguments): string | undefined {
   const takesPositionals = command.usage.replace('[flags]', '').trim() !== '';
   const unused = [...(command.unused?.(args) ?? (takesPositionals ? [] : args.positionals)), ...(args.overridden ?? [])];
   if (unused.length === 0) return undefined;
@@ -31,7 +27,7 @@ export function describeUnused(command: Command, args: Arguments): string | unde
 }
 
 /** The help page of a command. */
-export function helpOf(command: Command): string {
+export function helpOf(command: Usage): string {
   const rows = Object.entries(command.flags).map(([name, { value, help }]) => [`--${name}${value === undefined ? '' : ` ${value}`}`, help] as const);
   const width = Math.max(0, ...rows.map(([flag]) => flag.length));
   return [

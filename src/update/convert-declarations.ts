@@ -9,7 +9,7 @@ import { formatJson } from '../course/declarations/format-json.ts';
 import { ORDER_FILE } from '../course/declarations/order.ts';
 import { readDeclaredCourse } from '../course/declarations/read-course.ts';
 import { readRecordedCourse, type DeclaredCourse } from '../course/declarations/recorded-course.ts';
-import { CONVERT_BY_HAND, EARLIER_FILES, earlierDeclarations } from '../distribution/earlier-declarations.ts';
+import { CONVERT_BY_HAND, EARLIER_FILES, earlierDeclarations } from '../course/files/earlier-declarations.ts';
 import { changeTogether } from '../platform/fs/change-together.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { deleteFile, replaceFile } from '../platform/fs/replace-file.ts';

@@ -5,13 +5,12 @@ import { COURSE_STEPS, indexOfStep, nextStep, REQUIRED_STEPS, stepAt } from '../
 import { featuredScenario } from '../course/content/step-runs.ts';
 import type { Step } from '../course/content/step.ts';
 import { takeawayOf } from '../course/content/takeaways.ts';
-import { createSandboxCheck } from '../grade/hand-in/sandbox-check.ts';
 import { record } from '../runner/recording/record.ts';
 import { filmWorthShowing, repeatsFailure, showRun } from '../runner/recording/show-run.ts';
 import { displayOf } from '../terminal/display.ts';
 import { join, line, type Line } from '../platform/text/line.ts';
 import { firstFailure, isDone, type StepOutcome } from '../runner/tests/outcome.ts';
-import { TestRunner } from '../runner/tests/runner.ts';
+import { TestRunner, type SecondOpinionFor } from '../runner/tests/runner.ts';
 import { renderVerdict } from '../runner/tests/render-outcome.ts';
 import { checkLanguage } from '../learner/language/check-language.ts';
 import { aroundResult } from '../learner/language/problem-lines.ts';
@@ -26,12 +25,25 @@ import { drawTakeaway } from './screen/takeaway.ts';
 import { isFirstStart, welcomeLines } from './pages/welcome.ts';
 import { WORKSHOP } from '../course/source/files-on-disk.ts';
 
+export interface OnceOptions {
+  /** The folder of the code, relative to the root: `steps`. */
+  readonly code: string;
+  /** The step to open, instead of the saved one. */
+  readonly step?: Step | undefined;
+  /** Append to the output instead of redrawing the screen. */
+  readonly plain: boolean;
+  /** The names of the commands that this copy has. */
+  readonly commands: readonly string[];
+  readonly secondOpinion?: SecondOpinionFor | undefined;
+}
+
 /** Where you are, the tests of that step, and its spread. */
-export async function showOnce(code: string, plain: boolean, step?: Step): Promise<void> {
+export async function showOnce(options: OnceOptions): Promise<void> {
+  const { code, step, plain, commands } = options;
   const display = displayOf({ plain });
   const { progress, notice, found } = loadProgress(joinPath(ROOT, STATE_FILE));
   if (step === undefined && isFirstStart(found, lookAt(ROOT, code))) display.print(welcomeLines());
-  const { current, outcome, standings } = await findCurrent(code, progress, step);
+  const { current, outcome, standings } = await findCurrent(options, progress);
   if (step !== undefined && code === 'steps') moveTo(joinPath(ROOT, STATE_FILE), step.number);
   if (code === 'steps') syncHistory(ROOT);
   if (notice !== undefined) display.print([line(notice), []]);
@@ -44,12 +56,15 @@ export async function showOnce(code: string, plain: boolean, step?: Step): Promi
   const isUnwritten = recording.fault?.failure?.kind === 'todo' && filmWorthShowing(recording) === undefined;
   if (!isUnwritten && !repeatsFailure(recording, outcome)) await showRun(recording, request, { plain });
   if (isDone(outcome)) display.print([[], ...drawTakeaway(takeawayOf(ROOT, current), display.width)]);
-  display.print(nextMove(current, isDone(outcome), standings));
+  display.print(nextMove(current, isDone(outcome), standings, commands));
 }
 
 /** The first step from the remembered one on that is not done, the last one when all are; and how far each step is. */
-async function findCurrent(code: string, progress: Progress, chosen?: Step): Promise<{ current: Step; outcome: StepOutcome; standings: readonly Standing[] }> {
-  const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: createSandboxCheck(code) });
+async function findCurrent(
+  { code, step: chosen, secondOpinion }: OnceOptions,
+  progress: Progress,
+): Promise<{ current: Step; outcome: StepOutcome; standings: readonly Standing[] }> {
+  const runner = await TestRunner.open({ root: ROOT, code, secondOpinion: await secondOpinion?.(code) });
   const files = lookAt(ROOT, code);
   const tested: Record<number, Tested> = { ...progress.tested };
   const run = async (step: Step): Promise<StepOutcome> => {
@@ -88,7 +103,7 @@ function progressLines(current: Step, standings: readonly Standing[]): Line[] {
   ];
 }
 
-function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Line[] {
+function nextMove(step: Step, done: boolean, standings: readonly Standing[], commands: readonly string[]): Line[] {
   if (!done) {
     return [
       [],
@@ -96,7 +111,9 @@ function nextMove(step: Step, done: boolean, standings: readonly Standing[]): Li
       line(`After saving a change, run: node rumor step ${step.number}`),
     ];
   }
-  if (step.reward === 'scorecard') return [[], line('Every level passes. To compare designs, run node rumor scorecard')];
+  if (step.reward === 'scorecard' && commands.includes('scorecard')) {
+    return [[], line('Every level passes. To compare designs, run node rumor scorecard')];
+  }
   const next = nextStep(step);
   if (next !== undefined) return [[], line(`This step is done. Next: node rumor start ${next.number}`)];
   const open = REQUIRED_STEPS.filter((_, i) => standings[i] === 'open').map(({ number }) => number);

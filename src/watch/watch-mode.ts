@@ -15,7 +15,6 @@ import type { RunRequest } from '../course/scenario/wanted-run.ts';
 import { helpersOf } from '../course/source/imported-files.ts';
 import { ownTestSources } from '../course/source/own-test-files.ts';
 import { shuffledGaps } from '../course/source/shuffled-hints.ts';
-import { createSandboxCheck } from '../grade/hand-in/sandbox-check.ts';
 import { readIfThere } from '../platform/fs/files.ts';
 import { ROOT } from '../platform/fs/root.ts';
 import type { Measurement } from '../runner/claims/measure.ts';
@@ -35,23 +34,18 @@ import { lookAt } from '../learner/progress/written-files.ts';
 import { choosingEditor } from '../learner/progress/store.ts';
 import { describeUndoOfReset } from '../learner/progress/undo.ts';
 import { outdated } from '../update/starters/update.ts';
-import { followNews } from './room/banner.ts';
-import { followRoom } from './room/ask-instructor.ts';
-import { MembershipKeeper, type Membership } from './room/membership.ts';
 import { BackgroundWork } from './work/background-work.ts';
 import { startWarmProcess } from './work/warm-process.ts';
 import { catchUpTo, resetStep, updateSteps, type FileReport } from './files/file-changes.ts';
-import { followCourse } from './files/follow-course.ts';
 import { followLearner } from './session/follow-learner.ts';
 import { followInViewer } from './actions/live-views.ts';
 import { openInEditor } from './actions/open-in-editor.ts';
-import type { Host, RunToView } from './session/page.ts';
+import type { Host, RunToView, WatchExtension } from './session/page.ts';
 import { ProgressFile, type SaveResult } from './files/progress-file.ts';
 import { initialState } from './session/reduce.ts';
 import type { Task } from './work/scheduler.ts';
 import { WatchSession, type View } from './session/session.ts';
-import { isPassing, isUntouched, stepOf, type SavedCode, type TestRun } from './session/state.ts';
-import { StatusWriter } from './files/status-file.ts';
+import { isPassing, isUntouched, stepOf, type SavedCode } from './session/state.ts';
 import { offerUpdate } from './actions/step-actions.ts';
 import { Surface } from './screen/surface.ts';
 import { watchFiles, type Watcher } from './files/watcher.ts';
@@ -60,22 +54,16 @@ import { readProblem, readWalkthrough } from '../course/content/walkthroughs.ts'
 import { textOf } from '../platform/text/line.ts';
 import { withSavedResults } from '../learner/progress/listed-results.ts';
 import { isFirstStart, showWelcome, welcomeLines } from './pages/welcome.ts';
-import { ENTRIES, inMenu } from '../course/content/menu-entries.ts';
+import type { OnceOptions } from './once.ts';
+import { watchTests } from '../course/content/test-files.ts';
 
-export interface WatchOptions {
-  /** The folder of the code, relative to the root: `steps`. */
-  readonly code: string;
-  /** The step to open, instead of the saved one. */
-  readonly step?: Step | undefined;
+export interface WatchOptions extends OnceOptions {
   readonly poll: boolean;
-  /** Append to the output instead of redrawing the screen. */
-  readonly plain: boolean;
   /** Whether a file may be opened in the editor. */
   readonly open: boolean;
   /** The editor command to remember, or `auto` to choose one from the environment. */
   readonly editor?: string | undefined;
-  /** Uses the terminal to ask for a class's code. Resolves to undefined if the learner cancels. */
-  readonly askToJoin: () => Promise<Membership | undefined>;
+  readonly extensions: readonly WatchExtension[];
 }
 
 /** Steps from this one on need provided code that the first release's earlier steps lack. */
@@ -84,12 +72,12 @@ const FIRST_STEP_NEEDING_UPDATE = 6;
 /** Runs until the learner quits, which ends the process. */
 export async function runWatchMode(options: WatchOptions): Promise<never> {
   const { code } = options;
-  startWarmProcess();
+  startWarmProcess(options.extensions);
   const runner = await TestRunner.open({
     root: ROOT,
     code,
     isQuick: true,
-    secondOpinion: createSandboxCheck(code),
+    secondOpinion: await options.secondOpinion?.(code),
   });
   void hangUpWithParents();
   neverTellBusy();
@@ -99,23 +87,23 @@ export async function runWatchMode(options: WatchOptions): Promise<never> {
 
 class WatchMode implements Host {
   readonly plain: boolean;
+  readonly commands: Host['commands'];
+  readonly extensions: Host['extensions'];
+  readonly keepsProgress: boolean;
   readonly observe: Host['observe'];
   readonly incidents: Host['incidents'];
   readonly #options: WatchOptions;
   readonly #io = processIo();
-  readonly #status = new StatusWriter(ROOT);
   readonly #progress: ProgressFile;
   readonly #session: WatchSession;
   readonly #surface: Surface;
   readonly #work: BackgroundWork;
-  readonly #keeper: MembershipKeeper;
   #onOutcome: ((outcome: StepOutcome) => void) | undefined;
   #watcher: Watcher | undefined;
   #watched: readonly string[] = [];
   #cluster: ChildProcess | undefined;
   /** A step that the update had to skip is still out of date, and asking again would not help. */
   #hasUpdated = false;
-  #reportedTests: TestRun | undefined;
   #isFlushPending = false;
   #retry: NodeJS.Timeout | undefined;
   /** How to undo the current step's reset, if that was the last change that it was backed up for. */
@@ -124,12 +112,14 @@ class WatchMode implements Host {
 
   constructor(options: WatchOptions, runner: TestRunner) {
     this.plain = options.plain;
+    this.commands = options.commands;
+    this.extensions = options.extensions;
     this.observe = observerOf(options.code);
     this.#options = options;
-    this.#keeper = new MembershipKeeper(ROOT, resolve(ROOT, options.code));
     // The record is first read before there is a session.
     showRecordNoticesWith((notice) => setImmediate(() => this.#session.notify(notice)));
     this.#progress = new ProgressFile(options.code);
+    this.keepsProgress = this.#progress.isWritable;
     this.incidents = this.#progress.incidents;
     const { progress } = this.#progress.loaded;
     const state = initialState(choosingEditor(progress, options.editor), options.code, wantsMotion(this.#io.env));
@@ -159,14 +149,10 @@ class WatchMode implements Host {
     this.#enter(step ?? stepOf(this.#session.state));
     if (isWelcome && !this.plain) showWelcome(this.#session);
     if (step === undefined && !this.#progress.loaded.found) this.#skipIfDone();
-    const name = this.nameInClass();
-    this.#session.notify(
-      this.#progress.loaded.notice ?? (name && `Rejoining the class as ${name}. To leave, ${inMenu(ENTRIES.leave)}.`),
-    );
-    this.#keeper.start();
-    followRoom(ROOT, this.#session);
-    followNews(this.#session);
-    followCourse(ROOT, this.#session);
+    this.#session.notify(this.#progress.loaded.notice);
+    // A pull in another terminal may change the tests.
+    watchTests(ROOT, () => this.runTests());
+    for (const extension of this.extensions) extension.start?.(this.#session);
     if (this.#options.code === 'steps') this.#watchSolutions();
   }
 
@@ -259,24 +245,6 @@ class WatchMode implements Host {
     });
   }
 
-  nameInClass(): string | undefined {
-    return this.#keeper.membership?.name;
-  }
-
-  joinClass(): void {
-    void this.takeTerminal(async () => {
-      const membership = await this.#options.askToJoin();
-      if (membership === undefined) return undefined;
-      this.#keeper.join(membership);
-      this.#session.notify(`You have joined as ${membership.name}. Press ! to ask for help.`);
-      return undefined;
-    });
-  }
-
-  leaveClass(): void {
-    this.#keeper.leave();
-  }
-
   quit(code = 0): void {
     this.#surface.close();
     this.#work.abandon();
@@ -310,10 +278,6 @@ class WatchMode implements Host {
   #writeFiles(): void {
     const { state, view } = this.#session;
     if (!this.#progress.isWritable) return;
-    if (!state.tests.isRunning && state.tests.outcome !== this.#reportedTests?.outcome) {
-      this.#reportedTests = state.tests;
-      this.#status.write(state);
-    }
     const result = this.#progress.save(state);
     if (result.problem !== undefined && view.notice === undefined) this.#session.notify(result.problem);
     this.#afterSave(result);

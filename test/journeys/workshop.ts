@@ -38,8 +38,8 @@ export class Workshop {
 
   /** Gives the copy this checkout's build tools for the browser edition. Without them, it installs its own. */
   withWebTools(): this {
-    const tools = join(ROOT, 'web', 'node_modules');
-    if (existsSync(tools)) symlinkSync(tools, join(this.root, 'web', 'node_modules'), 'junction');
+    const tools = join(ROOT, 'packages/browser', 'node_modules');
+    if (existsSync(tools)) symlinkSync(tools, join(this.root, 'packages/browser', 'node_modules'), 'junction');
     return this;
   }
 

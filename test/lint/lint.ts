@@ -12,7 +12,7 @@ const ROOT = resolve(HERE, '..', '..');
 const TOOLS = join(HERE, 'node_modules');
 const OLD_FILES = join(HERE, 'old-files.txt');
 const CODE = /\.([cm]?[jt]s|css|html|c|sh)$/;
-const JAVASCRIPT_SOURCE = /^(?!test\/).*\.[cm]?js$/;
+const JAVASCRIPT_SOURCE = /^(?!(packages\/[^/]+\/)?test\/).*\.[cm]?js$/;
 const MAX_LINE_LENGTH = 120;
 
 /** Tracked files, and untracked files that git does not ignore. */

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 /** Hyphens, dashes and minus signs that are not the one on the keyboard. */

@@ -5,9 +5,17 @@ import { join } from 'node:path';
 import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { CONFLICT } from '../../platform/fs/merge-conflicts.js';
 import { withoutFences } from '../../course/content/without-fences.js';
+import { PACKAGE_LIST } from './package-list.js';
 
 /** With a broken package.json, Node usually stops before any of our code runs. */
-const SETTINGS = ['package.json', 'tsconfig.json', 'vitest.config.ts', 'package-lock.json', 'steps/tsconfig.json'];
+const SETTINGS = [
+  'package.json',
+  'tsconfig.json',
+  'vitest.config.ts',
+  'package-lock.json',
+  'steps/tsconfig.json',
+  PACKAGE_LIST,
+];
 /** These files are copied or displayed as text, so no parser would report their conflict markers. */
 const PROVIDED_FILES = /^solutions\/[^/]+\/[\w-]+\.ts$|\/(tsconfig\.json|README\.md|hints\.md)$/;
 

@@ -2,21 +2,12 @@
 // Chooses the Vitest projects for `npm test`. Plain JavaScript, because it runs before the module hooks are registered.
 import { existsSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
+import { importPackages } from './package-list.js';
 
 const QUICK_PROJECTS = ['rooms', 'solutions'];
 /** `your-code` takes over the tests of the steps that are begun from `solutions`. */
 const FILTERED_PROJECTS = ['your-code', 'course', 'exhaustive', 'programs', 'instructor', 'journeys', 'windows'];
 const UPDATE_MODES = ['all', 'new', 'none', 'true', 'false'];
-
-/** These run a learner's code or need a browser, so a filter has to name their folder. */
-const PROJECTS_BY_FOLDER = [
-  { name: 'steps', filter: /^steps\//, packages: [] },
-  { name: 'slides', filter: /^test\/slides(\/|$)/, packages: ['test/slides'] },
-  { name: 'web', filter: /^test\/web(\/|$)/, packages: ['test/slides', 'web'] },
-];
-
-/** The library's tests run only in an exported library, which this test creates. */
-const RUN_THROUGH = new Map([['take-home/index.test.ts', 'test/unit/learner/take-home/repository.program.test.ts']]);
 
 /**
  * Without a filter, only the quick projects run. A filter can match a file in any project.
@@ -36,17 +27,35 @@ export async function selectTests(root, cwd, typed) {
   const { filter, options } = parseCLI(['vitest', 'run', ...toParse], { allowUnknownOptions: true });
   const paths = new Map(filter.map(String).map((text) => [text, fromRoot(root, cwd, text)]));
   const searched = options.project === undefined ? [...paths.values()] : [];
-  const named = PROJECTS_BY_FOLDER.filter((project) => searched.some((path) => project.filter.test(path)));
+  // These run a learner's code or need a browser, so a filter has to name their folder.
+  /** @type {import('../command.ts').Project[]} */
+  const suites = [{ suite: 'steps', folder: 'steps' }, ...(await importPackages(root)).flatMap(suitesOf)];
+  const named = suites.filter(({ folder }) => searched.some((path) => overlaps(path, folder)));
   const projects = [
     ...QUICK_PROJECTS,
     ...(searched.length > 0 ? FILTERED_PROJECTS : []),
-    ...named.map(({ name }) => name),
+    ...named.map(({ suite }) => suite),
   ];
-  const packages = new Set(named.flatMap((project) => project.packages));
+  const packages = new Set(named.flatMap(({ installs = [] }) => installs));
   return {
     args: [...projects.map((name) => `--project=${name}`), ...args.map((arg) => paths.get(arg) ?? arg)],
     missingPackages: [...packages].filter((folder) => !existsSync(join(root, folder, 'node_modules'))),
   };
+}
+
+/** @param {import('../command.ts').Package} index */
+function suitesOf({ projects = [] }) {
+  return projects.filter(({ suite }) => suite !== undefined);
+}
+
+/**
+ * Whether a path is in the folder, or contains it.
+ * @param {string} path
+ * @param {string} folder
+ */
+function overlaps(path, folder) {
+  const name = path.replace(/\/?$/, '/');
+  return name.startsWith(`${folder}/`) || `${folder}/`.startsWith(name);
 }
 
 /**
@@ -62,5 +71,5 @@ function fromRoot(root, cwd, filter) {
   const path = relative(root, resolve(cwd, name)).replaceAll('\\', '/');
   const isInRoot = path !== '' && !path.startsWith('..') && !isAbsolute(path);
   if (!isInRoot || !existsSync(join(root, path))) return text;
-  return RUN_THROUGH.get(path) ?? path + text.slice(name.length);
+  return path + text.slice(name.length);
 }

@@ -7,7 +7,7 @@ import { COURSE_STEPS, indexOfStep, prerequisitesOf } from '../../course/content
 import type { Step } from '../../course/content/step.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { describeKept, tellChange } from '../../learner/progress/change-summary.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 export const catchUp: Command = {

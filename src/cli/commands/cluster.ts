@@ -16,7 +16,7 @@ import { defineScenario } from '../../sim/scenario.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { printableName } from '../../platform/text/printable.ts';
 import { ENDINGS, exitCodeOf } from '../../terminal/signals.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { Recorder } from '../../recording/recorder.ts';

@@ -17,10 +17,9 @@ import { COURSE_STEPS, indexOfStep } from '../../course/content/course-steps.ts'
 import { fileOf, kindOf, type Step } from '../../course/content/step.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
 import { isDone, type StepOutcome } from '../../runner/tests/outcome.ts';
-import { TestRunner, type RunOptions } from '../../runner/tests/runner.ts';
-import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
+import { TestRunner, type RunOptions, type SecondOpinionFor } from '../../runner/tests/runner.ts';
 import { reusableResults, saveResults, type ListedResult, type TestRun } from '../../learner/progress/listed-results.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { styledSolution } from '../../course/content/variants.ts';
@@ -34,7 +33,7 @@ export const hint: Command = {
   summary: 'Show the next hint for a step, or notes on the solution once the step is done.',
   usage: '[step]',
   flags: { again: { type: 'boolean', help: 'repeat the hints you have seen without revealing a new one' } },
-  async run(args) {
+  async run(args, { secondOpinion }) {
     const step = onlyStep(orCurrentStep(ROOT, args.positionals), COURSE_STEPS);
     if (!existsSync(join(ROOT, 'steps', step.folder))) refuseMisnamed(ROOT, step);
     const file = join(ROOT, STATE_FILE);
@@ -46,7 +45,8 @@ export const hint: Command = {
     const hasNotes = why !== undefined && !args.on('again');
     const isKnownDone = ['done', 'caught up'].includes(standingOf(written, known));
     // An untouched step is not worth the wait for its tests.
-    const run = written.file !== 'own' || (hasNotes && isKnownDone) ? undefined : await findGap(step, files, known);
+    const needsNoRun = written.file !== 'own' || (hasNotes && isKnownDone);
+    const run = needsNoRun ? undefined : await findGap(step, files, known, secondOpinion);
     if (hasNotes && (run === undefined ? isKnownDone : isDone(run.outcome))) {
       process.stdout.write(`This step is done. Notes on the reference solution:\n\n${wrapped(why)}\n\nTo see the hints: node rumor hint ${step.number} --again\n`);
       return 0;
@@ -72,11 +72,16 @@ export const hint: Command = {
 };
 
 /** Finds the gap that needs a hint. Vitest starts only for what the saved result does not say. */
-async function findGap(step: Step, files: readonly Written[], known: ListedResult | undefined): Promise<TestRun> {
+async function findGap(
+  step: Step,
+  files: readonly Written[],
+  known: ListedResult | undefined,
+  secondOpinion: SecondOpinionFor | undefined,
+): Promise<TestRun> {
   if (known?.outcome !== undefined && known.hintGap !== undefined) return { outcome: known.outcome, hintGap: known.hintGap };
   let runner: TestRunner | undefined;
   const runTests = async (options?: RunOptions): Promise<StepOutcome> => {
-    runner ??= await TestRunner.open({ root: ROOT, code: 'steps', secondOpinion: createSandboxCheck('steps') });
+    runner ??= await TestRunner.open({ root: ROOT, code: 'steps', secondOpinion: await secondOpinion?.('steps') });
     return runner.run(step, options);
   };
   try {

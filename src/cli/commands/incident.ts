@@ -34,7 +34,7 @@ import { recordAndShow } from '../../runner/recording/show-run.ts';
 import { knowsUnicode } from '../../terminal/colour.ts';
 import { displayOf } from '../../terminal/display.ts';
 import { line, type Line } from '../../platform/text/line.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { codeFlag, codeFolder } from '../../course/source/code-folder.ts';
-import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { STATE_FILE } from '../../learner/progress/store.ts';
 import type { Tested } from '../../learner/model/standing.ts';
 import { describeOffer, lookAt, offeredSteps } from '../../learner/progress/written-files.ts';
@@ -13,19 +12,18 @@ import { ALL_STEPS, FIRST_STEP } from '../../course/content/course-steps.ts';
 import { fileOf } from '../../course/content/step.ts';
 import { isDone } from '../../runner/tests/outcome.ts';
 import { lookThrough, rowOf } from '../../learner/progress/test-steps.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { rootCause } from '../../course/source/diagnosis.ts';
-import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const list: Command = {
   name: 'list',
   summary: 'Show your progress, testing the steps that have changed.',
   usage: '[flags]',
   flags: { code: codeFlag },
-  async run(args) {
+  async run(args, { checkRepository, secondOpinion }) {
     const code = args.text('code') ?? 'steps';
     const folder = codeFolder(code, FIRST_STEP);
-    if (code === 'steps') process.stderr.write(checkRepository(ROOT));
+    if (code === 'steps') process.stderr.write((await checkRepository?.(ROOT)) ?? '');
     announceRenumbering(ROOT);
     const files = lookAt(ROOT, folder);
     const tested: Record<number, Tested> = {};
@@ -33,7 +31,8 @@ export const list: Command = {
     for (const [step, { of, passed }] of results) tested[step] = { of, passed };
     const runs: TestRun[] = [];
     const unreadable = new Set<string>();
-    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, createSandboxCheck(folder), results)) {
+    const opinion = await secondOpinion?.(folder);
+    for await (const { step, far, outcome } of lookThrough(ROOT, folder, files, opinion, results)) {
       if (outcome !== undefined) tested[step.number] = { of: files[ALL_STEPS.indexOf(step)]!.fingerprint, passed: isDone(outcome) };
       if (outcome !== undefined) runs.push({ outcome });
       // The file that cannot be read may be a helper or a test, so the row does not name the step's own.

@@ -9,7 +9,7 @@ import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { record, type RecordedRun } from '../../runner/recording/record.ts';
 import { filmWorthShowing, recordAndShow, tellAbout } from '../../runner/recording/show-run.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { tellBusy } from '../../terminal/progress.ts';
@@ -57,7 +57,7 @@ export const play: Command = {
     'node rumor play 9 --level 3',
     'node rumor play 4 --svg run.svg --animate',
   ],
-  async run(args) {
+  async run(args, { commands }) {
     const [plain, trace] = [args.on('plain'), args.on('json')];
     if (trace && plain) throw new UsageError('--json and --plain cannot be used together');
     const { request, spot } = chooseRun(args);
@@ -80,7 +80,7 @@ export const play: Command = {
       const { fault } = await recordAndShow({ ...request, isUnfinished, view }, { plain, keys: true, ...spot, about, check, onClose });
       if (fault === undefined) offerFeatured(request, args.text('code'));
       if (fault?.failure?.kind === 'todo') adviseOnTodo(request, fault.failure);
-      else if (process.stdout.isTTY && request.isPreview !== true) tellLink({ ...request, scenario });
+      else if (process.stdout.isTTY && request.isPreview !== true && 'slides' in commands) tellLink({ ...request, scenario });
       if (request.isPreview === true && (process.stdout.isTTY || plain || wantsAccessible(process.env))) tellPreview(request);
       return fault === undefined ? 0 : 1;
     }

@@ -5,7 +5,7 @@ import { COURSE_STEPS } from '../../course/content/course-steps.ts';
 import type { Step } from '../../course/content/step.ts';
 import { describeTestSource } from '../../course/source/edited-tests.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { activeSteps, lookAt } from '../../learner/progress/written-files.ts';
 

@@ -9,9 +9,8 @@ import { commandWords } from '../../learner/editor/editor-call.ts';
 import { refreshStarters } from '../../update/starters/refresh-starters.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { displayOf } from '../../terminal/display.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import type { Arguments } from '../../platform/arguments.ts';
-import { checkRepository } from '../../update/git/repository-state.ts';
 
 export const start: Command = {
   name: 'start',
@@ -25,7 +24,7 @@ export const start: Command = {
     editor: { type: 'string', value: 'COMMAND', help: 'editor that the menu opens (remembered): a command, none, or auto (VS Code in its terminal, otherwise $VISUAL or $EDITOR)' },
     'no-open': { type: 'boolean', help: 'do not open an editor in this session' },
   },
-  async run(args) {
+  async run(args, { commands, packages, checkRepository, secondOpinion }) {
     const step = args.positionals.length > 0 ? onlyStep(args.positionals, COURSE_STEPS) : undefined;
     const named = args.text('code') ?? 'steps';
     const folder = codeFolder(named, FIRST_STEP);
@@ -41,11 +40,13 @@ export const start: Command = {
         poll: args.on('poll'),
         open: !args.on('no-open'),
         editor: editorIn(args),
-        askToJoin: async () => (await import('../room/prompts.ts')).askToJoin(),
+        commands: Object.keys(commands),
+        secondOpinion,
+        extensions: await Promise.all(packages.flatMap(({ watch }) => watch?.() ?? [])),
       });
     }
-    if (code === 'steps') process.stderr.write(checkRepository(ROOT));
-    await showOnce(code, args.on('plain'), step);
+    if (code === 'steps') process.stderr.write((await checkRepository?.(ROOT)) ?? '');
+    await showOnce({ code, step, plain: args.on('plain'), commands: Object.keys(commands), secondOpinion });
     return 0;
   },
 };

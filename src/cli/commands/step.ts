@@ -8,7 +8,6 @@ import { isBegun } from '../../course/source/partial-step.ts';
 import { COURSE_STEPS, dependenciesOf, indexOfStep } from '../../course/content/course-steps.ts';
 import { featuredScenario } from '../../course/content/step-runs.ts';
 import { kindOf, type Step } from '../../course/content/step.ts';
-import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { debugFirstFailure } from '../../learner/editor/debug-test.ts';
 import { checkLanguage } from '../../learner/language/check-language.ts';
 import { aroundResult } from '../../learner/language/problem-lines.ts';
@@ -20,16 +19,15 @@ import { loadProgress, orCurrentStep, STATE_FILE } from '../../learner/progress/
 import { record } from '../../runner/recording/record.ts';
 import { repeatsFailure, showRun } from '../../runner/recording/show-run.ts';
 import { displayOf } from '../../terminal/display.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { drawReplicas } from '../../terminal-viewer/close-up/replicas.ts';
 import { drawTraffic } from '../../terminal-viewer/close-up/traffic.ts';
 import { firstFailure, isDone, ranOutOfTime, type StepOutcome } from '../../runner/tests/outcome.ts';
 import { renderOwnTests } from '../../runner/tests/render-own-tests.ts';
-import { TestRunner } from '../../runner/tests/runner.ts';
+import { TestRunner, type SecondOpinionFor } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import { renderVerdict, tellBrokenEarlier } from '../../runner/tests/render-outcome.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
-import { checkRepository } from '../../update/git/repository-state.ts';
 import { takeawayOf } from '../../course/content/takeaways.ts';
 import { phaseOf } from '../../learner/model/phase.ts';
 import { drawTakeaway } from '../../watch/screen/takeaway.ts';
@@ -48,19 +46,24 @@ export const step: Command = {
     plain: { type: 'boolean', help: 'print one line per round instead of redrawing the screen' },
   },
   examples: ['node rumor step 3', 'node rumor step 3 --code solutions'],
-  async run(args) {
-    if ((args.text('code') ?? 'steps') === 'steps') process.stderr.write(checkRepository(ROOT));
+  async run(args, { checkRepository, secondOpinion }) {
+    if ((args.text('code') ?? 'steps') === 'steps') process.stderr.write((await checkRepository?.(ROOT)) ?? '');
     announceRenumbering(ROOT);
     const wanted = onlyStep(orCurrentStep(ROOT, args.positionals), COURSE_STEPS);
     if (args.on('debug')) return (await debugFirstFailure(wanted, codeFolder(args.text('code') ?? 'steps', wanted))) ? 0 : 1;
-    const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') });
+    const done = await showStep(wanted, args.text('code') ?? 'steps', { plain: args.on('plain') }, secondOpinion);
     if (args.text('code') === undefined) syncHistory(ROOT);
     return done ? 0 : 1;
   },
 };
 
 /** Runs a step's tests once, tells the verdict, and shows the spread. Answers whether the step is done. */
-async function showStep(step: Step, code: string, options: { readonly plain: boolean }): Promise<boolean> {
+async function showStep(
+  step: Step,
+  code: string,
+  options: { readonly plain: boolean },
+  secondOpinion: SecondOpinionFor | undefined,
+): Promise<boolean> {
   const folder = codeFolder(code, step);
   const files = lookAt(ROOT, folder);
   // The language check and then the recording run beside the tests.
@@ -71,7 +74,7 @@ async function showStep(step: Step, code: string, options: { readonly plain: boo
   // If it is wanted, its error is thrown below.
   recording.catch(() => undefined);
   const name = resolve(ROOT, code) === folder ? code : folder;
-  const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: createSandboxCheck(name) });
+  const runner = await TestRunner.open({ root: ROOT, code: name, secondOpinion: await secondOpinion?.(name) });
   const outcome = await runner.run(step, { onBusy: tellBusy });
   const done = isDone(outcome);
   // The standard run would look healthy below the failure if it lacks a level's faults.

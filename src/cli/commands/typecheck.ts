@@ -10,24 +10,12 @@ import { describeMissingFile } from '../../platform/fs/missing-file.js';
 import { ROOT } from '../../platform/fs/root.ts';
 import { COURSE_STEPS } from '../../course/content/course-steps.ts';
 import { beginActivity } from '../../terminal/activity.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command, Project } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 import { firstUnreadable } from '../../course/source/diagnose.ts';
 
-/**
- * Each TypeScript project, with the folders whose packages it needs. The steps and solutions are checked a second
- * time, without Node's types.
- */
-const PROJECTS: Readonly<Record<string, readonly string[]>> = {
-  '.': [],
-  steps: [],
-  solutions: [],
-  slides: [],
-  'src/room/page': [],
-  web: ['web'],
-  'test/slides': ['test/slides'],
-  'test/web': ['web', 'test/slides'],
-};
+/** The steps and solutions are checked a second time, without Node's types. */
+const PROJECTS: readonly Project[] = [{ folder: '.' }, { folder: 'steps' }, { folder: 'solutions' }];
 const CRASHED = `The compiler crashed and may be corrupted: run ${NPM} ci and try again.\n`;
 
 export const typecheck: Command = {
@@ -35,7 +23,7 @@ export const typecheck: Command = {
   summary: 'Type-check the project, and check that the steps use no Node or browser APIs.',
   usage: '',
   flags: {},
-  async run() {
+  async run(_args, { packages }) {
     const unreadable = COURSE_STEPS.map((step) => firstUnreadable(join(ROOT, 'steps'), step)).find(Boolean);
     if (unreadable !== undefined) throw new UsageError(`steps/${unreadable}`);
     const { command, args } = await workingCompiler();
@@ -45,21 +33,22 @@ export const typecheck: Command = {
     // An instructor may hold the solutions back, and our own tests import them.
     const isComplete = hasSolutions(ROOT);
     if (!isComplete) process.stdout.write('Skipped every folder but steps: the others need the solutions.\n');
-    for (const project of isComplete ? Object.keys(PROJECTS) : ['steps']) {
+    const all = [...PROJECTS, ...packages.flatMap(({ projects = [] }) => projects)];
+    for (const project of isComplete ? all : [{ folder: 'steps' }]) {
       const reason = reasonToSkip(project);
       if (reason !== undefined) {
-        process.stdout.write(`Skipped ${project}: ${reason}.\n`);
+        process.stdout.write(`Skipped ${project.folder}: ${reason}.\n`);
         continue;
       }
-      if (!(await passes(command, args, project))) return 1;
+      if (!(await passes(command, args, project.folder))) return 1;
     }
     return 0;
   },
 };
 
-function reasonToSkip(project: string): string | undefined {
-  if (!existsSync(join(ROOT, project))) return 'this copy does not have it';
-  const missing = PROJECTS[project]!.find((folder) => !existsSync(join(ROOT, folder, 'node_modules')));
+function reasonToSkip({ folder, installs = [] }: Project): string | undefined {
+  if (!existsSync(join(ROOT, folder))) return 'this copy does not have it';
+  const missing = installs.find((each) => !existsSync(join(ROOT, each, 'node_modules')));
   return missing && `install its tools with ${NPM} ci --prefix ${missing}`;
 }
 

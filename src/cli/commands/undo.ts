@@ -6,7 +6,7 @@ import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { fileOf } from '../../course/content/step.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
-import type { Command } from '../../terminal/usage.ts';
+import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
 
 export const undo: Command = {

@@ -42,6 +42,8 @@ export interface Whereabouts {
   decisions(): readonly Decision[];
   incidents(): readonly ListedIncident[];
   activity(): Activity;
+  /** Set in a copy that has no exporter for the library. */
+  readonly lacksLibrary?: boolean;
 }
 
 const FINDINGS: MapRow = { code: 'f', title: 'Your findings', note: '', to: { kind: 'findings' } };
@@ -76,9 +78,13 @@ export function courseMap(learner: Whereabouts): MapRow[] {
     ...COURSE_STEPS.flatMap((step, index) => (step.optional === true ? [] : rowsOf(step, index))),
     ...(OFFERS.incidents ? learner.incidents().map(incidentRow) : []),
     ...(findings.length > 0 ? [FINDINGS] : []),
-    ...(OFFERS.library ? [LIBRARY] : []),
+    ...(offersLibrary(learner) ? [LIBRARY] : []),
     ...COURSE_STEPS.flatMap((step, index) => (step.optional === true ? rowsOf(step, index) : [])),
   ];
+}
+
+export function offersLibrary({ lacksLibrary }: Whereabouts): boolean {
+  return OFFERS.library && lacksLibrary !== true;
 }
 
 /** A decision runs its step's code, so until that passes, it leads to the step. */

@@ -4,7 +4,7 @@ import { FINDINGS_METHOD, FINDINGS_TITLE, findingsMarkdown, findingsOf, type Fin
 import { finishOf } from '../model/finish.ts';
 import { estimateIn, noteEstimate } from '../model/record/estimate-activity.ts';
 import type { Action, Block, FormBlock, OpenPage, PageHost } from './page.ts';
-import { destinationOf } from '../model/course-map.ts';
+import { destinationOf, offersLibrary } from '../model/course-map.ts';
 import { isDiagnosed } from '../model/record/incident-activity.ts';
 import { offerAction } from './ending.ts';
 import { OFFERS } from '../../course/content/course-steps.ts';
@@ -40,7 +40,9 @@ function onwardActions(host: PageHost): Action[] {
   const [first] = incidents;
   const library: Action = { label: 'Go on to your library', run: { kind: 'library' } };
   // The library's page offers the optional steps.
-  const last = OFFERS.library ? [library] : finishOf(host.standings()).offers.map((offer) => offerAction(offer, 'Try'));
+  const last = offersLibrary(host)
+    ? [library]
+    : finishOf(host.standings()).offers.map((offer) => offerAction(offer, 'Try'));
   if (first === undefined || incidents.some(({ id }) => isDiagnosed(host.activity(), id))) {
     return last.map((action, index) => ({ ...action, isPrimary: index === 0 }));
   }

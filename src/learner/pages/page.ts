@@ -1,6 +1,6 @@
 /**
  * A page that both editions show. It returns blocks and named actions, and each edition has one renderer for them:
- * `src/watch/shared` and `web/page/shared`.
+ * `src/watch/shared` and `packages/browser/page/shared`.
  */
 import type { Reading } from '../../course/claims/claims.ts';
 import type { ComparisonTable } from '../../course/claims/comparison.ts';

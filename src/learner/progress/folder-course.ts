@@ -2,10 +2,9 @@
 import { join } from 'node:path';
 import { earlierSolutionsOf, solutionIfGiven } from '../../course/content/material.ts';
 import { inScratchFolder } from '../../course/source/workspace.ts';
-import { createSandboxCheck } from '../../grade/hand-in/sandbox-check.ts';
 import { readIfThere } from '../../platform/fs/files.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
-import { TestRunner } from '../../runner/tests/runner.ts';
+import { TestRunner, type SecondOpinionFor } from '../../runner/tests/runner.ts';
 import { tellBusy } from '../../terminal/progress.ts';
 import type { Course } from '../model/record/transfer.ts';
 import { classify } from './written-files.ts';
@@ -22,7 +21,11 @@ export function courseIn(root: string, test: Course['test']): Course {
 }
 
 /** The tests run in a scratch folder. Vitest starts only if one is needed. */
-export function withCourse<T>(root: string, use: (course: Course) => Promise<T>): Promise<T> {
+export function withCourse<T>(
+  root: string,
+  secondOpinion: SecondOpinionFor | undefined,
+  use: (course: Course) => Promise<T>,
+): Promise<T> {
   return inScratchFolder(root, async (folder) => {
     let runner: TestRunner | undefined;
     const course = courseIn(root, async (step, code) => {
@@ -30,7 +33,7 @@ export function withCourse<T>(root: string, use: (course: Course) => Promise<T>)
         const file = join(folder, path.slice('steps/'.length));
         if (readIfThere(file) !== source) replaceFile(file, source);
       }
-      runner ??= await TestRunner.open({ root, code: folder, secondOpinion: createSandboxCheck(folder) });
+      runner ??= await TestRunner.open({ root, code: folder, secondOpinion: await secondOpinion?.(folder) });
       return runner.run(step, { onBusy: tellBusy });
     });
     try {

@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * Loads a program from a cached bundle. On Node 20, importing a hundred files through module hooks takes longer than
- * the work of most commands. The bundle is rebuilt whenever one of its source files has changed.
+ * Loads a program from a cached bundle. Importing hundreds of files one by one takes longer than the work of most
+ * commands, even with Node's own type stripping and compile cache. The bundle is rebuilt whenever one of its source
+ * files has changed.
  */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -18,19 +19,19 @@ const EXTERNAL = ['esbuild', 'tsx', 'typescript', 'vite', 'vitest', 'yaml'];
 const META = 'rumor-has-it:meta';
 
 /**
- * Returns the exports of `program`. If it cannot be bundled, it is imported file by file, which also reports any error.
- * @param {string} program an absolute path
+ * Returns the exports of each of `modules`, which share one bundle. If they cannot be bundled, they are imported file
+ * by file, which also reports any error.
+ * @param {readonly string[]} modules absolute paths
  * @param {RegExp} [omit] dynamic imports that this process will never run
- * @returns {Promise<any>}
+ * @returns {Promise<any[]>}
  */
-export async function loadProgram(program, omit) {
+export async function loadProgram(modules, omit) {
+  const program = modules.map((file) => relative(ROOT, file));
   // Coverage is counted by source file.
-  const bundle = process.env.NODE_V8_COVERAGE
-    ? undefined
-    : await bundleOf(relative(ROOT, program), omit).catch(() => undefined);
+  const bundle = process.env.NODE_V8_COVERAGE ? undefined : await bundleOf(program, omit).catch(() => undefined);
   if (bundle === undefined) {
     await import('./register.js');
-    return import(pathToFileURL(program).href);
+    return Promise.all(modules.map((file) => import(pathToFileURL(file).href)));
   }
   Reflect.set(globalThis, Symbol.for(META), metaOf);
   return createRequire(import.meta.url)(bundle);
@@ -43,11 +44,11 @@ function metaOf(source) {
 }
 
 /**
- * @param {string} program relative to the root
+ * @param {readonly string[]} program relative to the root
  * @param {RegExp | undefined} omit
  */
 async function bundleOf(program, omit) {
-  const settings = [TARGET, readFileSync(THIS_FILE, 'utf8'), program, String(omit)];
+  const settings = [TARGET, readFileSync(THIS_FILE, 'utf8'), ...program, String(omit)];
   const manifest = entryFor(settings, 'txt');
   /** @param {ReadonlyMap<string, string | undefined>} sources */
   const entryOf = (sources) =>
@@ -75,7 +76,7 @@ function readSource(name) {
 }
 
 /**
- * @param {string} program
+ * @param {readonly string[]} program
  * @param {RegExp | undefined} omit
  */
 async function build(program, omit) {
@@ -98,8 +99,9 @@ async function build(program, omit) {
       };
     });
   };
+  const modules = program.map((name) => `require(${JSON.stringify(join(ROOT, name))})`);
   const { outputFiles } = await esbuild().build({
-    entryPoints: [join(ROOT, program)],
+    stdin: { contents: `module.exports = [${modules.join()}];`, resolveDir: ROOT },
     absWorkingDir: ROOT,
     bundle: true,
     write: false,

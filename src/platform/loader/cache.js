@@ -2,7 +2,7 @@
 /** A cache of compiled code. Entries are named by a hash of their sources, so they are never out of date. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { createRequire, enableCompileCache } from 'node:module';
 import { join } from 'node:path';
 
 const require = createRequire(import.meta.url);
@@ -21,6 +21,11 @@ export const TARGET = `node${process.versions.node}`;
  */
 export function esbuild() {
   return require('esbuild');
+}
+
+/** Also keeps V8's bytecode for whatever this process loads from now on, so it must never load step code. */
+export function cacheBytecode() {
+  enableCompileCache(join(FOLDER, 'bytecode'));
 }
 
 /**

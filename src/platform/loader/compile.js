@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { entryFor, esbuild, readEntry, TARGET, writeEntry } from './cache.js';
 
-const CACHED_FOLDERS = ['src', 'bench', 'test/support', 'slides', 'web'].map(
+const CACHED_FOLDERS = ['src', 'packages', 'test/support', 'slides'].map(
   (name) => new URL(`../../../${name}/`, import.meta.url).href,
 );
 const OPTIONS = /** @type {const} */ ({

@@ -9,4 +9,4 @@ if (!process.argv.includes('--no-step-code')) {
   // If esbuild does not run, loading the step code reports it.
   compilerStarted.catch(() => undefined);
 }
-await loadProgram(process.argv[2] ?? '');
+await loadProgram([process.argv[2] ?? '']);

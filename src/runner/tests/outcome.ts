@@ -245,3 +245,6 @@ function taskOf({ title }: TestOutcome): string {
 export function openFurther(outcome: StepOutcome): readonly string[] {
   return furtherTasks(outcome).flatMap(({ name, tests }) => (tests.every((test) => test.passed) ? [] : [name]));
 }
+
+/** The CPU time that a test gets in the grader, and in watch mode once the learner has asked for more. */
+export const MAX_PATIENCE_SECONDS = 5;

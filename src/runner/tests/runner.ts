@@ -67,6 +67,9 @@ export interface SecondOpinion {
   readonly objection: (step: Step, signal?: AbortSignal) => Promise<Trouble | undefined>;
 }
 
+/** `code` is the folder of the steps. */
+export type SecondOpinionFor = (code: string) => Promise<SecondOpinion>;
+
 /** One run, if it is not the plain one. */
 export interface RunOptions extends EarlyResults {
   /** What is read in place of the step's file. */

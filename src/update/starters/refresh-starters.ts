@@ -8,6 +8,7 @@ import { isFile } from '../../course/source/imported-files.ts';
 import { restoreComments } from '../../course/source/withheld-comments.ts';
 import { replaceFile } from '../../platform/fs/replace-file.ts';
 import { followRenumbering } from './renumbered-steps.ts';
+import { git } from '../../platform/process/git.js';
 
 /**
  * A student edition delivers corrected starters in its manifest, so even a new clone can have old ones in `steps/`.
@@ -37,4 +38,10 @@ export function addMissingStarters(root: string): string[] {
     added.push(name);
   }
   return added;
+}
+
+/** The sentence for a file that was missing. Only a repository can lack a file that it never had. */
+export function describeDelivery(root: string, name: string): string {
+  const isNew = existsSync(join(root, '.git')) && !git(root, 'rev-list', '-1', 'HEAD', '--', name);
+  return isNew ? `Added ${name}.` : `Restored ${name}, which was missing from your copy.`;
 }

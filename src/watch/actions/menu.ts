@@ -2,22 +2,17 @@
 import { experimentActions } from '../../learner/model/flow.ts';
 import { byHandEntry } from '../pages/by-hand.ts';
 import { compareEntry } from '../pages/compare.ts';
-import { counterexampleEntry } from '../pages/counterexample.ts';
 import { ownTestsEntry } from '../pages/own-tests.ts';
-import { paperEntry } from '../pages/paper.ts';
 import { questionEntries } from '../pages/question.ts';
-import { scorecardEntry } from '../pages/scorecard.ts';
 import { testsEntry } from '../pages/tests.ts';
 import { walkthroughEntry } from '../pages/walkthrough.ts';
-import { classEntries } from '../room/join-class.ts';
 import { pictureEntries } from '../screen/picture.ts';
-import type { Entry, Page, Session } from '../session/page.ts';
-import { actionsIn, isPassing, isUntouched, stepOf, type WatchState } from '../session/state.ts';
+import type { Entry, MenuPlace, Page, Session } from '../session/page.ts';
+import { actionsIn, isPassing, type WatchState } from '../session/state.ts';
 import { choose } from './choose.ts';
 import { follow } from './next.ts';
 import { catchUp, cluster, rerun, reset } from './step-actions.ts';
 import { takeawayEntry } from '../pages/takeaway.ts';
-import { FIRST_STEP } from '../../course/content/course-steps.ts';
 
 /** `last` follows the others. */
 export function showMenu(session: Session, page: Page, last: Entry): void {
@@ -35,25 +30,23 @@ export function showMenu(session: Session, page: Page, last: Entry): void {
 
 /** Those that replace code come late, far from the first selection. */
 function usualEntries(session: Session): Entry[] {
-  // A class joins at the very start, and a low window shows only the first few entries.
-  const isJoining =
-    stepOf(session.state) === FIRST_STEP && isUntouched(session.state) && session.state.room === undefined;
+  const added = session.host.extensions.map((extension) => extension.entries?.(session));
+  const addedAt = (place: MenuPlace): Entry[] => added.flatMap((entries) => entries?.[place] ?? []);
   return [
-    ...(isJoining ? classEntries(session) : []),
+    ...addedAt('first'),
     cluster,
     ...flowEntries(session.state),
     takeawayEntry,
-    paperEntry,
-    scorecardEntry,
+    ...addedAt('rewards'),
     byHandEntry,
     walkthroughEntry,
     ...questionEntries,
     testsEntry,
     ownTestsEntry,
-    counterexampleEntry,
+    ...addedAt('checks'),
     compareEntry,
     ...(session.host.plain ? [] : pictureEntries(session.page?.isInFlow === true ? 'experiment' : 'standard')),
-    ...(isJoining ? [] : classEntries(session)),
+    ...addedAt('last'),
     rerun,
     catchUp,
     reset,

@@ -3,11 +3,9 @@ import { available, keysOf } from '../../terminal/bindings.ts';
 import { keysEntry } from '../pages/help.ts';
 import { hintShortcut, notesShortcut } from '../pages/hint.ts';
 import { mapShortcut } from '../pages/map.ts';
-import { askInstructorShortcut } from '../room/ask-instructor.ts';
-import { hasBanner, hideNewsShortcut, voteShortcut } from '../room/banner.ts';
 import type { Layout } from '../screen/layout.ts';
 import { playbackShortcuts } from '../screen/picture.ts';
-import { pageKey, type Page, type Shortcut } from '../session/page.ts';
+import { pageKey, type Overlay, type Page, type Shortcut } from '../session/page.ts';
 import type { WatchState } from '../session/state.ts';
 import { showMenu } from './menu.ts';
 import { next } from './next.ts';
@@ -18,14 +16,13 @@ interface Shown {
   readonly state: WatchState;
   readonly home: Page;
   readonly page?: Page | undefined;
+  readonly overlay?: Overlay | undefined;
 }
 
 type Screen = Omit<Layout, 'linesBelow'>;
 
 /** Stands for any screen with a picture, in the help and the manual. */
 const ANY_SCREEN: Screen = { lines: [], position: 0, lastPosition: 0, nextPosition: 0, run: 'standard' };
-
-const ROOM_KEYS = [askInstructorShortcut, voteShortcut];
 
 const close: Shortcut = { ...pageKey(['return'], 'back', (session) => session.show(undefined)), isAlwaysListed: true };
 
@@ -40,7 +37,7 @@ const quit: Shortcut = {
   },
 };
 
-/** The keys outside a classroom. */
+/** The keys without an overlay. */
 export const WATCH_KEYS: readonly Shortcut[] = shortcutsOn({ content: () => [] }, ANY_SCREEN);
 
 /** In the footer's order: a narrow window drops the last ones. Plain mode has no screen. */
@@ -54,18 +51,24 @@ function shortcutsOn(page: Page, screen: Screen | undefined): Shortcut[] {
 }
 
 /** The keys that work now, the page's own first. Both the dispatch and the footer use this list. */
-export function bindingsOn({ page, home, state }: Shown, screen: Screen | undefined): Shortcut[] {
+export function bindingsOn({ page, home, state, overlay }: Shown, screen: Screen | undefined): Shortcut[] {
   const shown = page ?? home;
-  // The digits vote while the banner says so, even on a page that has another use for them.
-  const vote = hasBanner(state) && shown.isExclusive !== true ? [voteShortcut] : [];
-  const banner = screen === undefined ? [] : [hideNewsShortcut, ...vote];
+  const banner = screen === undefined ? [] : bannerKeys(overlay, shown);
   const isClosable = screen !== undefined && page !== undefined && page.isInFlow !== true && page.isExclusive !== true;
   const own = available([...banner, ...(shown.bindings ?? [])], state);
   // A page that uses the arrow keys can still be scrolled with the others.
   const taken = own.flatMap(keysOf).filter((key) => key !== 'up' && key !== 'down');
   const usual = shortcutsOn(shown, screen).map((each) => (each === next && isClosable ? close : each));
-  const others = available([...usual.slice(0, 1), ...ROOM_KEYS, ...usual.slice(1)], state);
+  const others = available([...usual.slice(0, 1), ...(overlay?.keys ?? []), ...usual.slice(1)], state);
   return [...own, ...others.filter(({ keys }) => !keys.some((key) => taken.includes(key)))];
+}
+
+/** A banner's keys do what it says, even on a page that has another use for them. */
+function bannerKeys(overlay: Overlay | undefined, page: Page): Shortcut[] {
+  const banner = overlay?.banner;
+  if (banner === undefined) return [];
+  const hide: Shortcut = { keys: ['escape'], help: 'hide the banner', run: () => banner.hide() };
+  return page.isExclusive === true ? [hide] : [hide, ...banner.keys];
 }
 
 /** Space scrolls too, unless there is a run to pause. */

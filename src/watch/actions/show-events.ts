@@ -2,8 +2,6 @@
 import { hasFailureCard } from '../../course/content/step.ts';
 import { argumentsOf } from '../../course/scenario/replay.ts';
 import { runForArguments } from '../../course/scenario/command-line.ts';
-import { MAX_STATES } from '../../explore/hunt/find-counterexample.ts';
-import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import { eventsOfRun } from '../../runner/recording/show-run.ts';
 import { hasEvents, historiesIn, replayOfFailure } from '../../runner/tests/failed-input.ts';
 import { ownFailures, type OwnTest } from '../../runner/tests/own-tests.ts';
@@ -13,8 +11,15 @@ import type { FollowSaves } from '../../terminal-viewer/playing/follow-saves.ts'
 import { followResults } from './live-views.ts';
 import type { Session, Shortcut } from '../session/page.ts';
 import { showFailingHistory } from '../pages/replicas.ts';
-import { search } from '../work/search.ts';
-import { isPassing, phaseIn, shownFailure, shownOwnFailure, stepOf, type WatchState } from '../session/state.ts';
+import {
+  isPassing,
+  phaseIn,
+  shownFailure,
+  shownOwnFailure,
+  stepOf,
+  type WatchState,
+  type Counterexample,
+} from '../session/state.ts';
 import { failingEventIn, type FailingEvent } from '../../recording/events/failing-event.ts';
 import { SHARED_KEYS } from '../../terminal/shared-keys.ts';
 
@@ -74,8 +79,7 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
     if (state.saved === start.saved && !start.tests.isRunning) return first;
     // A pass must not wait for a search that will probably find nothing.
     if (isPassing(state) && !isPassing(start)) return undefined;
-    const result = await search(state, MAX_STATES, { signal });
-    return 'found' in result ? result.found : undefined;
+    return findCounterexample(session, 'full', signal);
   }
   open(session, {
     async record(signal) {
@@ -85,6 +89,14 @@ export function showCounterexampleEvents(session: Session, first: Counterexample
       );
     },
   });
+}
+
+export async function findCounterexample(
+  { state, host }: Session,
+  depth: 'quick' | 'full',
+  signal: AbortSignal,
+): Promise<Counterexample | undefined> {
+  return host.extensions.find((each) => each.findCounterexample)?.findCounterexample?.(state, depth, signal);
 }
 
 export function hasFailingEvent(state: WatchState): boolean {

@@ -20,10 +20,9 @@ import { indexOfStep, STORE_STEP } from '../../course/content/course-steps.ts';
 
 const RESUMED = `You continue where you stopped. To begin again, ${inMenu(ENTRIES.startOver)}.`;
 
-/** `toLibrary` is what follows the incident. */
-export function openIncident(session: Session, { id }: ListedIncident, toLibrary: () => void): void {
+/** `onward` is what follows the incident. */
+export function openIncident(session: Session, { id }: ListedIncident, onward: { label: string; run(): void }): void {
   const all = readIncidents(ROOT);
-  const onward = { label: 'go on to your library', run: toLibrary };
   const isWritten = isFinished(standingsIn(session.state)[indexOfStep(STORE_STEP.number)]!);
   new IncidentList(session, all, () => session.show(undefined), { onward, isWritten }).open(
     all.find((each) => each.id === id)!,

@@ -1,5 +1,5 @@
 /** The map of the course, and the way to anything on it. */
-import { courseMap, type Destination } from '../../learner/model/course-map.ts';
+import { courseMap, offersLibrary, type Destination } from '../../learner/model/course-map.ts';
 import { pageAt } from '../../learner/pages/flow-pages.ts';
 import { choose } from '../actions/choose.ts';
 import { pageKey, type Session, type Shortcut } from '../session/page.ts';
@@ -31,7 +31,7 @@ function showMap(session: Session): void {
 
 export function goTo(session: Session, to: Destination): void {
   if (to.kind === 'step') return session.host.goTo(to.step);
-  if (to.kind === 'incident') return openIncident(session, to.incident, () => goTo(session, { kind: 'library' }));
+  if (to.kind === 'incident') return openIncident(session, to.incident, afterIncident(session));
   const back = pageKey(['q'], undefined, () => session.show(undefined));
   const toMap = { ...pageKey(['return'], 'the whole course', showMap), isHighlighted: true };
   session.host.readActivity();
@@ -43,4 +43,9 @@ export function goTo(session: Session, to: Destination): void {
     goTo: (next) => goTo(session, next),
     bindings: () => (to.kind === 'library' ? [toMap, back] : [back]),
   }).show();
+}
+
+function afterIncident(session: Session): { label: string; run(): void } {
+  if (!offersLibrary(pageHost(session))) return { label: 'list the whole course', run: () => showMap(session) };
+  return { label: 'go on to your library', run: () => goTo(session, { kind: 'library' }) };
 }

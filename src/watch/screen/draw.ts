@@ -1,6 +1,5 @@
 import { cut, cutMark, join, line, textOf, type Line, type Size } from '../../platform/text/line.ts';
 import { wrapLine } from '../../platform/text/wrap.ts';
-import { bannerLines } from '../room/banner.ts';
 import { headerLines } from './header.ts';
 import { layOut, type Layout, type PictureBlock } from './layout.ts';
 import { footerLine } from './footer.ts';
@@ -17,7 +16,7 @@ export interface Drawing {
   readonly layout: Layout;
 }
 
-/** The whole screen: the header, the page, the room's banner, a notice and the footer. */
+/** The whole screen: the header, the page, a package's banner, a notice and the footer. */
 export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean): Drawing {
   const compact = rows < COMPACT_BELOW;
   const sentence = (text: string): Line[] => wrapLine(line(` ${text}`, 'bold'), columns - 1);
@@ -31,7 +30,7 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const notice = [view.canceled, view.notice].flatMap((text) => (text === undefined ? [] : sentence(text)));
   // Some Windows consoles scroll when the bottom right cell is written. Only a compact screen needs that row.
   const height = compact ? rows : rows - 1;
-  const banner = bannerLines(view.state, true).flatMap((each) => wrapLine(each, columns - 1));
+  const banner = bannerLines(view).flatMap((each) => wrapLine(each, columns - 1));
   const available = Math.max(0, height - banner.length - header.length - rule.length - (prompt?.length ?? 1));
   const pinned = available - notice.length >= MIN_PAGE_ROWS ? notice : [];
 
@@ -43,6 +42,11 @@ export function drawScreen(view: View, { columns, rows }: Size, unicode: boolean
   const footer = prompt ?? [footerLine(view, layout, compact ? columns - 1 : columns, unicode)];
   const lines = [...header, ...body, ...rule, ...banner, ...pinned, ...footer].slice(-height);
   return { lines: lines.map((each) => cut(each, columns, cutMark(unicode))), layout };
+}
+
+function bannerLines({ overlay }: View): Line[] {
+  const [title, ...rest] = overlay?.banner?.lines ?? [];
+  return title === undefined ? [] : [join(title, line('  (esc hides)', 'dim')), ...rest];
 }
 
 /** Keeps the selection in view, and says how many rows are below. */

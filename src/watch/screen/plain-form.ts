@@ -9,7 +9,6 @@ import { BUSY_LINE } from '../../terminal/progress.ts';
 import { wrapLine } from '../../platform/text/wrap.ts';
 import { plainStory, plainSummary } from '../../terminal-viewer/plain.ts';
 import { allLines } from '../../learner/language/problem-lines.ts';
-import { bannerLines } from '../room/banner.ts';
 import { placeOf } from './header.ts';
 import type { Page } from '../session/page.ts';
 import { ownTestBlocks } from '../pages/own-tests.ts';
@@ -56,7 +55,8 @@ export function describeChanges(before: View | undefined, now: View, columns = I
   if (hasLeftPage || (findings.simulation !== undefined && findings.simulation !== earlier?.findings.simulation)) lines.push(...closingLines(state, columns));
   addIfChanged((of) => ownTestBlocks(of).flatMap((block) => block.lines));
   addIfChanged(missedBugLines);
-  addIfChanged(bannerLines);
+  const [oldBanner, banner = []] = [before, now].map((view) => view?.overlay?.banner?.lines);
+  if (oldBanner?.map(textOf).join('\n') !== banner.map(textOf).join('\n')) lines.push(...banner);
   const { page } = now;
   if (page !== undefined && page !== before?.page) lines.push([], ...pageLines(page, state, columns));
   if (now.canceled !== undefined && now.canceled !== before?.canceled) lines.push(line(now.canceled));

@@ -15,7 +15,7 @@ import type { FileReport } from '../files/file-changes.ts';
 import type { Block } from '../screen/layout.ts';
 import type { WatchEvent } from './reduce.ts';
 import type { Task } from '../work/scheduler.ts';
-import type { WatchState } from './state.ts';
+import type { Counterexample, WatchState } from './state.ts';
 import type { Binding } from '../../terminal/bindings.ts';
 
 export interface Viewport {
@@ -113,6 +113,7 @@ export interface Session {
   /** The page that is open over the test result, if any. */
   readonly page: Page | undefined;
   readonly prompt: Prompt | undefined;
+  readonly notice: string | undefined;
   dispatch(event: WatchEvent): void;
   /** Calls `listener` after each event, until the returned function is called. */
   subscribe(listener: (event: WatchEvent) => void): () => void;
@@ -120,6 +121,7 @@ export interface Session {
   show(page: Page | undefined): void;
   /** Replaces what is shown when no page is open. Undefined restores the test result. */
   setHome(page: Page | undefined): void;
+  setOverlay(overlay: Overlay | undefined): void;
   scrollTo(position: number): void;
   /** Shows a sentence until the next key or save. */
   notify(text: string | undefined): void;
@@ -147,6 +149,11 @@ export interface RunToView {
 /** What a session needs from the outside world. */
 export interface Host {
   readonly plain: boolean;
+  /** The names of the commands that this copy has. */
+  readonly commands: readonly string[];
+  readonly extensions: readonly WatchExtension[];
+  /** False if watch mode only looks at the code, and stores no progress. */
+  readonly keepsProgress: boolean;
   /** Schedules work, which the next test run aborts. Pages use `Session.request` instead. */
   request(task: Task): void;
   runTests(): void;
@@ -177,12 +184,34 @@ export interface Host {
   /** Runs the tests again, and records the events that a failure's `input.inspect` names. */
   inspectTest(inspect: string, signal: AbortSignal): Promise<StepOutcome>;
   /** Gives the terminal to `show` until it resolves. If the learner left it with Ctrl-C, watch mode quits. */
-  takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean }>): void;
+  takeTerminal(show: (io: Io) => Promise<{ readonly interrupted: boolean } | undefined>): void;
   runCluster(): void;
-  /** Undefined unless the learner has joined a class from watch mode. */
-  nameInClass(): string | undefined;
-  /** Asks for the code and a name. */
-  joinClass(): void;
-  leaveClass(): void;
   quit(): void;
+}
+
+/** What a package shows on every page, and the keys that go with it. */
+export interface Overlay {
+  /** They follow the usual keys. */
+  readonly keys: readonly Shortcut[];
+  /** Rows below the page. Escape calls `hide`, and the banner's keys precede those of the page. */
+  readonly banner?: { readonly lines: readonly Line[]; readonly keys: readonly Shortcut[]; hide(): void } | undefined;
+}
+
+/** The places in the menu that take a package's entries, from the top. */
+export type MenuPlace = 'first' | 'rewards' | 'checks' | 'last';
+
+/** What a package adds to watch mode. */
+export interface WatchExtension {
+  /** Called once, when the first step is open. */
+  start?(session: Session): void;
+  /** Called each time that the menu opens. */
+  entries?(session: Session): Partial<Record<MenuPlace, readonly Entry[]>>;
+  /** Searches the saved code for a small failing run. A quick search follows each save. */
+  findCounterexample?(
+    state: WatchState,
+    depth: 'quick' | 'full',
+    signal: AbortSignal,
+  ): Promise<Counterexample | undefined>;
+  /** Replaces `work/child.ts` as the warm process, and also runs the jobs of the program that it `serves`. */
+  readonly warmProcess?: { readonly program: string; readonly serves: string };
 }

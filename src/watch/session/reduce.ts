@@ -40,8 +40,6 @@ export type WatchEvent =
   | { readonly type: 'testing'; readonly isSave: boolean; readonly saved: SavedCode }
   | { readonly type: 'busy' | 'patient' }
   | { readonly type: 'picture'; readonly showsTimeline: boolean }
-  | { readonly type: 'room'; readonly room: WatchState['room'] }
-  | { readonly type: 'news'; readonly news: WatchState['news'] }
   /** A test has failed, and the others are still running. */
   | { readonly type: 'failing'; readonly test: TestOutcome }
   /** Can come twice: once the required tests pass, and again with the bonus tests. */
@@ -83,8 +81,6 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
         ...initialState({ ...progress, current: event.step, tested: event.tested ?? progress.tested }, state.code),
         activity: state.activity,
         isPatient: state.isPatient,
-        room: state.room,
-        news: state.news,
         playback: state.playback,
         lesson: event.lesson,
         saved: event.saved,
@@ -105,10 +101,6 @@ export function reduce(state: WatchState, event: WatchEvent): WatchState {
       };
     case 'picture':
       return { ...state, showsTimeline: event.showsTimeline };
-    case 'room':
-      return { ...state, room: event.room };
-    case 'news':
-      return { ...state, news: event.news };
     case 'patient':
       return { ...state, isPatient: true };
     case 'busy':

@@ -1,5 +1,5 @@
 import type { Layout } from '../screen/layout.ts';
-import type { Host, Page, Prompt, Request, Session, Wait } from './page.ts';
+import type { Host, Overlay, Page, Prompt, Request, Session, Wait } from './page.ts';
 import { atRest } from '../../learner/model/flow.ts';
 import { pageOf } from '../../learner/pages/flow-pages.ts';
 import { showFlowPage } from '../shared/show-flow-page.ts';
@@ -27,6 +27,7 @@ export interface View {
   /** Says which question or wait was dropped. Its cause often has a notice too. */
   readonly canceled?: string;
   readonly prompt?: Prompt;
+  readonly overlay?: Overlay | undefined;
 }
 
 /** Routes keys and events to the pages, and drops what they have made outdated. It does no I/O itself. */
@@ -65,6 +66,10 @@ export class WatchSession implements Session {
     return this.#view.prompt;
   }
 
+  get notice(): string | undefined {
+    return this.#view.notice;
+  }
+
   dispatch(event: WatchEvent): void {
     const before = this.state;
     const state = reduce(before, event);
@@ -93,6 +98,10 @@ export class WatchSession implements Session {
 
   setHome(page: Page | undefined): void {
     this.#update({ home: page ?? resultPage, page: undefined, scroll: 0 });
+  }
+
+  setOverlay(overlay: Overlay | undefined): void {
+    this.#update({ overlay });
   }
 
   scrollTo(scroll: number): void {

@@ -8,7 +8,6 @@ import { ALL_STEPS, indexOfStep, REQUIRED_STEPS, stepAt } from '../../course/con
 import { fileOf, type Step } from '../../course/content/step.ts';
 import type { Takeaway } from '../../course/content/takeaways.ts';
 import type { Problem } from '../../course/language/problem.ts';
-import type { Counterexample } from '../../explore/hunt/sequence-diagram.ts';
 import type { Recording } from '../../recording/recording.ts';
 import { harmIn } from '../../recording/story/harm.ts';
 import type { RunFault } from '../../runner/jobs/job.ts';
@@ -19,13 +18,12 @@ import { problemLines, type ProblemLines } from '../../learner/language/problem-
 import { lastKnownStanding, standingsOf, type Standing, type Written } from '../../learner/model/standing.ts';
 import type { Activity } from '../../learner/model/record/activity.ts';
 import type { Progress } from '../../learner/progress/state-format.ts';
-import type { RoomNews } from '../room/news-file.ts';
-import type { RoomLink } from '../room/help-request.ts';
 import { isAtEnd, type Player } from '../../playback/player.ts';
 import { exampleOf, type Walkthrough } from '../../recording/walkthrough.ts';
 import type { FailingEvent } from '../../recording/events/failing-event.ts';
 import { actionsOf, type Actions, type Flow } from '../../learner/model/flow.ts';
 import { applicationOf, awaitedStep, isPass, phaseOf, type Phase, type Visit } from '../../learner/model/phase.ts';
+import type { NodeHistory } from '../../recording/events/history.ts';
 
 export interface WatchState {
   readonly progress: Progress;
@@ -39,10 +37,6 @@ export interface WatchState {
   readonly flow: Flow;
   /** The learner has asked for more time, so the tests get as much as in the grader. */
   readonly isPatient?: boolean | undefined;
-  /** Set while the learner is in a classroom. */
-  readonly room?: RoomLink;
-  /** The room's poll or demonstration. */
-  readonly news?: RoomNews & { readonly isHidden?: boolean };
   /** The picture shows the timeline and the chart instead of the network. */
   readonly showsTimeline?: boolean;
   /** The settings that each new run starts with. */
@@ -107,6 +101,12 @@ export interface Findings {
   /** Null if no single event adds to the failure, or it could not be recorded. */
   readonly failingEvent?: FailingEvent | null;
   readonly ownTests?: OwnResults;
+}
+
+/** A small failing run that a package has found. The package's own pages may know more about it. */
+export interface Counterexample {
+  readonly histories: readonly NodeHistory[];
+  readonly expected?: string;
 }
 
 /** `3 of 8`, or `9 (optional)`. */

@@ -31,6 +31,7 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
     takeaways: () => session.state.lesson.takeaways ?? [],
     decisions: () => allDecisions(ROOT),
     incidents: listIncidents,
+    lacksLibrary: !host.commands.includes('take-home'),
     // Watch mode opens a decision only on code that passes.
     hasSolution: () => true,
     activity: () => session.state.activity,

@@ -3,33 +3,32 @@ import { COURSE_STEPS } from '../../course/content/course-steps.ts';
 import { hasFailureCard, kindOf, type Step } from '../../course/content/step.ts';
 import type { RunRequest } from '../../course/scenario/wanted-run.ts';
 import { isOwnTest } from '../../course/source/test-names.ts';
-import { isHuntable } from '../../explore/hunt/scenarios.ts';
-import { PATIENCE as GRADER_PATIENCE } from '../../grade/sandbox/time-limits.ts';
 import { ROOT } from '../../platform/fs/root.ts';
 import { Refusal } from '../../platform/refusal.ts';
 import { hasState } from '../../recording/events/failing-event.ts';
 import type { GrowthListener, RecordedRun } from '../../runner/recording/record.ts';
 import { filmWorthShowing } from '../../runner/recording/show-run.ts';
 import { findFaultyGap } from '../../runner/tests/find-faulty-gap.ts';
-import { FAILING_EVENT_VARIABLE, INSPECT_VARIABLE, type StepOutcome } from '../../runner/tests/outcome.ts';
+import {
+  FAILING_EVENT_VARIABLE,
+  INSPECT_VARIABLE,
+  MAX_PATIENCE_SECONDS,
+  type StepOutcome,
+} from '../../runner/tests/outcome.ts';
 import type { RunOptions, TestRunner } from '../../runner/tests/runner.ts';
 import { checkLanguage, type LanguageOptions } from '../../learner/language/check-language.ts';
 import { syncHistory } from '../../learner/progress/catch-up-history.ts';
 import { saveResults } from '../../learner/progress/listed-results.ts';
 import { standingsOf } from '../../learner/model/standing.ts';
 import type { Session } from '../session/page.ts';
-import { search } from './search.ts';
 import { Recordings } from './recordings.ts';
 import type { WatchEvent } from '../session/reduce.ts';
 import { Scheduler, type Task } from './scheduler.ts';
 import { isFailing, isPassing, phaseIn, shownFailure, stepOf } from '../session/state.ts';
 import { showsRun, standardRun } from '../actions/view-run.ts';
 import { hasOwnTests } from '../../course/source/own-test-files.ts';
-import { hasFailingEvent, recordFailingEvent } from '../actions/show-events.ts';
+import { hasFailingEvent, recordFailingEvent, findCounterexample } from '../actions/show-events.ts';
 import { WORKSHOP } from '../../course/source/files-on-disk.ts';
-
-/** Takes about 300 ms, and catches nine out of ten mistakes that the full search finds. */
-const QUICK_SEARCH_STATES = 800;
 
 export interface BackgroundOptions {
   readonly runner: TestRunner;
@@ -79,7 +78,7 @@ export class BackgroundWork {
     const isTestSaved = changed.some(isOwnTest);
     const runOwnTests: Task = (signal) => this.#runOwnTests(step, signal);
     if (isTestSaved) this.#scheduler.schedule('background', runOwnTests);
-    this.#scheduler.schedule('background', (signal) => this.#search(step, signal));
+    this.#scheduler.schedule('background', (signal) => this.#search(signal));
     if (!isTestSaved) this.#scheduler.schedule('background', runOwnTests);
     this.#scheduler.schedule('background', (signal) => this.#testOtherSteps(signal));
   }
@@ -152,7 +151,7 @@ export class BackgroundWork {
 
   /** Rejects if `signal` is aborted. */
   #runTests(step: Step, options: RunOptions, signal: AbortSignal): Promise<StepOutcome> {
-    const patience = this.#session.state.isPatient === true ? GRADER_PATIENCE / 1000 : undefined;
+    const patience = this.#session.state.isPatient === true ? MAX_PATIENCE_SECONDS : undefined;
     return this.#afterLastRun(() => this.#runner.run(step, { ...options, patience, signal }));
   }
 
@@ -218,11 +217,11 @@ export class BackgroundWork {
   }
 
   /** A mistake is easier to see in a few messages between three nodes than in a run of forty. */
-  async #search(step: Step, signal: AbortSignal): Promise<void> {
+  async #search(signal: AbortSignal): Promise<void> {
     const { state } = this.#session;
-    if (!isHuntable(step) || (shownFailure(state) === undefined && !isPassing(state))) return;
-    const result = await search(state, QUICK_SEARCH_STATES, { signal });
-    if ('found' in result) this.#dispatch({ type: 'found', findings: { counterexample: result.found } }, signal);
+    if (shownFailure(state) === undefined && !isPassing(state)) return;
+    const counterexample = await findCounterexample(this.#session, 'quick', signal);
+    if (counterexample !== undefined) this.#dispatch({ type: 'found', findings: { counterexample } }, signal);
   }
 
   /** Tests the steps whose files have changed since their last run. */

@@ -3,10 +3,8 @@ import { join } from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { starterOf } from '../../../src/course/content/gaps.ts';
-import { STEPS } from '../../../src/course/content/course-steps.ts';
-import { passesOnReference } from '../../../src/learner/take-home/on-reference.ts';
 import { ROOT, rumor } from '../support/cli.ts';
-import { keepSteps, temporaryFolder } from '../support/code-folder.ts';
+import { keepSteps } from '../support/code-folder.ts';
 import { workshopCopy } from '../support/terminal.ts';
 
 const FILE = '01-peer-selection/select-peers.ts';
@@ -107,29 +105,6 @@ test('step names a failing earlier step instead of blaming correct code', async 
     writeFileSync(join(root, 'steps', file), readFileSync(join(ROOT, 'solutions', file)));
   }
   expect((await rumor(['step', '3'], {}, root)).stdout).toContain('This step depends on step 1, which is failing');
-});
-
-test('a correct step waits for an unstarted dependency, but qualifies for take-home', async () => {
-  const root = workshopWith(OWN, 2);
-  await rumor(['reset', '1'], {}, root);
-  const push = readFileSync(join(ROOT, 'solutions/02-push/push.ts'), 'utf8');
-  writeFileSync(join(root, 'steps/02-push/push.ts'), `${push}export const mine = 1;\n`);
-  expect((await rumor(['list'], {}, root)).stdout).toMatch(/Push +waits for step 01/);
-  expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(true);
-  writeFileSync(join(root, 'steps/02-push/push.ts'), push.replaceAll('setup.fanout', '0'));
-  expect(await passesOnReference(root, STEPS[1]!, new Set(), () => undefined)).toBe(false);
-});
-
-test('take-home suggests update if a step is too old for the later ones', async () => {
-  const root = workshopCopy();
-  for (const name of ['LICENSE', 'take-home', 'test/earlier']) {
-    cpSync(join(ROOT, name), join(root, name), { recursive: true });
-  }
-  const file = '05-failure-detection/failure-detection.ts';
-  const old = readFileSync(join(ROOT, 'test/earlier', file), 'utf8');
-  writeFileSync(join(root, 'steps', file), `${old}export const mine = 1;\n`);
-  const { code, stderr } = await rumor(['take-home', join(temporaryFolder(), 'mine')], {}, root);
-  expect([code, stderr]).toEqual([2, 'your step 5 is from an older version: run node rumor update\n']);
 });
 
 test('update --from keeps a finished step although the one before it is open again', async () => {

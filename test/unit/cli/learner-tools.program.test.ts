@@ -43,23 +43,15 @@ test.each(['./examples.test.ts', 'examples.test.ts', '../02-push/examples.test.t
 
 test('npm test finds every test file by its path, and only the quick ones without a path', async () => {
   const selected = async (...args: string[]) => list(ROOT, ...(await selectTests(ROOT, ROOT, args)).args);
-  const patterns = ['test/*.test.ts', 'test/*.browser.ts'];
+  const patterns = ['test/*.test.ts', 'packages/*/test/*.test.ts', 'packages/*.browser.ts'];
   const files = execFileSync('git', ['ls-files', ...patterns], { cwd: ROOT, encoding: 'utf8' })
     .trim()
     .split('\n');
   const names = (lines: string[]) => lines.map((line) => posix.basename(line.replace(/^\[\w+\] /, ''))).sort();
   expect(names(await selected(...files))).toEqual(names(files));
   expect(await selected('-u', files[0]!)).toHaveLength(1);
-  const projects = (await selected('-t', 'test/web')).map((line) => line.split(' ')[0]);
+  const projects = (await selected('-t', 'packages/browser')).map((line) => line.split(' ')[0]);
   expect(new Set(projects)).toEqual(new Set(['[rooms]', '[solutions]']));
-});
-
-test("npm test runs another suite's file, or names the packages that it needs", async () => {
-  expect((await rumor(['test', 'test/unit/grade/report/explain-score.test.ts'])).code).toBe(0);
-  expect(await rumor(['test', 'test/web/page.browser.ts'], {}, workshopCopy())).toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining('npm ci --prefix web'),
-  });
 });
 
 test('npm test tests a begun step that it names, and says when it has used the reference instead', async () => {

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
@@ -50,7 +50,11 @@ test("copying again keeps the learner's steps and repairs truncated files", () =
 test('restores the files that npm omits from packages', () => {
   const home = installed();
   start(home);
-  const settings = ['.', 'test/coverage', 'test/lint', 'test/slides', 'web'].map((folder) => join(folder, '.npmrc'));
+  const settings = [
+    '.',
+    'test/lint',
+    ...globSync('packages/**/.npmrc', { cwd: ROOT, exclude: ['**/node_modules'] }).map(dirname),
+  ].map((folder) => join(folder, '.npmrc'));
   for (const name of ['package-lock.json', '.gitignore', ...settings]) {
     const packed = readFileSync(join(ROOT, 'generated', 'unpacked', `${name}.txt`), 'utf8');
     expect(readFileSync(join(home, 'rumor-has-it', name), 'utf8')).toBe(packed);

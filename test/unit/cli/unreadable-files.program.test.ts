@@ -1,8 +1,6 @@
-import { appendFileSync, cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
-import { writeReleaseList } from '../../release/release-list.ts';
 import { ROOT, rumor, rumorHere } from '../support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../support/code-folder.ts';
 import { workshopCopy } from '../support/terminal.ts';
@@ -96,26 +94,4 @@ test('reports an unusable temporary folder', async () => {
   const file = join(ROOT, 'package.json');
   const { stderr } = await rumor(['list'], { TMPDIR: file, TEMP: file });
   expect(stderr).toMatch(/^The temporary folder .* is not writable .*\n$/);
-});
-
-test('the slides are built from sources that are not in UTF-8, and a conflict in one is named', async () => {
-  const root = workshopCopy();
-  for (const part of ['slides', 'test/mistakes']) cpSync(join(ROOT, part), join(root, part), { recursive: true });
-  writeReleaseList(
-    root,
-    filesBelow(root).filter((name) => !name.includes('node_modules/')),
-  );
-  appendFileSync(join(root, 'slides/theme.css'), '/* Grüße */\n', 'latin1');
-  const solution = join(root, 'solutions/03-merge/merge.ts');
-  writeFileSync(solution, `\uFEFF${readFileSync(solution, 'utf8')}`, 'utf16le');
-  expect(await rumor(['slides', 'build'], {}, root)).toMatchObject({ code: 0, stderr: '' });
-  appendFileSync(join(root, 'src/sim/simulate.ts'), '<<<<<<< HEAD\n=======\n>>>>>>> theirs\n');
-  expect((await rumor(['slides', 'build'], {}, root)).stderr).toMatch(/simulate.ts:\d+ has git merge conflict markers/);
-});
-
-test('the grader names a test file in UTF-16', async () => {
-  const root = workshopCopy();
-  writeFileSync(join(root, 'test/03-merge.test.ts'), '\uFEFFexport {};', 'utf16le');
-  const { stderr } = await rumor(['grade', 'solutions', '--steps', '3'], {}, root);
-  expect(stderr).toContain('03-merge.test.ts is encoded as UTF-16');
 });

@@ -2,17 +2,14 @@ import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { Refusal } from '../../../src/platform/refusal.ts';
-import { COMMANDS, run } from '../../../src/cli/cli.ts';
-import { AUTHORS } from '../../../src/cli/overview.ts';
-import { rumor, rumorHere } from '../support/cli.ts';
-import { ALL_STEPS, STEPS } from '../../../src/course/content/course-steps.ts';
+import { run } from '../../../src/cli/cli.ts';
+import { rumor, rumorHere, COMMANDS, expectRefusal } from '../support/cli.ts';
+import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 
 describe('what makes no sense gets one sentence that says what is allowed', () => {
   test.each([
     [['catch-up'], `missing step number; expected a step from 1 to ${ALL_STEPS.length}`],
     [['play', `${ALL_STEPS.length + 1}`], `there is no step "${ALL_STEPS.length + 1}"; expected a step from 1 to ${ALL_STEPS.length}`],
-    [['hunt', '9'], `this command does not support step 9; expected a step from 1 to ${STEPS.length}`],
     [['play', '3', '--level', '1'], '--level applies only to step 9'],
     [['play', '9', '--key', 'nope'], '--key nope: this run never writes that key'],
     [['play', '2', '3'], 'expected only one step, but also got 3'],
@@ -62,31 +59,14 @@ describe('what makes no sense gets one sentence that says what is allowed', () =
     [['play', '2', '--svg', 'steps/02-push/push.ts'], '--svg steps/02-push/push.ts: the file name must end in .svg'],
     [['play', '2', '--cast', 'run.json'], '--cast run.json: the file name must end in .cast'],
     [['play', '2', '--plain', '--svg', 'run.svg'], '--svg and --cast cannot be combined with --json or --plain'],
-    [['lab', '--json', '--plain'], '--json and --plain cannot be used together'],
     [['step', '0'], 'there is no step "0"'],
-    [['slides', 'pdf', '--path', 'week'], '--path week: expected one of 90, half, day, all, talk'],
-    [['slides', 'build', '--path', 'day'], '--path applies only to slides pdf; in a browser, add ?path=day to the URL'],
-    [['hunt', '1'], 'hunt 1: only steps 2 to 7 can be searched'],
-    [['liar', '4', '5'], 'liar 4 5: expected a step, then one liar number from 1 to 4'],
-    [['liar', '4', '--say', 'e'], '--say e: expected a, b, c or d'],
-    [['room', '127.0.0.1'], 'missing the secret after the address'],
-    [['room', '127.0.0.1:0', 'a-b-c'], '127.0.0.1:0 is not a valid address; use the code on the projector'],
-    [['room', '127.0.0.1', 'a-b-c', '--name', 'x'.repeat(21)], '--name: that name is too long; the limit is 20 characters'],
     [['dance'], 'unknown command "dance"; run node rumor help for a list'],
     [['toString'], 'unknown command "toString"'],
     [['catchup', '4'], 'unknown command "catchup" (did you mean catch-up?); run node rumor help for a list'],
     [['st'], 'unknown command "st"; run node rumor help'],
     [['reset'], `expected one step from 1 to ${ALL_STEPS.length}, or all`],
     [['catch-up', '1'], 'there is nothing to catch up on before step 1'],
-  ])('rumor %j', async (args, sentence) => {
-    const error = await run(args).then(
-      () => undefined,
-      (thrown: unknown) => thrown,
-    );
-    expect(error).toBeInstanceOf(Refusal);
-    expect((error as Error).message).toContain(sentence);
-    expect((error as Error).message).not.toContain('\n');
-  });
+  ])('rumor %j', (args, sentence) => expectRefusal(args, sentence));
 });
 
 test('a whole process ends with exit code 2 and no stack trace', async () => {
@@ -100,7 +80,7 @@ test('--help names the flags of a command, and help the commands', async () => {
   expect(play.stdout).toContain('--kill NODE@ROUND');
   expect(await rumorHere(['help', 'play'])).toEqual(play);
   expect(overview).toMatchObject({ code: 0, stderr: '' });
-  for (const name of ['start', 'step', 'play', 'lab', 'hint', 'catch-up', 'undo']) expect(overview.stdout).toMatch(new RegExp(`^  ${name}[ ,]`, 'm'));
+  for (const name of ['start', 'step', 'play', 'hint', 'catch-up', 'undo']) expect(overview.stdout).toMatch(new RegExp(`^  ${name}[ ,]`, 'm'));
 });
 
 test('the overview fits on one screen, and names each command once, by who needs it', async () => {
@@ -111,7 +91,8 @@ test('the overview fits on one screen, and names each command once, by who needs
   const described = lines.flatMap((line) => /^ {2}(.+?) {2}/.exec(line)?.[1]!.split(', ') ?? []).map((example) => example.split(' ')[0]);
   // The launcher answers these itself.
   const launched = ['doctor', 'test', 'ui'];
-  expect([...described, ...AUTHORS].sort()).toEqual([...Object.keys(COMMANDS), ...launched].sort());
+  const forAuthors = /^For authors: (.+?)\./.exec(lines.at(-1)!)![1]!.split(', ');
+  expect([...described, ...forAuthors].sort()).toEqual([...Object.keys(COMMANDS), ...launched].sort());
 });
 
 test('a scenario whose numbers are anything else gets one sentence', async () => {

@@ -1,10 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { tellFinding } from '../../../src/verify/finding.ts';
-import { checkRooms } from '../../repository/layers.ts';
+import { checkRooms } from './layers.ts';
 import { temporaryFolder } from '../support/code-folder.ts';
 import { ROOT } from '../support/cli.ts';
+import type { Finding } from './modules.ts';
+
+const tellFinding = ({ where, problem }: Finding): string => `${where}: ${problem}`;
 
 /** What is said of a tree with these files. */
 function problemsIn(files: Readonly<Record<string, string>>): string[] {
@@ -46,14 +48,15 @@ test.each(['node:fs', '../terminal/io.ts'])('a module that the browser loads may
       'src/terminal/io.ts': '',
       'src/view/frame.ts': `import '${target}';\nexport class Frame {}\n`,
       'src/view/page.ts': "export { Frame } from './frame.ts';\n",
-      'web/page/main.ts': `${page} { Frame } from '../../src/view/page.ts';\n`,
+      'packages/list.json': '{ "browser": {} }',
+      'packages/browser/page/main.ts': `${page} { Frame } from '../../../src/view/page.ts';\n`,
     });
   expect(problemsWith('import').join()).toMatch(/^src\/view\/frame.ts:1: imports .*, but runs in the browser \(through src\/view\/page.ts\)$/);
   expect(problemsWith('import type')).toEqual([]);
 });
 
 test('src may not import the slides', () => {
-  expect(problemsIn({ 'src/verify/before-class.ts': "import '../../slides/slides.ts';\n" }).join()).toContain('may not import them');
+  expect(problemsIn({ 'src/cli/cli.ts': "import '../../slides/slides.ts';\n" }).join()).toContain('may not import them');
 });
 
 test('a file that is loaded by its address counts as imported', () => {

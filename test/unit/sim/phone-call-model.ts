@@ -1,11 +1,10 @@
 import type { Random } from '../../../src/gossip/types.ts';
-import type { ExchangeStyle } from '../../../src/explore/lab/experiments/push-pull.ts';
 
 /**
  * The random phone call model, without messages or node code: every round, each node contacts one random peer, and
  * only nodes that had the update at the start of the round pass it on. Returns the rounds until every node has it.
  */
-export function roundsToReachAll(style: ExchangeStyle, nodes: number, random: Random): number {
+export function roundsToReachAll(style: 'push' | 'pull' | 'push-pull', nodes: number, random: Random): number {
   const informed = new Set([0]);
   let rounds = 0;
   while (informed.size < nodes) {

@@ -1,11 +1,16 @@
 import { spawn } from 'node:child_process';
 import { join, resolve } from 'node:path';
-import { TestRunner, vi } from 'vitest';
-import { runPolitely } from '../../../src/cli/cli.ts';
+import { expect, TestRunner, vi } from 'vitest';
+import { importPackages } from '../../../src/cli/bootstrap/package-list.js';
+import { contextOf, run, runPolitely } from '../../../src/cli/cli.ts';
 import { BUSY_TOLD } from '../../../src/terminal/progress.ts';
 import { killTree, withTimeout } from './processes.ts';
+import { Refusal } from '../../../src/platform/refusal.ts';
 
 export const ROOT = resolve(import.meta.dirname, '..', '..', '..');
+const CONTEXT = contextOf(await importPackages(ROOT));
+/** Those of the workshop, and of the packages that this copy has. */
+export const COMMANDS = CONTEXT.commands;
 
 /** These may have to record every solution's runs first, which takes over three minutes on a busy machine. */
 const RECORDING_COMMANDS = ['publish', 'kit', 'web', 'slides'];
@@ -58,9 +63,17 @@ export async function rumorHere(args: readonly string[]): Promise<Finished> {
     }),
   );
   try {
-    const code = await runPolitely(args);
+    const code = await runPolitely(args, CONTEXT);
     return { code, ...printed, stderr: withoutBusy(printed.stderr) };
   } finally {
     for (const spy of spies) spy.mockRestore();
   }
+}
+
+/** Expects that a command line is refused with one line, which contains `sentence`. */
+export async function expectRefusal(args: readonly string[], sentence: string): Promise<void> {
+  const error = await run(args, CONTEXT).catch((thrown: unknown) => thrown);
+  expect(error).toBeInstanceOf(Refusal);
+  expect((error as Error).message).toContain(sentence);
+  expect((error as Error).message).not.toContain('\n');
 }

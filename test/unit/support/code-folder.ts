@@ -1,15 +1,18 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { starterOf } from '../../../src/course/content/gaps.ts';
 import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { fileOf } from '../../../src/course/content/step.ts';
 import { truePath } from '../../../src/platform/fs/true-path.js';
-import { writeReleaseList } from '../../release/release-list.ts';
+import { writeReleaseList } from './release-list.ts';
 import { ROOT } from './cli.ts';
+import { slashed } from '../../../src/platform/fs/slashed.ts';
+
+const PACKAGES = join(ROOT, 'packages');
 
 /** A folder that is gone after the test. */
 export function temporaryFolder(): string {
@@ -61,4 +64,10 @@ export function copyAsDownload(root: string): void {
 /** The number of the first line that contains `text`, in a file below `solutions/`. */
 export function solutionLine(file: string, text: string): number {
   return readFileSync(join(ROOT, 'solutions', file), 'utf8').split('\n').findIndex((line) => line.includes(text)) + 1;
+}
+
+/** Copies the packages' code to a copy of the repository at `root`, without their tests and their npm packages. */
+export function copyPackages(root: string): void {
+  const filter = (path: string): boolean => !/^[^/]+\/(test|node_modules)$/.test(slashed(relative(PACKAGES, path)));
+  if (existsSync(PACKAGES)) cpSync(PACKAGES, join(root, 'packages'), { recursive: true, filter });
 }

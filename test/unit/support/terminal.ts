@@ -5,9 +5,9 @@ import { onTestFailed, onTestFinished } from 'vitest';
 import { REQUIRED_STEPS } from '../../../src/course/content/course-steps.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { filesBelow } from '../../../src/platform/fs/copy-folder.ts';
-import { writeReleaseList } from '../../release/release-list.ts';
+import { writeReleaseList } from './release-list.ts';
 import { ROOT } from './cli.ts';
-import { putStarters } from './code-folder.ts';
+import { putStarters, copyPackages } from './code-folder.ts';
 import { reusedFolder } from './reused-folder.ts';
 import { killTree, withTimeout } from './processes.ts';
 
@@ -20,7 +20,7 @@ export const HAS_TERMINAL = (process.env['CI'] !== undefined && process.platform
 /** A copy of the repository in which nobody has worked yet, whatever has been done in this one. */
 export function workshopCopy(): string {
   const root = reusedFolder();
-  for (const part of ['rumor.js', 'course-order.txt', 'src', 'generated', 'bench', 'steps', 'solutions', 'docs/diagrams', 'test/checks', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
+  for (const part of ['rumor.js', 'course-order.txt', 'src', 'generated', 'steps', 'solutions', 'docs/diagrams', 'test/checks', 'test/setup', 'test/support', 'package.json', 'tsconfig.json', 'vitest.config.ts']) {
     mkdirSync(join(root, part, '..'), { recursive: true });
     // The tests in steps/ are the learner's, and may loop or fail.
     cpSync(join(ROOT, part), join(root, part), { recursive: true, filter: (path) => !path.endsWith('.test.ts') });
@@ -29,6 +29,7 @@ export function workshopCopy(): string {
     const test = join('test', `${step.folder}.test.ts`);
     cpSync(join(ROOT, test), join(root, test));
   }
+  copyPackages(root);
   putStarters(root);
   writeReleaseList(root, filesBelow(root));
   symlinkSync(join(ROOT, 'node_modules'), join(root, 'node_modules'), 'junction');

@@ -2,12 +2,11 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawFrame } from '../../../src/terminal-viewer/layout/frame.ts';
 import { join, line, textOf, type Line, type Style } from '../../../src/platform/text/line.ts';
-import { measureFrames } from '../../../bench/frames.ts';
 import { painter } from '../../../src/terminal/paint.ts';
 import { framed, openScreen } from '../../../src/terminal/screen.ts';
 import { ScreenModel } from '../../../src/terminal/screen-model.ts';
 import { FakeHost, FakeOutput } from '../terminal-viewer/fakes.ts';
-import { filmOf, replay } from '../terminal-viewer/films.ts';
+import { filmOf } from '../terminal-viewer/films.ts';
 import { seed } from '../../support/seed.ts';
 
 const paint = painter(3);
@@ -44,23 +43,6 @@ describe('differences', () => {
   it('touch only what changed, all at once', () => {
     expect(framed([line('abcdefghijklmnopqrstuvwxyz')], [line('abcXefghijklmnopqrstuvwxYz')], painter(0))).toBe('\x1b[?2026h\x1b[1;4HX\x1b[25GY\x1b[?2026l');
   });
-
-  it('stay small from round to round', () => {
-    for (const name of ['calls', 'push', 'merge', 'decay', 'detection'] as const) {
-      for (const size of [{ columns: 80, rows: 24 }, { columns: 200, rows: 60 }]) {
-        const cost = measureFrames(filmOf(name), size, 3, () => 0, 1);
-        expect(cost.bytes, `${name} at ${size.columns}x${size.rows}`).toBeLessThan(3 * 1024);
-        expect(cost.frames).toBe(filmOf(name).frames.length - 1);
-      }
-    }
-  });
-});
-
-it('a frame of a thousand nodes takes 3 KB at most, in the median', () => {
-  const film = replay('decay', { ...filmOf('decay').scenario, nodes: 1000, rounds: 100 });
-  for (const size of [{ columns: 80, rows: 24 }, { columns: 200, rows: 60 }]) {
-    expect(measureFrames(film, size, 3, () => 0, 1).bytes, `${size.columns}x${size.rows}`).toBeLessThan(3 * 1024);
-  }
 });
 
 describe('a screen', () => {

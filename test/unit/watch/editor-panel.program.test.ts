@@ -91,7 +91,7 @@ describe.skipIf(!HAS_TERMINAL)("in an editor's terminal", () => {
 
 test('array indexing is no type error in a step, but a wrong type is', async () => {
   const { root, fillFirstGap } = workshop(0);
-  for (const folder of ['take-home', 'slides']) cpSync(join(ROOT, folder), join(root, folder), { recursive: true });
+  cpSync(join(ROOT, 'slides'), join(root, 'slides'), { recursive: true });
   fillFirstGap(1, INDEXING);
   expect(await rumor(['typecheck'], {}, root)).toMatchObject({ code: 0, stdout: expect.not.stringContaining('error') });
   fillFirstGap(1, 'return self;');

@@ -84,6 +84,8 @@ export interface Setup {
   readonly progress?: Partial<WatchState['progress']>;
   readonly activity?: Change;
   readonly plain?: boolean;
+  readonly commands?: Host['commands'];
+  readonly extensions?: Host['extensions'];
 }
 
 /** A session that has entered a step. Its host only records calls, and runs requests at once. */
@@ -96,9 +98,14 @@ export function openSession({
   progress,
   activity = {},
   plain = false,
+  commands = ['take-home'],
+  extensions = [],
 }: Setup = {}) {
   const host = {
     plain,
+    commands,
+    extensions,
+    keepsProgress: true,
     request: vi.fn<Host['request']>((task) => void task(new AbortController().signal)),
     runTests: vi.fn(),
     goTo: vi.fn(),
@@ -116,9 +123,6 @@ export function openSession({
     inspectTest: vi.fn<Host['inspectTest']>(async () => GREEN),
     takeTerminal: vi.fn<Host['takeTerminal']>(),
     runCluster: vi.fn(),
-    nameInClass: vi.fn<Host['nameInClass']>(),
-    joinClass: vi.fn(),
-    leaveClass: vi.fn(),
     runExamples: vi.fn(),
     quit: vi.fn(),
   };

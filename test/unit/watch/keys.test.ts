@@ -60,9 +60,9 @@ test.each(ALL_STEPS)('no page of step $number gives a key two meanings, or lists
 
 test('the menu lists only what applies, and leaves the page below it open', () => {
   const [passing, failing] = [open(4).entries(), open(4, RED).entries()];
-  expect(passing).toEqual(expect.arrayContaining([ENTRIES.paper, ENTRIES.bypass, 'Break it: let every node write']));
+  expect(passing).toEqual(expect.arrayContaining([ENTRIES.bypass, 'Break it: let every node write']));
   expect(failing.filter((name) => !passing.includes(name))).toEqual([ENTRIES.guess]);
-  expect(failing).not.toContain(ENTRIES.paper);
+  expect(failing).not.toContain(ENTRIES.bypass);
   const deciding = open(4).after('return');
   const { page } = deciding.session;
   expect(deciding.after('?', 'down', 'q').session.page).toBe(page);

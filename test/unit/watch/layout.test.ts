@@ -101,9 +101,7 @@ test.each([1, 5, 7, 8])('every page of step %i can be read in full, beside a not
       watch.host.request.mockImplementation(() => undefined);
       return watch.after(tested({ ...outcome, step: step.number, printed: 'one\ntwo\n' }), findings);
     };
-    const entries = open()
-      .entries()
-      .filter((name) => name !== ENTRIES.counterexample);
+    const entries = open().entries();
     const single: Move[] = ['return', 'h', 'e', 'v', ...entries.map(entry)];
     for (const [index, sequence] of [[], ...single.map((move) => [move]), [COMPARE, 'y'], ['h', 'h', 'h']].entries()) {
       for (const [sizeIndex, [columns, rows]] of SIZES.entries()) {

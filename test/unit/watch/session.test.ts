@@ -31,7 +31,6 @@ const TYPES = found({
   problems: [{ kind: 'type', file: 'steps/01-peer-selection/select-peers.ts', line: 1, message: 'Type mismatch.' }],
 });
 const SIMULATED = found({ simulation: { recording: recording() } });
-const COUNTEREXAMPLE = found({ counterexample: { failure: { kind: 'todo', text: 'the counterexample' } } as never });
 
 describe('results', () => {
   test('an early failure lasts until the full result or the next save, and needs a running test', () => {
@@ -89,15 +88,6 @@ describe('results', () => {
       openSession({ step }).after(...outcomes.map(tested)).host.runCluster.mock.calls.length;
     expect(starts(8, RED, GREEN, GREEN, RED, GREEN)).toBe(1);
     expect([starts(1, RED, GREEN), starts(8, GREEN, GREEN)]).toEqual([0, 0]);
-  });
-
-  test('the menu opens a counterexample that the tests miss, and a save closes it', () => {
-    const watch = openSession({ step: 2 }).after(tested(GREEN), COUNTEREXAMPLE);
-    expect(watch.screen()).toContain('a case that the tests miss');
-    expect(watch.after(entry(ENTRIES.counterexample)).screen()).toContain('the counterexample');
-    watch.host.request.mockImplementation(() => undefined);
-    expect(watch.save().after(entry(ENTRIES.counterexample)).screen()).not.toContain('the counterexample');
-    expect(watch.host.request).toHaveBeenCalledOnce();
   });
 });
 

@@ -1,8 +1,5 @@
 import { networkInterfaces } from 'node:os';
-import { onTestFinished } from 'vitest';
 import { MemoryNetwork, VirtualClock } from '../../../src/wire/memory.ts';
-import { openRelay, openRelayed } from '../../../src/wire/relay.ts';
-import { overSeveralWays } from '../../../src/wire/multi-transport.ts';
 import type { Transport } from '../../../src/wire/transport.ts';
 import { openUdp } from '../../../src/wire/udp.ts';
 
@@ -21,7 +18,7 @@ const HAS_IPV6 = Object.values(networkInterfaces()).some((list) => list?.some(({
 /** Why a kind cannot be tried here; such tests are skipped. */
 export const NOT_HERE: Readonly<Record<string, string>> = HAS_IPV6 ? {} : { 'UDP over IPv6': 'this machine has no ::1' };
 
-/** The four kinds of transports. What all of them promise is tested with each. */
+/** The workshop's kinds of transports. What all of them promise is tested with each. */
 export const NETWORKS: Readonly<Record<string, () => Promise<TestNetwork>>> = {
   'memory with a virtual clock': async () => {
     const clock = new VirtualClock();
@@ -31,22 +28,6 @@ export const NETWORKS: Readonly<Record<string, () => Promise<TestNetwork>>> = {
   },
   'UDP over IPv4': async () => udp('127.0.0.1'),
   'UDP over IPv6': async () => udp('::1'),
-  'a relay over TCP': async () => {
-    const relay = await openRelay({ host: '127.0.0.1', port: 0 });
-    onTestFinished(() => relay.close());
-    let count = 0;
-    return { open: () => openRelayed({ host: '127.0.0.1', port: relay.port, name: `guest ${count++}` }), nobody: 'nobody', settle: () => {} };
-  },
-  'two ways at once': async () => {
-    const clock = new VirtualClock();
-    const [cable, radio] = [new MemoryNetwork(clock), new MemoryNetwork(clock)];
-    let count = 0;
-    const open = async (): Promise<Transport> => {
-      const name = `b${count++}`;
-      return overSeveralWays(cable.open(name), { radio: radio.open(name) });
-    };
-    return { open, nobody: 'radio/nobody', settle: () => clock.pass(10) };
-  },
 };
 
 function udp(host: string): TestNetwork {

@@ -1,7 +1,7 @@
 /** The text in which an activity is stored, and in which it travels in a zip. */
 import * as v from 'valibot';
 import { ACTIVITY_IN_ZIP } from '../../../course/content/submission-record.ts';
-import type { Entry } from '../../../grade/archives/entry.ts';
+import type { Entry } from '../../../platform/archives/entry.ts';
 import { decode } from '../../../platform/text/encoding.ts';
 import { isNewerThan, readJson, readValue } from '../../../platform/schema.ts';
 import { Activity, mergeActivity, NO_ACTIVITY, withoutPrivate } from './activity.ts';

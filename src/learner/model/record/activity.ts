@@ -4,7 +4,7 @@
  * idempotent. Keys are made of IDs, never of titles. A key's first segment names its group.
  */
 import * as v from 'valibot';
-import { Row } from '../../../playground/row.ts';
+import { Row } from './playground-row.ts';
 import { STAGES } from '../../../course/incidents/progress.ts';
 import { Count, Finite, listOf, validEntries, type Shape } from '../../../platform/schema.ts';
 

@@ -1,7 +1,6 @@
 /** Converts what releases up to 0.6.0 stored in separate places. Converting it again gives the same entries. */
 import * as v from 'valibot';
-import { Row } from '../../../playground/row.ts';
-import type { Dare } from '../../../playground/state.ts';
+import { Row } from './playground-row.ts';
 import { experimentIdFor } from '../../../course/content/experiment-id.ts';
 import { findStep } from '../../../course/content/course-steps.ts';
 import { idOf } from '../../../course/content/step.ts';
@@ -26,7 +25,7 @@ const INCIDENTS = [
 ];
 
 const Texts = listOf(v.string());
-const Dares = validItems(v.custom<Dare>((dare) => typeof dare === 'string'));
+const Dares = validItems(v.string());
 const Decision = v.object({
   value: v.string(),
   isTouched: v.boolean(),

@@ -1,8 +1,23 @@
 /** Stores a playground's rows and dares in the learner's activity. */
-import type { PlaygroundStorage } from '../../../playground/progress.ts';
-import type { Dare, Progress } from '../../../playground/state.ts';
 import type { ActivityStore } from './activity-store.ts';
 import { entriesBelow, write, type Activity, type Change, type Entry } from './activity.ts';
+import type { Row } from './playground-row.ts';
+
+/** What a visitor keeps across a reload. Only the playground knows the dares' names. */
+export interface Progress {
+  readonly rows: readonly Row[];
+  readonly met: readonly string[];
+  readonly skipped: readonly string[];
+  readonly showsAll: boolean;
+}
+
+export interface PlaygroundStorage {
+  load(): Progress;
+  /** Stores the change from `before` to `now`. Every row has its ID. */
+  save(before: Progress, now: Progress): void;
+  /** Calls the listener when something else may have changed what is stored. */
+  onChange(listener: () => void): void;
+}
 
 /** Showing all controls is stored like a dare that was met. */
 const SHOWS_ALL = 'all-controls';
@@ -24,8 +39,8 @@ export function loadPlayground(activity: Activity, id: string): Progress {
   const inState = (wanted: string): string[] => dares.filter(([, { state }]) => state === wanted).map(([dare]) => dare);
   return {
     rows: entriesBelow(activity, 'rows', id).flatMap(([key, { row }]) => (row ? [{ ...row, id: key }] : [])),
-    met: inState('met').filter((dare) => dare !== SHOWS_ALL) as Dare[],
-    skipped: inState('skipped') as Dare[],
+    met: inState('met').filter((dare) => dare !== SHOWS_ALL),
+    skipped: inState('skipped'),
     showsAll: inState('met').includes(SHOWS_ALL),
   };
 }

@@ -1,25 +1,16 @@
 import { expect, test } from 'vitest';
-import { COMMANDS } from '../../../../src/cli/cli.ts';
-import { describeUnused, parse } from '../../../../src/terminal/usage.ts';
 import { rumorHere } from '../../support/cli.ts';
-
-async function warningFor(commandLine: string): Promise<string | undefined> {
-  const [name, ...argv] = commandLine.split(' ');
-  const command = await COMMANDS[name!]!();
-  return describeUnused(command, parse(command, argv));
-}
+import { warningFor } from './command-lines.ts';
 
 test.each([
-  ...['list', 'typecheck', 'scorecard', 'verify', 'kit', 'maelstrom', 'update'].map((name) => [`${name} 3`, '"3"']),
+  ...['list', 'typecheck', 'update'].map((name) => [`${name} 3`, '"3"']),
   ['update old other', '"other"'],
   ['update --from old other', '"other"'],
-  ['grade class --steps 1 --steps 2', '"--steps 1"'],
-  ['grade --merge a.json --fresh --steps 2', '"--steps", "--fresh"'],
 ])('%s names %s as unused', async (commandLine, unused) => {
   expect(await warningFor(commandLine)).toContain(` ignores ${unused};`);
 });
 
-test.each(['list --code solutions', 'check ann.zip 3', 'update old', 'play 5 --kill 1@2 --kill 3@4'])(
+test.each(['list --code solutions', 'update old', 'play 5 --kill 1@2 --kill 3@4'])(
   '%s gets no warning',
   async (commandLine) => {
     expect(await warningFor(commandLine)).toBeUndefined();

@@ -2,26 +2,15 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nextTodoLine } from '../../../../src/course/content/gap-state.ts';
-import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS, STEPS } from '../../../../src/course/content/course-steps.ts';
 import { testFileOf } from '../../../../src/course/content/step.ts';
-import { SOLUTION_STYLES, styledSolution, workedAnswerFile } from '../../../../src/course/content/variants.ts';
-import { currentStarter, knownSolutions } from '../../../../src/course/source/edition.ts';
+import { styledSolution, workedAnswerFile } from '../../../../src/course/content/variants.ts';
+import { currentStarter } from '../../../../src/course/source/edition.ts';
 import { parsePartialStep } from '../../../../src/course/source/partial-step.ts';
-import { isCopyOf } from '../../../../src/course/source/starter-origin.ts';
-import { normalised } from '../../../../src/grade/scoring/same-files.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
-
-test.each(STEPS)("each style of step $number fills only the gaps, and counts as the learner's own work", (step) => {
-  for (const style of SOLUTION_STYLES) {
-    const source = styledSolution(ROOT, step, style)!;
-    expect(starterOf(source, step.number)).toBe(currentStarter(ROOT, step));
-    expect(isCopyOf(normalised(source), knownSolutions(ROOT, step).map(normalised))).toBe(false);
-  }
-});
 
 test('the plain solution is withheld with the reference', () => {
   const root = temporaryFolder();

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from '../../../../src/host/node/random.ts';
-import { ScriptedRandom } from '../../../../src/explore/hunt/scripted-random.ts';
 import { chiSquareBound, Z } from '../../../support/statistics.ts';
 
 const DRAWS = 20_000;
@@ -97,7 +96,7 @@ describe('the seeded random numbers', () => {
   });
 });
 
-it.each([() => new SeededRandom(1), () => new ScriptedRandom(1)])('next and int work when a step passes them on: %s', (make) => {
-  const [{ next, int }, whole] = [make(), make()];
+it('next and int work when a step passes them on', () => {
+  const [{ next, int }, whole] = [new SeededRandom(1), new SeededRandom(1)];
   expect([next(), int(7)]).toEqual([whole.next(), whole.int(7)]);
 });

@@ -2,9 +2,7 @@ import { inspect } from 'node:util';
 import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, test } from 'vitest';
-import { leakFinder } from '../../../../src/distribution/handout/leaks.ts';
 import { readDocument } from '../../../../src/course/content/read-document.ts';
-import { readText } from '../../../../src/course/content/material.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
 
 const PRIMER = 'docs/typescript.md';
@@ -22,8 +20,4 @@ test.each(examples)('the example on line $line prints what its comments say', ({
   });
   expect(promised).not.toEqual([]);
   expect(printed).toEqual(promised);
-});
-
-test('the primer gives away no step', () => {
-  expect(leakFinder(ROOT, [])(readText(ROOT, PRIMER))).toBeUndefined();
 });

@@ -1,10 +1,8 @@
-import { existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { filesBelow } from '../../../../src/platform/fs/copy-folder.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
-import { ROOT } from '../../support/cli.ts';
 import { temporaryFolder } from '../../support/code-folder.ts';
 
 test('removes a folder recursively without following symlinks', () => {
@@ -14,11 +12,4 @@ test('removes a folder recursively without following symlinks', () => {
   removeFolder(folder);
   removeFolder(folder);
   expect([existsSync(folder), existsSync(join(other, 'kept.txt'))]).toEqual([false, true]);
-});
-
-test('nothing calls rmSync or cpSync, which some releases of Node get wrong on Windows', () => {
-  const files = ['src', 'bench', 'take-home'].flatMap((top) =>
-    filesBelow(join(ROOT, top)).map((name) => join(ROOT, top, name)),
-  );
-  expect(files.filter((file) => /\b(rm|cp)Sync\(/.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -5,8 +5,6 @@ import { solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { standardScenario } from '../../../../src/course/content/step-runs.ts';
 import { fileOf, type Step } from '../../../../src/course/content/step.ts';
-import { HUNTER, huntInChild } from '../../../../src/explore/hunt/run-in-child.ts';
-import { isHuntable } from '../../../../src/explore/hunt/scenarios.ts';
 import { removeFile, removeFolder } from '../../../../src/platform/fs/remove.js';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -15,13 +13,13 @@ import { TESTER } from '../../../../src/runner/quick/run-quickly.ts';
 import { record } from '../../../../src/runner/recording/record.ts';
 import { RECORDER } from '../../../../src/runner/recording/recorder-process.ts';
 import { TestRunner } from '../../../../src/runner/tests/runner.ts';
-import { intercepted } from '../../support/intercepted-code.ts';
+import { expectNoCarryOver } from './marking.ts';
 
 const PUSH = ALL_STEPS[1]!;
 const top = join(ROOT, '.workshop', `carry-over-${process.pid}`);
 const code = join(top, 'steps');
 const lifetime = new AbortController();
-keepWarm(join(ROOT, 'src/watch/work/child.ts'), { serves: [TESTER, RECORDER, HUNTER], signal: lifetime.signal });
+keepWarm(join(ROOT, 'src/watch/work/child.ts'), { serves: [TESTER, RECORDER], signal: lifetime.signal });
 const runner = await TestRunner.open({ root: ROOT, code, isQuick: true });
 
 afterAll(async () => {
@@ -34,63 +32,19 @@ beforeEach(() => {
   for (const step of ALL_STEPS) replaceFile(join(code, fileOf(step)), solutionOf(ROOT, step));
 });
 
-/**
- * Code that leaves the number of its save on every object that it can reach, and reports another save's number. Of the
- * classes, it marks only `markedClass`, because one change that replaces the process would hide all others.
- */
-function marking(step: Step, save: number, markedClass = ''): string {
-  return intercepted(
-    step,
-    `(() => {
-      const [MARK, seen] = [Symbol.for('mark'), new WeakSet()];
-      const isBuiltIn = ({ constructor }) => String(constructor).includes('[native code]');
-      function visit(value, isInClass = false) {
-        if (Object(value) !== value || seen.has(value)) return;
-        seen.add(value);
-        const mark = Object.getOwnPropertyDescriptor(value, MARK)?.value ?? ${save};
-        if (mark !== ${save}) console.log('carried over:', Object.keys(value).join());
-        Reflect.defineProperty(value, MARK, { value: ${save}, configurable: true });
-        if (isInClass || ArrayBuffer.isView(value)) return;
-        const parts = value instanceof Map || value instanceof Set ? [...value.values()] : Object.values(value);
-        for (const part of parts) visit(part);
-        for (let each = Object.getPrototypeOf(value); each && !isBuiltIn(each); each = Object.getPrototypeOf(each)) {
-          if (!seen.has(each)) console.log('class:', each.constructor.name);
-          if (each.constructor.name === '${markedClass}') visit(each, true);
-          seen.add(each);
-        }
-      }
-      return (value) => visit(value);
-    })()`,
-  );
-}
-
 const JOBS = {
   tests: (step: Step) => runner.run(step, { patience: 60 }),
   run: (step: Step) => {
     const scenario = { ...standardScenario(step), rememberDead: 10 };
     return record({ step: step.number, code, scenario, trace: false });
   },
-  search: (step: Step) => huntInChild({ step: step.number, code, states: 50 }),
 };
 
-let saves = 0;
-
 test.each(ALL_STEPS)('nothing that step $number receives is handed out again', async (step) => {
-  for (const [name, job] of Object.entries(JOBS)) {
-    if (name === 'search' && !isHuntable(step)) continue;
-    const saveAndRun = async (markedClass?: string) => {
-      replaceFile(join(code, fileOf(step)), marking(step, ++saves, markedClass));
-      return (await job(step)).printed;
-    };
-    const classes = new Set((await saveAndRun()).match(/(?<=class: )\w+/g));
-    expect(await saveAndRun(), name).not.toContain('carried over');
-    // The tests' own classes are evaluated anew, and each of ours is also in one of the other jobs.
-    for (const each of name === 'tests' || ![2, 8].includes(step.number) ? [] : classes) {
-      await saveAndRun(each);
-      expect(await saveAndRun(each), `${name}: ${each}`).not.toContain('carried over');
-    }
-    if (step === PUSH) expect(classes).toContain(name === 'search' ? 'ScriptedRandom' : 'SeededRandom');
-  }
+  // The tests' own classes are evaluated anew, and each of ours is also in a simulation.
+  const inTests = await expectNoCarryOver(code, step, () => JOBS.tests(step), false);
+  const inRun = await expectNoCarryOver(code, step, () => JOBS.run(step), [2, 8].includes(step.number));
+  if (step === PUSH) for (const classes of [inTests, inRun]) expect(classes).toContain('SeededRandom');
 });
 
 test.each([

@@ -1,13 +1,11 @@
 /** One process serves these saves in turn, as in watch mode. */
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { solutionOf } from '../../../../src/course/content/material.ts';
 import { STEPS } from '../../../../src/course/content/course-steps.ts';
 import { standardScenario } from '../../../../src/course/content/step-runs.ts';
 import { fileOf } from '../../../../src/course/content/step.ts';
 import { mistakesOf } from '../../../../src/course/content/variants.ts';
-import { HUNTER, huntInChild } from '../../../../src/explore/hunt/run-in-child.ts';
 import { removeFolder } from '../../../../src/platform/fs/remove.js';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
@@ -23,7 +21,7 @@ const [PEERS, PUSH] = [STEPS[0]!, STEPS[1]!];
 const code = join(ROOT, '.workshop', `warm test (${process.pid})`);
 const lifetime = new AbortController();
 keepWarm(join(ROOT, 'src/watch/work/child.ts'), {
-  serves: [TESTER, RECORDER, HUNTER],
+  serves: [TESTER, RECORDER],
   heapMegabytes: 256,
   signal: lifetime.signal,
 });
@@ -98,16 +96,6 @@ test('a cancelled run reports nothing more, and keeps the process', async () => 
   const outdated = new AbortController();
   const run = save('', { signal: outdated.signal, onPass: () => outdated.abort() });
   await expect(run).rejects.toThrow('aborted');
-  expect(await processId()).toBe(before);
-});
-
-test('a cancelled search stops early enough to keep the process', async () => {
-  const before = await processId();
-  const outdated = new AbortController();
-  const search = huntInChild({ step: 6, code, states: 1_000_000 }, { signal: outdated.signal });
-  await nextTurn();
-  outdated.abort();
-  expect(await search).toHaveProperty('fault');
   expect(await processId()).toBe(before);
 });
 

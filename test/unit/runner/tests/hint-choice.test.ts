@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { checkHintShare } from '../../../../src/verify/hint-accuracy.ts';
 import { starterOf } from '../../../../src/course/content/gaps.ts';
 import { hintsOf } from '../../../../src/course/content/hints.ts';
 import { solutionOf } from '../../../../src/course/content/material.ts';
@@ -44,12 +43,6 @@ test.each(STEPS)('no failure of step $number blames an unwritten gap, whichever 
       expect(written).toContain(gapToHint(outcome, solution));
     }
   }
-});
-
-test('verify requires 90% of the hints to be for the faulty gap', () => {
-  const results = (right: number) => Array.from({ length: 100 }, (_, i) => ({ hinted: i < right }));
-  expect(checkHintShare([...results(90), {}])).toEqual([]);
-  expect(checkHintShare(results(89))).toHaveLength(1);
 });
 
 test('the hint follows the failure on screen while the other tests are still running', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { chainTo } from '../../../../src/playback/causal-chain.ts';
 import { textOf } from '../../../../src/platform/text/line.ts';
 import { drawWhy, whyLines } from '../../../../src/view/explain-belief.ts';
 import { filmOf } from '../../terminal-viewer/films.ts';
@@ -37,12 +36,4 @@ test('reports a node with no suspicion yet, and shows the start of the diagram o
     expect(lines.length).toBeLessThan(Math.max(2, rows));
     for (const row of lines) expect(textOf(row).length).toBeLessThanOrEqual(columns);
   }
-});
-
-test('a chain recognizes a probe by its messages, not by their labels', () => {
-  const { arrows, origin } = chainTo(found, 5, 15);
-  expect([...new Set(arrows.map(({ probe }) => probe))]).toEqual(['start', 'follow-up', undefined]);
-  expect(origin).toContain('pinged 17');
-  const rumor = { ...filmOf('decay'), key: 'ping:' };
-  expect(chainTo(rumor, 12, rumor.frames.length - 1).origin).toBeUndefined();
 });

@@ -1,0 +1,2 @@
+/** Builds the page. */
+export { buildEdition } from './build/edition.ts';

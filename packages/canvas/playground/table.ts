@@ -1,0 +1,103 @@
+/** The playground's results as a table. A column appears only once it has something to say. */
+import { percent } from '../../../src/platform/text/brief.ts';
+import type { Row } from '../../../src/learner/model/record/playground-row.ts';
+import type { Code, PlaygroundState } from './state.ts';
+import { listText } from '../../../src/platform/text/list.ts';
+
+export interface Table {
+  readonly headings: readonly string[];
+  /** The latest comes first. */
+  readonly rows: readonly {
+    readonly cells: readonly string[];
+    readonly isRunning: boolean;
+    readonly isCompared: boolean;
+  }[];
+  /** Says whether the latest result can be compared with an earlier one. */
+  readonly comparison: string | undefined;
+  /** Says when the count of messages ends. */
+  readonly counting: string;
+}
+
+/** A rumor that starts by itself gets no row while it runs. */
+export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Table {
+  const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
+  const all = [...(running ? [running] : []), ...rows.toReversed()];
+  const [latest, ...earlier] = rows.filter(({ isUnfinished }) => isUnfinished !== true).toReversed();
+  const partner = earlier.find((row) => row.step === latest!.step && differencesOf(latest!, row).length === 1);
+  const withOf = (row: Row): string => circumstancesOf(row, row !== running && otherCodeOf(row, code));
+  const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
+    ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
+    ['Rounds', true, (row) => String(row.rounds)],
+    ['Messages', true, (row) => row.messages.toLocaleString('en')],
+    ['Missed', true, (row) => (row === running ? '…' : String(row.missed))],
+    ['By repair', all.some((row) => row.hasRepair), (row) => (row.hasRepair ? String(row.repaired) : 'off')],
+    ['With', all.some((row) => withOf(row) !== ''), withOf],
+  ];
+  const shown = all.length === 0 ? [] : columns.filter(([, isShown]) => isShown);
+  return {
+    headings: shown.map(([heading]) => heading),
+    rows: all.map((row) => ({
+      cells: shown.map(([, , cell]) => cell(row)),
+      isRunning: row === running,
+      isCompared: partner !== undefined && (row === partner || row === latest),
+    })),
+    comparison: earlier.length === 0 ? undefined : describePair(latest!, partner ?? earlier[0]!),
+    counting: code.features.includes('decay')
+      ? 'Messages include replies, until the gossip stops.'
+      : 'Messages are counted until the last node is reached.',
+  };
+}
+
+const FACTORS = {
+  fanout: 'the fanout',
+  writes: 'the number of rumors',
+  loss: 'the loss',
+  wasCut: 'the cut',
+  crashed: 'the crashes',
+  hasRepair: 'repair',
+  code: 'the code',
+} as const;
+
+function differencesOf(one: Row, other: Row): string[] {
+  const factors = Object.keys(FACTORS) as (keyof typeof FACTORS)[];
+  return factors.filter((name) => one[name] !== other[name]).map((name) => FACTORS[name]);
+}
+
+function describePair(latest: Row, other: Row): string {
+  if (latest.step !== other.step) return 'The last two results are from different steps, so they are not a fair pair.';
+  const differences = differencesOf(latest, other);
+  if (differences.length === 0) return 'The last two results differ only by chance.';
+  if (differences.join() === FACTORS.fanout && !showsCostOfFanout(latest, other)) {
+    return 'The bold rows differ only in the fanout, but too little to show its cost. Try a higher one.';
+  }
+  if (differences.length === 1) return `The bold rows differ only in ${differences[0]}.`;
+  return `The last two results differ in ${listText(differences)}, so they are not a fair pair.`;
+}
+
+/** Two runs with the same settings can differ by this factor. */
+const CHANCE = 1.1;
+
+function showsCostOfFanout(one: Row, other: Row): boolean {
+  const [low, high] = one.fanout < other.fanout ? [one, other] : [other, one];
+  return high.messages > low.messages * CHANCE;
+}
+
+function otherCodeOf(row: Row, { id, step }: Code): string | false {
+  if (row.step !== undefined && row.step !== step) return `step ${String(row.step).padStart(2, '0')}`;
+  return row.code !== id && 'earlier code';
+}
+
+function circumstancesOf(row: Row, otherCode: string | false): string {
+  const { writes, loss, wasCut, crashed, isOpening, isUnfinished } = row;
+  const circumstances = [
+    otherCode,
+    isOpening === true && 'the opening rumor',
+    isUnfinished === true && 'an interruption',
+    writes === 0 && 'an earlier rumor',
+    writes > 1 && `${writes} rumors`,
+    loss > 0 && `${percent(loss)} loss`,
+    wasCut && 'a cut',
+    crashed > 0 && `${crashed} crashed`,
+  ];
+  return circumstances.filter((each) => each !== false).join(', ');
+}

@@ -1,0 +1,2 @@
+/** The command that another package extends. */
+export { check, namesWork } from './commands/check.ts';

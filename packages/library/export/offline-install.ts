@@ -1,0 +1,68 @@
+import { readFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
+import { createRequire, findPackageJSON } from 'node:module';
+import { dirname, join } from 'node:path';
+import { npm } from '../../../src/platform/process/run-npm.ts';
+import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
+import { removeFolder } from '../../../src/platform/fs/remove.js';
+
+/** pnpm installs a package as a link. */
+const WHOLE_TREE = { recursive: true, dereference: true };
+
+/**
+ * Copies the build tools from the workshop's packages and builds the library, because `npm install` can take minutes
+ * on classroom Wi-Fi. On failure, removes the copies and returns false.
+ */
+export async function installOffline(folder: string): Promise<boolean> {
+  const installed = join(folder, 'node_modules');
+  try {
+    const { devDependencies = {} } = manifestIn(folder);
+    for (const [name, from] of packages(Object.keys(devDependencies), import.meta.filename)) {
+      await cp(from, join(installed, name), WHOLE_TREE);
+    }
+    // Links the compiler into node_modules/.bin without downloading anything.
+    await npm(['rebuild', '--ignore-scripts'], folder);
+    await npm(['run', 'prepare'], folder);
+    return true;
+  } catch {
+    removeFolder(installed);
+    return false;
+  }
+}
+
+/** Makes a package of the workshop a dependency of the library in `folder`, and installs it there. */
+export async function addDependency(folder: string, name: string): Promise<void> {
+  const from = dirname(findPackageJSON(name, import.meta.url)!);
+  const manifest = manifestIn(folder);
+  const dependencies = { ...manifest.dependencies, [name]: `^${manifestIn(from).version}` };
+  replaceFile(join(folder, 'package.json'), `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`);
+  await cp(from, join(folder, 'node_modules', name), WHOLE_TREE);
+}
+
+/** What is used of a package.json. */
+type Manifest = Partial<Record<'dependencies' | 'devDependencies' | 'optionalDependencies', object>> & {
+  readonly version: string;
+};
+
+function manifestIn(folder: string): Manifest {
+  return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+}
+
+/** Resolves the packages from the file `importer`, along with their transitive dependencies. */
+function packages(names: readonly string[], importer: string): [name: string, folder: string][] {
+  return names.flatMap((name) => {
+    const folder = dirname(createRequire(importer).resolve(`${name}/package.json`));
+    const { dependencies = {}, optionalDependencies = {} } = manifestIn(folder);
+    const here = Object.keys(optionalDependencies).filter((each) => isInstalled(each, folder));
+    return [[name, folder], ...packages([...Object.keys(dependencies), ...here], join(folder, 'package.json'))];
+  });
+}
+
+/** Optional dependencies for other platforms are not installed. */
+function isInstalled(name: string, importer: string): boolean {
+  try {
+    return createRequire(join(importer, 'package.json')).resolve(`${name}/package.json`) !== '';
+  } catch {
+    return false;
+  }
+}

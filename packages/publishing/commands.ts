@@ -1,0 +1,2 @@
+/** The command that another package extends. */
+export { buildKit, kit } from './commands/kit.ts';

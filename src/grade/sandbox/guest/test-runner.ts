@@ -1,4 +1,0 @@
-/** The part of the quick runner that the sandbox uses. `bundle-tests.ts` evaluates it in a scope of its own. */
-export { firstUnsupported, UnsupportedError } from '../../../runner/quick/unsupported.ts';
-export { VITEST } from '../../../runner/quick/vitest-module.ts';
-export { collectFile, registered, runTask, type Task } from '../../../runner/quick/vitest-shim.ts';

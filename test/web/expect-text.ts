@@ -1,6 +1,0 @@
-import { expect } from 'vitest';
-import type { Page } from '../slides/driver.ts';
-
-export async function expectText(page: Page, selector: string, text: string): Promise<void> {
-  await expect.poll(() => page.textContent(selector)).toContain(text);
-}
