@@ -14,8 +14,7 @@ export async function enter(argv) {
   if (argv[0] === '--version') return void process.stdout.write(`${releaseOf(root)}\n`);
   const home = isPutAway(root) ? moveOut(root, process.cwd()) : root;
   if (home === undefined) return void (process.exitCode = 1);
-  // Releases before the first package have no move-out.js.
-  if (home !== root && (argv.join() === 'update' || !existsSync(join(home, 'src', 'cli', 'move-out.js')))) {
+  if (home !== root && argv.join() === 'update') {
     const how = `To upgrade, run the new package in an empty folder with: update --from "${home}"`;
     process.stderr.write(`The workshop in ${home} was not upgraded. ${how}\n`);
   }

@@ -1,9 +1,17 @@
 // @ts-check
 // Copies the workshop out of `node_modules` when it was installed as a package. Plain JavaScript, because it runs
 // before TypeScript can be loaded.
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { copyTree } from '../platform/fs/copy-tree.js';
 import { PACKED_FILE } from '../platform/fs/packed-file.js';
 
 const NAME = 'rumor-has-it';
@@ -39,7 +47,11 @@ export function moveOut(root, cwd) {
   /** @param {string} path */
   const shouldCopy = (path) => nameOf(path) !== 'rumor.js' && !nameOf(path).split(sep).some(isGenerated);
   try {
-    copyTree(root, folder, (from, to) => shouldCopy(from) && canOverwrite(from, to));
+    cpSync(root, folder, {
+      recursive: true,
+      dereference: true,
+      filter: (from, to) => shouldCopy(from) && canOverwrite(from, to),
+    });
     restoreUnpackedFiles(folder);
     notePackedSteps(root, folder);
     if (readdirSync(cwd).every((name) => name === NAME || INSTALL_ARTIFACTS.test(name))) writeForwarders(cwd);
@@ -147,6 +159,7 @@ function readInstallManifest(file) {
 function restoreUnpackedFiles(folder) {
   const copies = join(folder, 'generated', 'unpacked');
   for (const name of readdirSync(copies, { recursive: true, encoding: 'utf8' })) {
-    if (name.endsWith('.txt')) copyTree(join(copies, name), join(folder, name.replace(/\.txt$/, '')), canOverwrite);
+    if (!name.endsWith('.txt')) continue;
+    cpSync(join(copies, name), join(folder, name.replace(/\.txt$/, '')), { filter: canOverwrite });
   }
 }

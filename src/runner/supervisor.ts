@@ -150,8 +150,7 @@ export class Supervisor {
     const { entry, args = [], nodeFlags = [], env, stdout = 'pipe', heapMegabytes, isUnwatched } = this.#program;
     const child = fork(entry, args, {
       execArgv: [...nodeFlags, `--max-old-space-size=${heapMegabytes ?? TEST_HEAP_MEGABYTES}`],
-      // No child uses TLS, and Node 20 would spend a tenth of a second on the extra certificates of a company's proxy.
-      env: { ...process.env, ...env, ...reporting.env, NODE_EXTRA_CA_CERTS: undefined },
+      env: { ...process.env, ...env, ...reporting.env },
       stdio: reporting.stdio('ignore', stdout, 'pipe'),
       serialization: 'advanced',
     });

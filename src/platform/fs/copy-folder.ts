@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { JUNK_FILES } from './junk.ts';
 import { replaceFile } from './replace-file.ts';
 
-/** Follows symlinks. Unlike `copyTree`, it creates writable copies of read-only files. */
+/** Follows symlinks. Unlike `cpSync`, it creates writable copies of read-only files. */
 export function copyFolder(from: string, to: string, isWanted: (name: string) => boolean = () => true): void {
   for (const name of filesBelow(from).filter(isWanted)) replaceFile(join(to, name), readFileSync(join(from, name)));
 }
