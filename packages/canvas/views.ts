@@ -1,8 +1,7 @@
 /** Draws runs, walkthroughs, the playground and the tour in a page. */
 export { CanvasPlayer } from './drawing/canvas-player.ts';
 export { renderCard } from './drawing/cards.ts';
-export { countWords, Layout, type Actions } from './drawing/layout.ts';
-export { Legend } from './drawing/legend.ts';
+export { countsOf, Legend } from './drawing/legend.ts';
 export { NodeNumbers } from './drawing/node-numbers.ts';
 export { Picture } from './drawing/picture.ts';
 export type { Pointed } from './drawing/pointer.ts';

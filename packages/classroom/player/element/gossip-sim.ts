@@ -14,7 +14,8 @@ import { figuresOf, namedTotal, type Figure } from '../model/figures.ts';
 import { codeWanted, loadNode, loadStandalone, whenCodeChanges } from '../model/code.ts';
 import type { Frame, Recording } from '../../../../src/recording/recording.ts';
 import { el, keepKeys, prefersStillness } from '../../../canvas/dom.ts';
-import { countWords, Layout, Picture, CanvasPlayer, type Actions } from '../../../canvas/views.ts';
+import { Picture, CanvasPlayer } from '../../../canvas/views.ts';
+import { countWords, Layout, type Actions } from './layout.ts';
 
 /** A run was used by hand; a run has moved on. Whoever shows the same run listens. */
 export const USED = 'gossip-used';

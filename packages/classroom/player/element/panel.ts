@@ -1,6 +1,5 @@
-import type { Run } from '../run/run.ts';
-import { el, setText } from './controls.ts';
-import type { Answer } from '../run/answer.ts';
+import type { Run, Answer } from '../../../canvas/runs.ts';
+import { el, setText } from '../../../canvas/dom.ts';
 
 /** What a node answers, beside the picture, and a list of its messages to ask about. */
 export class Panel {

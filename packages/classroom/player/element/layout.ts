@@ -1,18 +1,13 @@
-import { runCommand, runQuery } from '../../../src/course/scenario/link.ts';
-import { DECK_STEPS } from '../../../src/course/content/course-steps.ts';
-import { isApplication } from '../../../src/sim/clients/workloads.ts';
-import type { Answer } from '../run/answer.ts';
-import type { Run } from '../run/run.ts';
-import { roundAt } from '../../../src/recording/warp.ts';
-import type { Turnable } from '../run/settings.ts';
+import { runCommand, runQuery } from '../../../../src/course/scenario/link.ts';
+import { DECK_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { isApplication } from '../../../../src/sim/clients/workloads.ts';
+import type { Answer, Run, Turnable } from '../../../canvas/runs.ts';
+import { roundAt } from '../../../../src/recording/warp.ts';
 import { Bar, type Playback } from './bar.ts';
-import { button, el, knobControl, setText, type KnobControl } from './controls.ts';
-import { knobOf } from './knobs.ts';
-import { countsOf, Legend } from './legend.ts';
+import { button, el, knobControl, setText, knobOf, type KnobControl } from '../../../canvas/dom.ts';
+import { countsOf, Legend, Surface, type Picture } from '../../../canvas/views.ts';
 import { Panel } from './panel.ts';
-import type { Picture } from './picture.ts';
 import STYLE from './layout.css?inline';
-import { Surface } from './surface.ts';
 import { Tools, type Deeds } from './tools.ts';
 
 /** What the controls ask for. */

@@ -1,7 +1,6 @@
-import { COUNT, readNumber } from '../../../src/platform/text/read-number.ts';
-import { numberField } from './number-field.ts';
-import type { Run } from '../run/run.ts';
-import { button, el, setText } from './controls.ts';
+import { COUNT, readNumber } from '../../../../src/platform/text/read-number.ts';
+import { numberField, button, el, setText } from '../../../canvas/dom.ts';
+import type { Run } from '../../../canvas/runs.ts';
 
 /** What the bar asks for. */
 export interface Playback {

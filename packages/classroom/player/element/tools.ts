@@ -1,10 +1,8 @@
-import { COUNT, readNumber } from '../../../src/platform/text/read-number.ts';
-import { numberField } from './number-field.ts';
-import type { NodeId } from '../../../src/gossip/types.ts';
-import type { Run } from '../run/run.ts';
-import type { Click } from '../run/run-state.ts';
+import { COUNT, readNumber } from '../../../../src/platform/text/read-number.ts';
+import { numberField, button, el, setText } from '../../../canvas/dom.ts';
+import type { NodeId } from '../../../../src/gossip/types.ts';
+import type { Run, Click } from '../../../canvas/runs.ts';
 import { showValue } from './bar.ts';
-import { button, el, setText } from './controls.ts';
 
 /** What can be done to a node, or to the network, and what asks it. */
 export interface Deeds {
