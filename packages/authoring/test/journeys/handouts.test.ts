@@ -155,17 +155,22 @@ describe('every handout has what is released, and no marker that should stay', (
     ]);
     const first = await run('publish', students, '--hints', 'none', ...exclusions);
     expect(first).toContain('Removed dist/slides/index.html');
+    const texts = textsIn(students);
+    expect(markersIn(texts)).toEqual(['syllabus']);
+    const findLeak = leakFinder(ROOT, releasedUpTo(0));
+    expect(texts.flatMap((text) => findLeak(text) ?? [])).toEqual([]);
+    await expectReleased(new Workshop(students), 0);
   });
 
-  test.for([0, 3, ALL_STEPS.length])('with the solutions up to step %i', async (released) => {
+  test.for([3, ALL_STEPS.length])('with the solutions up to step %i', async (released) => {
     const isAll = released === ALL_STEPS.length;
-    if (released > 0) await run('publish', students, '--solutions', String(released));
+    await run('publish', students, '--solutions', String(released));
     await run('web', 'build');
     await run('slides', 'build');
     const [page, deck, installed] = [built('workshop.html'), built('slides/index.html'), pack(new Workshop(students))];
     const editions = [students, installed];
     expect(filesIn(pack(instructor), '.')).toEqual(['LICENSE', 'README.md', 'package.json', 'rumor.js']);
-    if (HAS_REGISTRY) {
+    if (HAS_REGISTRY && !isAll) {
       await run('kit');
       const stick = temporaryFolder();
       unzip(join(instructor.root, 'dist', 'rumor-kit.zip'), stick);
@@ -182,22 +187,22 @@ describe('every handout has what is released, and no marker that should stay', (
     const findLeak = leakFinder(ROOT, releasedUpTo(released));
     expect([...texts.flat(), page, deck].flatMap((text) => findLeak(text) ?? [])).toEqual([]);
 
-    expect(page.includes(`solutions/${fileOf(ALL_STEPS[2]!)}`)).toBe(released >= 3);
-    expect(deck.includes('Order the updates, keep the maximum')).toBe(released >= 3);
+    expect([2, 3].map((index) => page.includes(`solutions/${fileOf(ALL_STEPS[index]!)}`))).toEqual([true, isAll]);
+    expect(deck.includes('Order the updates, keep the maximum')).toBe(true);
     for (const folder of editions) await expectReleased(new Workshop(folder), released);
     expect((await rumor(['list'], {}, installed)).stdout).toContain('Peer selection');
 
-    if (CAN_PRINT && released === 0) {
+    if (CAN_PRINT && !isAll) {
       const print = [process.execPath, 'rumor.js', 'slides', 'pdf', '--path', 'talk'];
       execFileSync('unshare', [...ISOLATED, ...print], { cwd: instructor.root });
       // The PDF is printed from the deck that the command has just built.
       expect(built('slides/index.html')).toBe(deck);
-      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-0-none/);
+      expect(built('slides/rumor-has-it.pdf')).toMatch(/^%PDF[^]*%rumor-handout-e-none/);
     }
   });
 
   test('withdrawing solutions removes the builds, and the private deck has everything', async () => {
-    await run('publish', students, '--solutions', '3');
+    await run('publish', students, '--solutions', '2');
     expect(filesAt(join(instructor.root, 'dist'), ['workshop.html', 'rumor-kit.zip', 'slides/index.html'])).toEqual([]);
     await run('slides', 'build', '--private');
     expect(markersIn([built('private-slides/index.html')])).toEqual(['excluded', 'notes', 'solution']);

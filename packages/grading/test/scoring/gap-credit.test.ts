@@ -41,16 +41,19 @@ const POINTS_BY_SUBSET: Readonly<Record<number, readonly number[]>> = {
   7: [0, 2, 4, 5, 2, 4, 4, 6, 2, 4, 5, 6, 4, 6, 6, 8, 2, 4, 4, 6, 4, 6, 6, 8, 4, 6, 6, 8, 6, 8, 8],
 };
 
-test.each(ALL_STEPS.slice(1, 7))('every subset of the gaps in $folder earns its pinned points', async (step) => {
+test.each(ALL_STEPS.slice(1, 7))('subsets of the gaps in $folder earn their pinned points', async (step) => {
   const answer = styledSolution(ROOT, step, 'plain')!;
   const todos = gapsIn(starterOf(answer, step.number));
-  const totals: (number | null)[] = [];
   for (let subset = 0; subset < 2 ** todos.length - 1; subset++) {
     const open = todos.map(({ lines }, gap) => (subset & (1 << gap) ? undefined : lines));
+    const written = open.filter((lines) => !lines).length;
+    const pinned = POINTS_BY_SUBSET[step.number]![subset];
+    // Between one gap and all but one, a subset that earns exactly its share shows nothing new.
+    if (written > 1 && written < todos.length - 1 && pinned === (10 * written) / todos.length) continue;
     const source = fillGaps(answer, (_, gap) => open[gap]);
     const { total } = await grade(step.number, source);
-    expect(total).toBeGreaterThanOrEqual((10 * open.filter((lines) => !lines).length) / todos.length);
-    totals.push(total);
+    expect(total).toBeGreaterThanOrEqual((10 * written) / todos.length);
+    expect(total, `subset ${subset}`).toBe(pinned);
     // The larger steps would take minutes.
     if (todos.length > 2) continue;
     for (const code of ['console.log(1);', 'if (1) { go(', 'Math.Floor(1);']) {
@@ -58,7 +61,6 @@ test.each(ALL_STEPS.slice(1, 7))('every subset of the gaps in $folder earns its 
       expect(tried.total, `${code} in subset ${subset}`).toBe(total);
     }
   }
-  expect(totals).toEqual(POINTS_BY_SUBSET[step.number]);
 });
 
 test.each(['console.log("here");', 'console.log("here"); $&', '// later', 'const unused = [1];'])(

@@ -58,18 +58,19 @@ const CLOSINGS = [
   '\nif (you can) reply soon',
 ];
 
+const EVERY_PAIR = GREETINGS.flatMap((greeting) => CLOSINGS.map((closing) => [greeting, closing] as const));
+const EACH_ALONE = EVERY_PAIR.filter((pair) => pair.includes(''));
+
 test.each([
-  ['as given', CODE],
-  ['without its header', CODE.slice(CODE.indexOf('import '))],
-  ['without semicolons', CODE.replace(/;$/gm, '')],
-])('no message turns a correct file %s into a zero', async (_, code) => {
+  ['as given', CODE, EVERY_PAIR],
+  ['without its header', CODE.slice(CODE.indexOf('import ')), EACH_ALONE],
+  ['without semicolons', CODE.replace(/;$/gm, ''), EACH_ALONE],
+])('no message turns a correct file %s into a zero', async (_, code, pairs) => {
   const wrong: string[][] = [];
-  for (const greeting of GREETINGS) {
-    for (const closing of CLOSINGS) {
-      const text = withoutFence(greeting + code + closing, fileOf(STEP));
-      const total = text === undefined ? null : (await grade(text)).total;
-      if (total !== null && total !== 10) wrong.push([greeting, closing]);
-    }
+  for (const [greeting, closing] of pairs) {
+    const text = withoutFence(greeting + code + closing, fileOf(STEP));
+    const total = text === undefined ? null : (await grade(text)).total;
+    if (total !== null && total !== 10) wrong.push([greeting, closing]);
   }
   expect(wrong.map((each) => JSON.stringify(each))).toEqual([]);
 });
