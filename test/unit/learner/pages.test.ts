@@ -139,6 +139,20 @@ test('the findings lead to an incident until one is diagnosed, and then to the l
   expect(next()).toEqual({ kind: 'library' });
 });
 
+test('a copy without the exporter offers no library', () => {
+  const { host } = open(findingsPage, { step: 8 });
+  const progress = { variant: 2, stage: 'remedies', hints: 0, tried: {}, estimated: [] } as const;
+  host.addActivity(noteIncident(host.activity(), INCIDENT.id, progress));
+  const offered = (lacksLibrary: boolean) =>
+    [courseMap({ ...host, lacksLibrary }), findingsPage({ ...host, lacksLibrary }).blocks()].map((page) =>
+      JSON.stringify(page).includes('your library'),
+    );
+  expect([offered(false), offered(true)]).toEqual([
+    [true, true],
+    [false, false],
+  ]);
+});
+
 test("the map has the course in order, with the learner's choices, and opens a passing step's decision", async () => {
   const { host, block, settled } = open(decisionPage(new DecisionPage(DECISION)));
   const row = () => courseMap(host).find(({ code }) => code === 'd1')!;

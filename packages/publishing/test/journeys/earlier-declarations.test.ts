@@ -1,4 +1,4 @@
-/** An instructor has registered a step and changed points in the `src` of 0.7.0, as its manual said, and upgrades. */
+/** An instructor has adapted 0.7.0 as its manual said, in files that have since moved or been replaced, and upgrades. */
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -6,9 +6,11 @@ import { fillGaps } from '../../../../src/course/content/gaps.ts';
 import { ROOT } from '../../../../test/unit/support/cli.ts';
 import { temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
 import { Workshop } from '../../../../test/journeys/workshop.ts';
+import { readCourse } from '../../../../src/course/files/course-file.ts';
 
 const RELEASE = 'd581469b';
 const [STEPS, RUBRICS] = ['src/course/content/steps.ts', 'src/grade/scoring/rubrics.ts'];
+const [STYLE, OUR_STYLE] = ['page/style/base.css', 'h1 { color: teal; }\n'];
 const REGISTRATION = `  {
     number: 11,
     folder: '11-flooding',
@@ -42,11 +44,14 @@ function adapt(old: Workshop): void {
   edit(old, STEPS, 'scenario: { rounds: 100, k: 2 }', 'scenario: { nodes: 47, rounds: 100, k: 2 }');
   edit(old, RUBRICS, /('01-peer-selection': \{\s*scored: \[)[^\]]*/, "$1'can pick every peer'");
   edit(old, RUBRICS, /^\};\n$/m, "  '11-flooding': { scored: ['reaches every node in one round'] },\n};\n");
-  old.write('course.json', JSON.stringify({ version: 1, released: 2, folder: '../students' }));
+  old.write(`web/${STYLE}`, `${old.read(`web/${STYLE}`)}${OUR_STYLE}`);
+  old.write('course.json', JSON.stringify({ version: 1, released: 2, folder: '../students', exclude: ['bench'] }));
 }
 
 async function expectConverted(copy: Workshop): Promise<void> {
   expect([STEPS, RUBRICS].filter((name) => existsSync(join(copy.root, name)))).toEqual([]);
+  expect(copy.read(`packages/browser/${STYLE}`)).toContain(OUR_STYLE);
+  expect(readCourse(copy.root)?.exclude).toEqual(['packages/authoring/bench', 'packages/library/bench']);
   expect(copy.read('course-order.txt')).toMatch(/^#.*\n01-11\n$/);
   const declared = (folder: string) => JSON.parse(copy.read(`steps/${folder}/step.json`));
   expect(declared('01-peer-selection').points.scored).toEqual(['can pick every peer']);
