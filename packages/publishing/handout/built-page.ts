@@ -1,6 +1,5 @@
 /** Finds the built browser edition, which `web` and `room` serve. */
 import { join } from 'node:path';
-import * as v from 'valibot';
 import { readIfThere } from '../../../src/platform/fs/files.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { Handout } from './handout.ts';

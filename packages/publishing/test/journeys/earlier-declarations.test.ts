@@ -1,4 +1,4 @@
-/** An instructor has adapted 0.7.0 as its manual said, in files that have since moved or been replaced, and upgrades. */
+/** An instructor has adapted 0.7.0, in files that have since moved or been replaced, and upgrades. */
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
