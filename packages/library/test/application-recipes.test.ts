@@ -44,7 +44,7 @@ function deleteLikes(): void {
 describe.each([REFERENCE, ...alternativesOf(ROOT, APPLICATIONS_STEP)])('$title', ({ source }) => {
   const step = load(source!);
   const { createCounter, createCart } = load(readText(ROOT, 'packages/library/template/applications.ts'), {
-    '../steps/10-applications/applications.ts': step,
+    '../../../steps/10-applications/applications.ts': step,
     './application-store.ts': { oncePerStore },
   });
   const run = (recipe: string | undefined, gossip: Gossip): Counter =>
