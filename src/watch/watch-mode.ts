@@ -306,6 +306,7 @@ class WatchMode implements Host {
       questions: questionsOf(ROOT, step),
       experiments: experimentsOf(ROOT, step),
       takeaways: takeawaysOf(ROOT),
+      lacksReward: (step.reward === 'paper' || step.reward === 'scorecard') && !this.commands.includes('lab'),
     };
     const saved = this.#read(step);
     this.#wayBack = this.#options.code === 'steps' ? describeUndoOfReset(ROOT, step) : undefined;

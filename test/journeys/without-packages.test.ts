@@ -32,6 +32,11 @@ test.runIf(HAS_TERMINAL)('a learner does steps 01 to 08, and is offered nothing 
   watch.press('\x03');
   expect(await watch.ended).toBe(0);
 
+  const decay = workshop.terminal('start', '4', '--no-open', '--plain');
+  expect(await decay.shows(/This step is done[^]*\? /)).not.toContain('paper');
+  decay.press('\x03');
+  await decay.ended;
+
   const { stdout } = await workshop.run('list');
   expect(stdout.match(/^\d\d {2}.* done\b/gm), stdout).toHaveLength(REQUIRED_STEPS.length);
   expect(await workshop.run('play', '8')).toMatchObject({ code: 0, stdout: expect.stringContaining('end:') });
@@ -45,12 +50,22 @@ test('an import keeps what only a package reads, and the limits of a course', as
   old.save(REQUIRED_STEPS[0]!, alternativesOf(ROOT, REQUIRED_STEPS[0]!)[0]!.source!);
   old.write('.workshop/room.json', room);
   old.write('course.json', '{ "version": 2, "released": [], "folder": "../students" }');
+  old.write('test/01-peer-selection.test.ts', `${old.read('test/01-peer-selection.test.ts')}// Ours.\n`);
   const imported = await workshop.run('update', '--from', old.root);
+  expect(imported.stdout).toMatch(/not carried over.*\n +edited +test\/01-peer-selection/);
+  expect(imported.stdout).not.toContain('rumor publish');
   expect(imported).toMatchObject({ code: 0, stdout: expect.stringContaining('Imported select-peers.ts') });
   expect(workshop.read('.workshop/room.json')).toBe(room);
   expect(workshop.read('.npmignore')).toMatch(/\n\*\n$/);
   for (const command of ['publish', 'kit', 'web', 'slides']) expect((await workshop.run(command)).code).toBe(2);
   expect(existsSync(join(workshop.root, 'dist'))).toBe(false);
+});
+
+test('an import refuses to leave the points of an earlier release behind', async () => {
+  const [old, rubrics] = [Workshop.at('d581469b'), 'src/grade/scoring/rubrics.ts'];
+  old.write(rubrics, `${old.read(rubrics)}// Ours.\n`);
+  const imported = await withoutPackages().run('update', '--from', old.root);
+  expect(imported).toMatchObject({ code: 2, stderr: expect.stringContaining(rubrics) });
 });
 
 test('the quick tests and the type check pass', async () => {

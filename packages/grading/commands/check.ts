@@ -43,7 +43,10 @@ export const check: Command = {
     'node rumor check merge.ts               test a pasted file, on the solutions of the earlier steps',
   ],
   async run(args, context) {
-    if (!namesWork(args)) throw new UsageError('name the step or the work to check, for example: node rumor check 3');
+    if (!namesWork(args)) {
+      const whole = 'verify' in context.commands ? '' : '. Checking the whole course needs packages/authoring';
+      throw new UsageError(`name the step or the work to check, for example: node rumor check 3${whole}`);
+    }
     const runCommand = async (name: string, argv: readonly string[]): Promise<number> => {
       const command = await context.commands[name]!();
       return command.run(parse(command, argv), context);

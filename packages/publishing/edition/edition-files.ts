@@ -49,7 +49,7 @@ async function manifestFor(handout: Handout, previous?: Manifest): Promise<Manif
   const steps: Record<string, PublishedStep> = {};
   for (const step of ALL_STEPS) {
     if (titles[step.folder]!.length === 0) {
-      const fix = `Check its imports with node rumor verify --step ${step.number}`;
+      const fix = `Check its imports with node rumor step ${step.number} --code solutions`;
       throw new UsageError(`test/${step.folder}.test.ts: no tests ran, so students could not pass this step. ${fix}`);
     }
     const starters = startersToPublish(handout, step, previous);

@@ -68,6 +68,9 @@ function exclusions(root: string, requested: readonly string[]): string[] {
     }
     const lost = needed.find(matches);
     if (lost === undefined) continue;
+    if (isRequested && /^packages\/[^/]+$/.test(path)) {
+      throw new UsageError(`--exclude ${path}: students get the packages that this copy has. To omit one, delete it`);
+    }
     const advice = lost.endsWith('/hints.md') ? '. To withhold hints, use publish --hints' : '';
     if (isRequested)
       throw new UsageError(`--exclude ${path}: students need ${lost}, so it cannot be left out${advice}`);

@@ -1,5 +1,5 @@
 /** Carries the files that an instructor has added or changed in an older copy over to this one. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
 import { releaseFiles } from '../../../src/course/source/file-lists.ts';
@@ -52,7 +52,7 @@ export function carryOwnFiles(root: string, from: string): CarriedFiles | undefi
   function carry(change: LeftChange): void {
     const { kind, name } = change;
     if (kind === 'deleted') {
-      if (!isFile(join(root, name))) return;
+      if (!existsSync(join(root, name))) return;
       if (course === undefined || !DELETABLE.test(name) || !isShipped(root, name)) return void left.push(change);
       deleteFile(join(root, name));
       return void carried.push(change);

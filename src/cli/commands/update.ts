@@ -34,6 +34,7 @@ import { convertDeclarations } from '../../update/convert-declarations.ts';
 import type { Arguments } from '../../platform/arguments.ts';
 import { keepFromPacking } from '../../course/files/package-rules.ts';
 import type { SecondOpinion } from '../../runner/tests/runner.ts';
+import { describeLeftBehind } from '../../update/import/left-behind.ts';
 
 /** What a copy that follows a course adds to an update, in the order of the calls. Sentences are printed. */
 export interface CourseUpdate {
@@ -139,8 +140,10 @@ async function copyFrom(folder: string, context: Context, course?: CourseUpdate,
   const released = importCourse(ROOT, folder)?.released;
   if (released !== undefined) {
     const handouts = `your handouts have ${describeRelease(released)}`;
-    process.stdout.write(`Carried over ${COURSE_FILE}: ${handouts}. Run node rumor publish to upgrade your students.\n`);
+    const advice = course === undefined ? '' : ' Run node rumor publish to upgrade your students.';
+    print([`Carried over ${COURSE_FILE}: ${handouts}.${advice}`]);
   }
+  const leftBehind = course === undefined && folder === from ? describeLeftBehind(ROOT, folder) : undefined;
   const [isSuperseded, renumbered] = [course?.supersededIn(folder), formerFolders(ROOT)];
   const isSkipped = (name: string): boolean => isSuperseded?.(name) === true || renumbered.has(name.split('/')[1]!);
   const imported = await withCourse(ROOT, context.secondOpinion, (steps) =>
@@ -149,7 +152,7 @@ async function copyFrom(folder: string, context: Context, course?: CourseUpdate,
   print([`Merged your work and results from ${from}.`, ...imported.notes]);
   print(followRenumbering(ROOT, folder));
   if (importRoom(ROOT, folder)) print(['Carried over the saved room, so its addresses stay the same.']);
-  if (folder === from) print(course?.carryFiles(folder) ?? ['If you have slides or notes there, copy them manually.']);
+  if (folder === from) print(course?.carryFiles(folder) ?? leftBehind ?? ['If you have slides or notes there, copy them manually.']);
   print(describeChangedTests(folder, ROOT));
   print(describeChoices(imported));
   return imported;

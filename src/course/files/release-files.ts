@@ -2,7 +2,7 @@
  * Tells an instructor's changes from the workshop's own files. A download has no Git history to compare with, so each
  * release lists its files with their checksums. `packages/authoring/test/release/record-release.ts` writes that list.
  */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ALL_STEPS } from '../content/course-steps.ts';
 import { fileOf } from '../content/step.ts';
@@ -36,7 +36,7 @@ export function addedFiles(root: string): string[] {
 
 export interface LeftChange {
   readonly kind: 'added' | 'edited' | 'deleted';
-  /** An added folder that Git does not track is one change. */
+  /** An added folder that Git does not track is one change, and so is a deleted package. */
   readonly name: string;
 }
 
@@ -46,12 +46,19 @@ export function changesLeftIn(from: string, root: string): LeftChange[] | undefi
   if (shipped.size === 0) return undefined;
   const { files, strangers } = repositoryFiles(from);
   const changes: LeftChange[] = [];
+  const deletedPackages = new Set<string>();
   for (const name of new Set([...shipped.keys(), ...files, ...strangers])) {
+    const folder = /^packages\/[^/]+\//.exec(name)?.[0];
+    if (folder !== undefined && shipped.has(name) && !existsSync(join(from, folder, 'index.ts'))) {
+      deletedPackages.add(folder);
+      continue;
+    }
     if (GENERATED.includes(name) || STEP_FILES.has(name) || name === 'node_modules') continue;
     const old = checksumOf(from, name);
     const isFolder = old === undefined && strangers.includes(name);
     if (!isFolder && (old === shipped.get(name) || old === checksumOf(root, name))) continue;
     changes.push({ kind: !shipped.has(name) ? 'added' : old === undefined ? 'deleted' : 'edited', name });
   }
+  for (const name of deletedPackages) changes.push({ kind: 'deleted', name });
   return changes.sort((a, b) => (a.kind + a.name < b.kind + b.name ? -1 : 1));
 }

@@ -56,7 +56,8 @@ export function actionLines(state: WatchState): Line[] {
   const step = stepOf(state);
   const isDone = isPassing(state);
   const next = [isDone && 'This step is done.', onward && pressEnter(onward.label)].filter(Boolean).join(' ');
-  const reward = isDone && step.reward !== undefined && step.reward !== 'incidents' && ENTRIES[step.reward];
+  const isOffered = isDone && state.lesson.lacksReward !== true;
+  const reward = isOffered && step.reward !== undefined && step.reward !== 'incidents' && ENTRIES[step.reward];
   const entries = [detour?.label, reward, ...dueGuessEntries(state), kindOf(step).hasApplications && ENTRIES.byHand];
   return [
     line(`  ${next}`, 'good'),

@@ -54,6 +54,8 @@ export interface Lesson {
   readonly hints: readonly Hint[];
   /** The lines of each gap's plain solution in random order, by function name. */
   readonly shuffled: Readonly<Record<string, readonly string[]>>;
+  /** Set if the step's reward needs a package that this copy lacks. */
+  readonly lacksReward?: boolean;
   /** Notes on the solution, shown once the step passes. */
   readonly notes?: string;
   readonly walkthrough?: Walkthrough | undefined;

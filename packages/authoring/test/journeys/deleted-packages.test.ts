@@ -27,6 +27,13 @@ test('the packages can be deleted one by one, and each works without those that 
   expect(await commandsOf(workshop)).not.toContain('hunt');
 });
 
+test('an upgrade lists a deleted package once', async () => {
+  const old = Workshop.fresh();
+  removeFolder(join(old.root, 'packages/authoring'));
+  const { stdout } = await Workshop.fresh().run('update', '--from', old.root);
+  expect(stdout.match(/deleted +\S+/g)).toEqual([expect.stringMatching(/ packages\/authoring\/$/)]);
+});
+
 test('a package that others need is named with them, and nothing can be handed out without it', async () => {
   const workshop = Workshop.fresh();
   removeFolder(join(workshop.root, 'packages/publishing'));
