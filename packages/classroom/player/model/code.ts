@@ -14,6 +14,9 @@ export type Code = 'solutions' | 'steps';
 
 type Loaders = Record<string, () => Promise<unknown>>;
 
+/** The keys of `steps` are paths from this folder. */
+const TO_ROOT = '../../../../';
+
 let steps: Loaders = presenter.steps;
 let lastProblem: string | undefined;
 /** A load has failed, and nobody has said why yet. */
@@ -49,10 +52,10 @@ export async function loadNode({ step, chooser, mistake }: Pick<Settings, 'step'
   if ((code === 'solutions' || mistake !== undefined) && solutions[step] === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
   if (mistake !== undefined) return loadMistake(step, mistake);
   const where = `${code}/${fileOf(given)}`;
-  const load = code === 'steps' ? steps[`../../${where}`] : solutions[step];
+  const load = code === 'steps' ? steps[TO_ROOT + where] : solutions[step];
   if (load === undefined) {
     const instead = Object.keys(steps).find((path) => nearMiss(path.split('/')) === fileOf(given));
-    const advice = instead === undefined ? '' : `; found ${instead.replace('../../', '')} instead, so rename that file`;
+    const advice = instead === undefined ? '' : `; found ${instead.replace(TO_ROOT, '')} instead, so rename that file`;
     throw new Error(`${where} is missing${advice}.`);
   }
   const module = (await load().catch((error: unknown) => {
