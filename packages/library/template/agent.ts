@@ -72,7 +72,7 @@ export class Agent {
     this.#budget = new RumorBudget(context.node);
     this.#sync = new Sync(context);
     this.#eager = new EagerPush(context, this.#timers);
-    this.#notifier = new Notifier(this.events, context.membership, this.#store);
+    this.#notifier = new Notifier(this.events, context.membership, this.#store, context.transport.tally.counters);
     this.#probes = new ProbeMonitor(context, this.#timers);
   }
 
@@ -129,7 +129,15 @@ export class Agent {
   stats(): Stats {
     const { transport, outbox, clock } = this.#context;
     const updatesWaiting = this.#budget.hotCount() + outbox.queuedUpdates();
-    return transport.tally.snapshot({ updatesWaiting, clockDifference: clock.largestDifference() });
+    const byState = Object.groupBy(this.members(), ({ state }) => state);
+    return transport.tally.snapshot({
+      membersAlive: byState.alive?.length ?? 0,
+      membersSuspect: byState.suspect?.length ?? 0,
+      membersDead: byState.dead?.length ?? 0,
+      membersLeft: byState.left?.length ?? 0,
+      updatesWaiting,
+      clockDifference: clock.largestDifference(),
+    });
   }
 
   get(key: string): string | undefined {

@@ -2,6 +2,7 @@
 import type { EventEmitter } from 'node:events';
 import type { NodeId } from '../../../src/gossip/types.ts';
 import type { Membership, Peer } from './membership.ts';
+import type { Counters } from './stats.ts';
 import type { Store } from './store.ts';
 
 export interface Events {
@@ -15,16 +16,18 @@ export class Notifier {
   readonly #emitter: EventEmitter<Events>;
   readonly #membership: Membership;
   readonly #store: Store;
+  readonly #counters: Counters;
   readonly #changedKeys = new Set<string>();
   readonly #changedMembers = new Set<NodeId>();
   readonly #reported = new Map<NodeId, Peer>();
   #isStarted = false;
   #isScheduled = false;
 
-  constructor(emitter: EventEmitter<Events>, membership: Membership, store: Store) {
+  constructor(emitter: EventEmitter<Events>, membership: Membership, store: Store, counters: Counters) {
     this.#emitter = emitter;
     this.#membership = membership;
     this.#store = store;
+    this.#counters = counters;
   }
 
   /** Starts emitting, beginning with everything that has arrived so far. */
@@ -73,6 +76,8 @@ export class Notifier {
       this.#reported.delete(member);
     } else if (peer.name !== previous?.name || peer.state !== previous.state) {
       this.#reported.set(member, peer);
+      if (peer.state === 'dead' && (previous?.state === 'alive' || previous?.state === 'suspect'))
+        this.#counters.deaths++;
       this.#emitter.emit('member', { ...peer });
     }
   }

@@ -13,9 +13,16 @@ export interface Counters {
   suspicionsRaised: number;
   /** The times that this member was suspected or declared dead, and refuted it. */
   suspicionsRefuted: number;
+  /** The times that this member saw another die. A graceful leave does not count. */
+  deaths: number;
 }
 
 export interface Gauges {
+  /** How many entries of `members()` are in each state. They include this member. */
+  readonly membersAlive: number;
+  readonly membersSuspect: number;
+  readonly membersDead: number;
+  readonly membersLeft: number;
   /** The application's updates that are still being pushed, and any that are queued for a peer. */
   readonly updatesWaiting: number;
   /** The largest difference between this member's clock and a live peer's, in milliseconds. */
@@ -36,6 +43,7 @@ export class Tally {
     probesFailed: 0,
     suspicionsRaised: 0,
     suspicionsRefuted: 0,
+    deaths: 0,
   };
   readonly dropped: Record<DropReason, number> = { secret: 0, malformed: 0, unknownType: 0, misaddressed: 0, stale: 0 };
 

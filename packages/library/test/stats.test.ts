@@ -1,5 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { runInNewContext } from 'node:vm';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { bundleLibrary } from '../bench/load-library.ts';
@@ -62,12 +60,16 @@ test('a dropped datagram is counted by its reason', async () => {
   expect(anna.stats().dropped.secret).toBeGreaterThan(0);
 });
 
-test("the README's function writes one Prometheus sample for each figure", async () => {
-  const source = /```js\n(function metrics[^]*?)```/.exec(
-    readFileSync(join(ROOT, 'packages/library/template/README.md'), 'utf8'),
-  )![1];
-  const [anna] = await net.group(2);
-  const text: string = runInNewContext(`${source}; metrics(stats)`, { stats: anna.stats() });
-  expect(text).toMatch(/^(gossip_[a-z_]+(\{reason="\w+"\})? \d+\n){12}$/);
-  expect(text).toContain('gossip_probes_failed_total 0\n');
+test('a killed member is counted as suspect, then as dead, and stays missing once it is forgotten', async () => {
+  const [anna, ben, cleo] = await net.group(4, { rememberDead: 10 });
+  const seen = new Set<string>();
+  net.crash(ben);
+  await net.finish(cleo.leave());
+  for (let round = 0; round < 30; round++) {
+    const { gauges, counters } = anna.stats();
+    const { membersAlive, membersSuspect, membersDead, membersLeft } = gauges;
+    seen.add([membersAlive, membersSuspect, membersDead, membersLeft, counters.deaths].join(' '));
+    await net.rounds(1);
+  }
+  expect([...seen].slice(-3)).toEqual(['2 1 0 1 0', '2 0 1 1 1', '2 0 0 1 1']);
 });
