@@ -67,7 +67,7 @@ const PROGRAMS = [
 
 /** These check many runs, screens or window sizes. `npm test` leaves them out, unless it is given `--project=exhaustive`. */
 const EXHAUSTIVE = [
-  'test/unit/{course/traffic-chart,learner/language/rules,sim/theory}',
+  'test/unit/{course/{bad-day,traffic-chart},learner/language/rules,sim/theory}',
   'test/unit/recording/{cards/cards,events/event-recorder,events/faithful,scene,story/{gain,harm,story},summaries}',
   'test/unit/terminal-viewer/{counts,events/page,film,frame,layout,network,printed-picture}',
   'test/unit/watch/{close-up,draw,experiment,keys,layout,ordering}',
@@ -85,7 +85,7 @@ const EXHAUSTIVE = [
 const OUR_COURSE = [
   'test/unit/course/{content/{decision-setup,solution-styles},declarations/recorded-course}',
   'test/unit/course/{incidents/investigation,irregular-markdown,source/{partial-step,shuffled-hints}}',
-  'test/unit/learner/{findings,pages,record/earlier-formats}',
+  'test/unit/learner/{findings,pages,settings,record/earlier-formats}',
   'test/unit/{repository/engine-example,runner/tests/hint-choice}',
   'test/unit/watch/{applications,incidents,plain-form,session,takeaway}',
   'packages/authoring/test/{release/command-reference,verify/{course,documents,experiments,lesson-diagrams}}',

@@ -1,6 +1,7 @@
 /** Draws runs, walkthroughs, the playground and the tour in a page. */
 export { CanvasPlayer } from './drawing/canvas-player.ts';
 export { renderCard } from './drawing/cards.ts';
+export { renderDays } from './drawing/day-table.ts';
 export { countsOf, Legend } from './drawing/legend.ts';
 export { NodeNumbers } from './drawing/node-numbers.ts';
 export { Picture } from './drawing/picture.ts';

@@ -2,5 +2,5 @@
 export { findCounterexample, MAX_STATES, type Guard } from './hunt/find-counterexample.ts';
 export { coverageLines, violationLines } from './hunt/render.ts';
 export { runHunt } from './hunt/run-hunt.ts';
-export { runTrials, type LabProgress } from './lab/trials.ts';
+export { runTrials } from './lab/trials.ts';
 export { measureDesigns, type Scorecard } from './scorecard/designs.ts';

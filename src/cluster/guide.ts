@@ -6,11 +6,13 @@ import { compareUpdates } from '../recording/values.ts';
 import { plural } from '../platform/text/line.ts';
 import type { Deed } from './script.ts';
 import { updatesText, updateText, valueText } from '../host/node/notation.ts';
+import { listText } from '../platform/text/list.ts';
 
 /** Correct code converges well within this many rounds. */
 const OVERDUE_ROUNDS = 40;
 /** By then, the sides of a partition have usually declared each other dead. */
 const SPLIT_ROUNDS = 15;
+const TURN_ROUNDS = 4;
 /** The picture has a symbol for each of these, so they are reused. */
 const VALUES = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 
@@ -31,14 +33,17 @@ export class Guide {
   /** One side of the partition, while there is one. */
   partitioned: readonly NodeId[] | undefined;
   readonly #isInWatchMode: boolean;
+  readonly #decided: readonly string[];
   readonly #writes: Write[] = [];
   /** The latest write on each side of the latest partition, the older one first. */
   #rivals: Write[] = [];
   #latest: Deed | undefined;
   #hasIsolated = false;
 
-  constructor(isInWatchMode: boolean) {
+  /** `decided` has the settings that the learner chose, in words. */
+  constructor(isInWatchMode: boolean, decided: readonly string[] = []) {
     this.#isInWatchMode = isInWatchMode;
+    this.#decided = decided;
   }
 
   /** The node whose fate the sentence follows. */
@@ -74,14 +79,17 @@ export class Guide {
     const latest = this.#latest;
     if (latest === undefined) {
       const start = `Each of these ${recording.scenario.nodes} nodes is a real process. k kills node ${selected}.`;
-      return this.#isInWatchMode ? `Step 8 is done! ${start}` : start;
+      return this.#isInWatchMode ? (this.#settings(frame) ?? `Step 8 is done! ${start}`) : start;
     }
     if (latest.do === 'start' && frame.round < latest.round) return joining(latest.id);
     if (liveNodes(recording, frame) === 0) return `Every node is down. Press r to restart node ${selected}.`;
     const [paused] = recording.cluster?.paused ?? [];
     if (paused !== undefined) return `Node ${paused} is paused. ${press('z', paused, situation)} to resume it.`;
     if (this.partitioned?.length === 1 && recording.scenario.nodes > 2) return this.#duringIsolation(situation);
-    if (latest.do === 'kill') return afterKill(situation, latest.id, latest.round);
+    if (latest.do === 'kill') {
+      const isWaiting = frame.round > latest.round + 1 && opinionOf(recording, frame, latest.id).dead === 0;
+      return (isWaiting ? this.#settings(frame) : undefined) ?? afterKill(situation, latest.id, latest.round);
+    }
     if (this.partitioned !== undefined) return this.#duringPartition(situation);
     if (latest.do === 'start' || latest.do === 'go') {
       const { dead, suspect } = opinionOf(recording, frame, latest.id);
@@ -98,6 +106,12 @@ export class Guide {
     if (this.partitioned !== undefined) return held.length > 1 ? 'diverged' : undefined;
     if (held.length > 1) return reusesVersion(held) ? 'diverged' : 'still converging';
     return isCorrect ? 'converged' : 'membership converging';
+  }
+
+  /** A low window has room for one sentence, so the settings take turns with another while the learner waits. */
+  #settings({ round }: Frame): string | undefined {
+    const isTheirTurn = this.#decided.length > 0 && Math.floor(round / TURN_ROUNDS) % 2 === 1;
+    return isTheirTurn ? `You chose ${listText(this.#decided)}.` : undefined;
   }
 
   #duringIsolation(situation: Situation): string {

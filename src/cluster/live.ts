@@ -36,6 +36,8 @@ export interface LiveOptions {
   readonly told: Told;
   /** Was it started by the learner's loop, to which q goes back? */
   readonly inLoop: boolean;
+  /** The settings that the learner decided, in words. */
+  readonly decided: readonly string[];
   /** Only where others may join: what they type now, if a member is up. */
   readonly invite: (() => string | undefined) | undefined;
   /** Called with each count of the members of other machines. */
@@ -149,7 +151,7 @@ class Hand {
 
   constructor(options: LiveOptions) {
     this.#options = options;
-    this.guide = new Guide(options.inLoop);
+    this.guide = new Guide(options.inLoop, options.decided);
     this.#invitation = this.#invite();
     this.#said = this.#invitation;
     // The invitation leads to node 0, so the first k should kill another one.

@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { dirname, join, resolve } from 'node:path';
 import type { Reading } from '../course/claims/claims.ts';
-import { experimentsOf } from '../course/content/experiments.ts';
+import { experimentsOf, allDecisions } from '../course/content/experiments.ts';
 import { nextTodoLine } from '../course/content/gap-state.ts';
 import { hintsOf, whyOf } from '../course/content/hints.ts';
 import { questionsOf } from '../course/content/read-questions.ts';
@@ -56,6 +56,9 @@ import { withSavedResults } from '../learner/progress/listed-results.ts';
 import { isFirstStart, showWelcome, welcomeLines } from './pages/welcome.ts';
 import type { OnceOptions } from './once.ts';
 import { watchTests } from '../course/content/test-files.ts';
+import { flagsOf } from '../course/claims/tuning.ts';
+import { decidedTuning } from '../learner/model/settings.ts';
+import { findingsOf } from '../learner/model/findings.ts';
 
 export interface WatchOptions extends OnceOptions {
   readonly poll: boolean;
@@ -235,7 +238,10 @@ class WatchMode implements Host {
     void this.#surface.lend('cluster', async () => {
       this.#io.writeNow('All tests pass. Starting your cluster …\n');
       const args = [join(ROOT, 'rumor.js'), 'cluster', '--code', resolve(ROOT, this.#options.code)];
-      const child = spawn(process.execPath, args, { stdio: 'inherit', env: { ...process.env, RUMOR_IN_LOOP: '1' } });
+      const { activity, saved } = this.#session.state;
+      const settings = flagsOf(decidedTuning(findingsOf(allDecisions(ROOT), activity, saved.files))).join(' ');
+      const env = { ...process.env, RUMOR_IN_LOOP: '1', RUMOR_SETTINGS: settings };
+      const child = spawn(process.execPath, args, { stdio: 'inherit', env });
       this.#cluster = child;
       const [code] = await once(child, 'close');
       this.#cluster = undefined;

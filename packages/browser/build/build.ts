@@ -1,4 +1,5 @@
-import { SourceMap } from 'node:module';
+import { readFileSync } from 'node:fs';
+import { findPackageJSON, SourceMap } from 'node:module';
 import { posix } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { transformSync } from 'esbuild';
@@ -11,7 +12,7 @@ import { refuseUnsupportedTests } from '../../grading/grader.ts';
 import { TEST_SCOPE } from '../../../src/runner/quick/test-scope.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { releaseOf } from '../../../src/platform/release.js';
-import { LATE_WORKERS } from '../shared/late-workers.ts';
+import { LATE_WORKERS, LIBRARY_PART } from '../shared/late-workers.ts';
 import {
   parseTour,
   runsIn,
@@ -25,6 +26,8 @@ import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { bundle } from './bundle.ts';
 import { articlesIn, exampleTestsIn, lessonOf, scenarioFilesIn } from './content.ts';
 import { readAll, Reference } from './reference.ts';
+import { libraryInputs } from '../../library/exporter.ts';
+import type { LibraryPart } from '../shared/protocol.ts';
 
 const pageStyles = (...names: string[]): string[] => names.map((name) => `packages/browser/page/style/${name}.css`);
 const FIRST_STYLES = [...pageStyles('base', 'layout', 'prose', 'welcome', 'tour'), STYLE_SHEETS.playground];
@@ -70,6 +73,7 @@ export async function buildHtml(handout: Handout): Promise<string> {
     ...(await buildTour(handout)),
     styleElement(handout, WORKSHOP_STYLES),
     scriptElement(script),
+    dataElement(LIBRARY_PART, packLibrary(handout)),
     dataElement(LATE_WORKERS.intake, intake!),
     dataElement(LATE_WORKERS.language, language!),
   ];
@@ -79,6 +83,16 @@ export async function buildHtml(handout: Handout): Promise<string> {
     .replace(/^ +/gm, '')
     .replace('<!-- style -->', () => origin + styleElement(handout, FIRST_STYLES))
     .replace('<!-- script -->', () => scripts.join('\n'));
+}
+
+function packLibrary(handout: Handout): string {
+  const list = (folder: string): string[] =>
+    handout.names.filter((name) => posix.dirname(name) === folder).map((name) => posix.basename(name));
+  const { version } = JSON.parse(readFileSync(findPackageJSON('chalk', import.meta.url)!, 'utf8')) as {
+    version: string;
+  };
+  const part: LibraryPart = { files: readAll(handout, libraryInputs({ list })), chalk: version };
+  return gzipSync(JSON.stringify(part), BEST_COMPRESSION).toString('base64');
 }
 
 function styleElement(handout: Handout, paths: readonly string[]): string {

@@ -26,6 +26,7 @@ import type { NodeHistory } from '../../../src/recording/events/history.ts';
 import type { Inspection } from '../../../src/recording/session.ts';
 import type { Walkthrough } from '../../../src/recording/walkthrough.ts';
 import type { Reading } from '../../../src/course/claims/claims.ts';
+import type { LibraryPlan } from '../../library/exporter.ts';
 
 /** File contents, by path from the workshop's root. */
 export type Files = Readonly<Record<string, string>>;
@@ -134,7 +135,21 @@ export interface SymbolInfo {
   readonly documentation: string;
 }
 
+export interface LibraryPart {
+  readonly files: Files;
+  /** The version of that package. */
+  readonly chalk: string;
+}
+
+export type PagePlan = Omit<LibraryPlan, 'versions'>;
+
 export interface RunnerApi {
+  exportLibrary: (
+    files: Files,
+    part: string,
+    plan: PagePlan,
+    release: string,
+  ) => Promise<ReadonlyMap<string, Uint8Array>>;
   test: (files: Files, step: number, untilFailure?: boolean, isPatient?: boolean) => Promise<TestReport>;
   /** For scoring, which fills the open gaps by its own rules. */
   testAsWritten: (files: Files, step: number, trial: Trial) => Promise<StepOutcome>;

@@ -40,6 +40,7 @@ import { serve, CompileError } from './serve.ts';
 import { createTestLoader, skipRemainingTests } from './test-loader.ts';
 import { WORKSHOP } from './files.ts';
 import { BROWSER } from './runtime.ts';
+import { exportLibrary } from './export-library.ts';
 
 const NODE_GLOBALS = ['process', 'Buffer', 'global', 'setImmediate'];
 
@@ -66,6 +67,7 @@ serve<RunnerApi>(
     explore: withFiles(explore),
     loadPlayground: withFiles(loadPlayground),
     playRound,
+    exportLibrary: withFiles(exportLibrary),
   },
   { onCancel: cancel, isSpent },
 );

@@ -65,7 +65,7 @@ export function trialRows(trials: Trials, options: readonly Option[]): HTMLEleme
     el(
       'td',
       {},
-      marksOf(row),
+      renderMarks(row.marks),
       el('b', { class: isGoal(row.goal) ? classOf(row.isMet) : '' }, row.isMet === undefined ? '' : String(row.count)),
     ),
     el('td', { class: 'average' }, el('b', {}, row.marks.length === 0 ? '' : row.average)),
@@ -86,7 +86,7 @@ export function trialRows(trials: Trials, options: readonly Option[]): HTMLEleme
 }
 
 /** The count beside them says the same to a screen reader. */
-function marksOf({ marks }: GoalRow): HTMLElement {
+export function renderMarks(marks: readonly boolean[]): HTMLElement {
   const items = SEEDS.map((_, index) => el('i', { class: classOf(marks[index]) }));
   return el('span', { class: 'marks', 'aria-hidden': 'true' }, ...items);
 }

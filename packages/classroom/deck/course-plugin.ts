@@ -8,7 +8,13 @@ import { styledSolution } from '../../../src/course/content/variants.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { questionsOf } from '../../../src/course/content/read-questions.ts';
-import { ALL_STEPS, DECK_STEPS, REQUIRED_STEPS, stepsRunBy } from '../../../src/course/content/course-steps.ts';
+import {
+  ALL_STEPS,
+  DECK_STEPS,
+  REQUIRED_STEPS,
+  stepsRunBy,
+  STORE_STEP,
+} from '../../../src/course/content/course-steps.ts';
 import { fileOf, type Step } from '../../../src/course/content/step.ts';
 import { mistakesOf } from '../../../src/course/content/variants.ts';
 import { cloneAddress } from '../../publishing/handouts.ts';
@@ -18,7 +24,7 @@ import { withoutDriver, withProtocolListings, withReliableListings } from './pro
 import { PATHS } from './slide-format.ts';
 import { withSolutionExcerpts } from './solution-excerpts.ts';
 import { readTimetable } from './timetable.ts';
-import { trialsModuleIds } from './trials-plugin.ts';
+import { DAYS_MODULE_ID, trialsModuleIds } from './trials-plugin.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { bundledCourse, DECLARED_COURSE_MODULE } from '../../../src/course/declarations/bundled-course.ts';
 import { takeawayOf } from '../../../src/course/content/takeaways.ts';
@@ -141,6 +147,7 @@ function courseModule(content: DeckContent): string {
     `export const timetables = ${JSON.stringify(Object.fromEntries(timetables))};`,
     `export const decisions = ${JSON.stringify(Object.fromEntries(decisions))};`,
     `export const trials = {${trials.join(', ')}};`,
+    `export const days = ${hasSolution(content, STORE_STEP) ? `() => import('${DAYS_MODULE_ID}')` : 'undefined'};`,
     `export const repository = ${JSON.stringify(cloneAddress(ROOT))};`,
     `export const mistakes = {${mistakes.join(', ')}};`,
   ].join('\n');

@@ -1,14 +1,19 @@
 /** Gives the deck each decision's results. Running them in the page would keep a class waiting for up to a minute. */
 import type { Plugin } from 'vite';
 import { isDecision, type Decision } from '../../../src/course/claims/decision.ts';
-import { experimentsOf } from '../../../src/course/content/experiments.ts';
+import { experimentsOf, allDecisions } from '../../../src/course/content/experiments.ts';
 import { findStep } from '../../../src/course/content/course-steps.ts';
 import type { Step } from '../../../src/course/content/step.ts';
-import { recordTrials } from '../../publishing/edition.ts';
+import { recordTrials, recordDays } from '../../publishing/edition.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
+import { readTuning, UNTUNED } from '../../../src/course/claims/tuning.ts';
+import { USUAL_NODES } from '../../../src/course/claims/bad-day.ts';
 
 const PREFIX = 'virtual:trials/';
 const RESOLVED_PREFIX = `\0${PREFIX}`;
+const DAYS = 'days';
+/** The module that exports the `RecordedDays` of the course's ending. */
+export const DAYS_MODULE_ID = PREFIX + DAYS;
 
 /** The IDs of the modules that export the `RecordedTrials` of a lesson's decisions, in the lesson's order. */
 export function trialsModuleIds(step: Step): string[] {
@@ -48,6 +53,7 @@ function decisionsIn(step: Step): Decision[] {
 }
 
 async function trialsModule(path: string, signal: AbortSignal): Promise<string | undefined> {
+  if (path === DAYS) return daysModule(signal);
   const [number, index] = path.split('/').map(Number);
   const step = findStep(number!);
   const decision = step && decisionsIn(step)[index!];
@@ -57,4 +63,11 @@ async function trialsModule(path: string, signal: AbortSignal): Promise<string |
     process.stderr.write(`The slide for "${decision.title}" has no results: ${trials.fault}\n`);
   }
   return `export default ${JSON.stringify(trials)};`;
+}
+
+/** Compares untuned settings with each decision's answer. */
+async function daysModule(signal: AbortSignal): Promise<string> {
+  const answers = readTuning(allDecisions(ROOT).flatMap(({ flag, answer }) => [flag, ...answer.split(' ')]));
+  const clusters = [UNTUNED, { ...UNTUNED, ...answers }].map((tuning) => ({ ...tuning, nodes: USUAL_NODES }));
+  return `export default ${JSON.stringify({ clusters, ...(await recordDays(clusters, signal)) })};`;
 }

@@ -16,6 +16,12 @@ declare module 'virtual:course' {
       readonly (() => Promise<{ default: import('../../../src/course/claims/decision.ts').RecordedTrials }>)[]
     >
   >;
+  type RecordedDays = import('../../../src/course/claims/decision.ts').RecordedTrials & {
+    /** The untuned one comes first. */
+    readonly clusters: readonly import('../../../src/course/claims/bad-day.ts').Cluster[];
+  };
+  /** Loads the results of the course's ending. Undefined if its solution is withheld. */
+  export const days: (() => Promise<{ default: RecordedDays }>) | undefined;
   export const ownSteps: readonly import('../deck/course-slides.ts').OwnStep[];
   /** The rows of WORKSHOP.md. */
   export const timetables: Readonly<

@@ -9,6 +9,7 @@ import { prefersStillness } from '../../canvas/dom.ts';
 import { inCourseOrder, taughtSteps } from '../deck/course-slides.ts';
 import { partOf, planClass } from '../deck/timetable.ts';
 import { Act, type Part } from '../room/slide-state.ts';
+import { GossipBadDay } from './element/gossip-bad-day.ts';
 import { GossipDecision } from './element/gossip-decision.ts';
 import { GossipPlayground } from './element/gossip-playground.ts';
 import { GossipReplicas } from './element/gossip-replicas.ts';
@@ -63,6 +64,9 @@ let timetable: readonly Part[] = [];
 
 customElements.define('gossip-sim', GossipSim);
 customElements.define('gossip-decision', GossipDecision);
+customElements.define('gossip-bad-day', GossipBadDay);
+/** The elements that load recorded results. */
+const RESULTS = 'gossip-decision, gossip-bad-day';
 customElements.define('gossip-playground', GossipPlayground);
 customElements.define('gossip-replicas', GossipReplicas);
 customElements.define('gossip-walkthrough', GossipWalkthrough);
@@ -293,7 +297,7 @@ function currentSims(): GossipSim[] {
 
 /** What goes by itself does so on the wall only: the speaker's copies are told, and paper waits for nobody. */
 function enter(): void {
-  void deck.getCurrentSlide()?.querySelector<GossipDecision>('gossip-decision')?.load();
+  void deck.getCurrentSlide()?.querySelector<GossipDecision | GossipBadDay>(RESULTS)?.load();
   if (isCopy || onPaper || deck.isOverview()) return;
   updateCountdowns();
   const still = prefersStillness();
@@ -304,7 +308,7 @@ function enter(): void {
 
 /** Loads the decisions one at a time, so that the server uses only one core during a presentation. */
 async function loadDecisions(): Promise<void> {
-  for (const decision of document.querySelectorAll<GossipDecision>('gossip-decision')) await decision.load();
+  for (const decision of document.querySelectorAll<GossipDecision | GossipBadDay>(RESULTS)) await decision.load();
 }
 
 function notePlace(): void {

@@ -1,13 +1,11 @@
 import { join, relative, resolve } from 'node:path';
 import { hasSolutions } from '../../../src/course/content/material.ts';
 import { allDecisions } from '../../../src/course/content/experiments.ts';
-import { findingsOf } from '../../../src/learner/model/findings.ts';
 import { activityIn } from '../../../src/learner/progress/folder-activity.ts';
 import { NPM } from '../../../src/platform/process/npm-command.js';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { Refusal, UsageError } from '../../../src/platform/refusal.ts';
+import { UsageError } from '../../../src/platform/refusal.ts';
 import { APPLICATIONS_STEP, CLUSTER_STEP, indexOfStep, STEPS } from '../../../src/course/content/course-steps.ts';
-import { exportsOf } from '../../../src/course/content/step.ts';
 import { refuseMisnamed } from '../../../src/learner/progress/replace-files.ts';
 import { reusableResults } from '../../../src/learner/progress/listed-results.ts';
 import { loadProgress, STATE_FILE } from '../../../src/learner/progress/store.ts';
@@ -15,23 +13,18 @@ import { lookAt } from '../../../src/learner/progress/written-files.ts';
 import { lookThrough, rowOf, testSteps } from '../../../src/learner/progress/test-steps.ts';
 import { outdated } from '../../../src/update/starters/update.ts';
 import { installOffline } from '../export/offline-install.ts';
-import { commit, commitAll, validateTarget, writeRepository, type ExportOptions } from '../export/repository.ts';
+import { commitAll, validateTarget, writeRepository, type ExportOptions } from '../export/repository.ts';
 import { passesOnReference } from '../export/on-reference.ts';
-import { appendResults, MeasurementError } from '../export/readme-results.ts';
-import { required, type TestOutcome } from '../../../src/runner/tests/outcome.ts';
-import { printStatus, progressBar, tellBusy } from '../../../src/terminal/progress.ts';
+import { SimulationError } from '../export/animation.ts';
+import { tellBusy } from '../../../src/terminal/progress.ts';
 import { ENDINGS, exitCodeOf } from '../../../src/terminal/signals.ts';
 import type { Command } from '../../../src/cli/command.ts';
 import { firstUnreadable } from '../../../src/course/source/diagnose.ts';
 import { failureLines } from '../../../src/runner/tests/render-outcome.ts';
 import { displayOf } from '../../../src/terminal/display.ts';
-import type { Line } from '../../../src/platform/text/line.ts';
 import type { SecondOpinionFor } from '../../../src/runner/tests/runner.ts';
-
-/** The README's means are over as many runs as those in lesson 04. */
-const TRIALS = 50;
-/** In plain output, each step of the progress bar is a line. */
-const PROGRESS_STEPS = 10;
+import { learnerSettings } from '../export/learner-settings.ts';
+import { judgeApplications } from '../export/passing-applications.ts';
 
 export const takeHome: Command = {
   name: 'take-home',
@@ -39,7 +32,7 @@ export const takeHome: Command = {
   usage: '<folder> [flags]',
   flags: {
     code: { type: 'string', value: 'FOLDER', help: 'code to export: steps (yours, the default) or solutions' },
-    'no-measure': { type: 'boolean', help: 'leave the measured results out of the README' },
+    'no-measure': { type: 'boolean', help: "leave the figures of the course's ending out of the README" },
   },
   examples: ['node rumor take-home ../my-gossip', 'node rumor take-home ../my-gossip --code solutions'],
   async run(args, { secondOpinion }) {
@@ -54,11 +47,17 @@ export const takeHome: Command = {
     // By default, a signal skips the exit handler that removes a partial export.
     const exit = (signal: NodeJS.Signals): never => process.exit(exitCodeOf(signal));
     for (const signal of ENDINGS) process.once(signal, exit);
-    const findings =
-      own.size === 0 ? [] : findingsOf(allDecisions(ROOT), activityIn(ROOT).read(), lookAt(ROOT, 'steps'));
-    await writeRepository({ root: ROOT, folder, own, hasApplications, findings, onBusy: tellBusy }).catch(
+    const { decided, days } = learnerSettings({
+      decisions: () => allDecisions(ROOT),
+      activity: () => activityIn(ROOT).read(),
+      files: () => lookAt(ROOT, 'steps'),
+    });
+    // The figures are from the code in steps/.
+    const wantsFigures = !args.on('no-measure') && own.size > 0;
+    const settings = { decided, days: wantsFigures ? days : undefined };
+    await writeRepository({ root: ROOT, folder, own, hasApplications, settings, onBusy: tellBusy }).catch(
       (error: unknown) => {
-        const old = error instanceof MeasurementError && outdated(ROOT).find(({ number }) => own.has(number));
+        const old = error instanceof SimulationError && outdated(ROOT).find(({ number }) => own.has(number));
         throw old ? new UsageError(`your step ${old.number} is from an older version: run node rumor update`) : error;
       },
     );
@@ -73,6 +72,9 @@ export const takeHome: Command = {
     const lines = [
       `Created ${folder}.`,
       ...(committed === 'no identity' ? ['Nothing was committed: set user.name and user.email in git first.'] : []),
+      ...(Object.keys(decided).length > 0
+        ? ['Your settings are in its settings.ts, and its README explains them.']
+        : []),
       '',
       `  cd ${/\s/.test(way) ? `"${way}"` : way}`,
       ...(isReady ? [] : [`  ${NPM} install`]),
@@ -81,34 +83,9 @@ export const takeHome: Command = {
       ...(hasApplications ? ['  node dist/likes.js   in three terminals: the like counter of step 10'] : []),
     ];
     process.stdout.write(`\n${lines.join('\n')}\n`);
-    if (args.on('no-measure') || skip.signal.aborted) return 0;
-    if ((await measure(folder, skip.signal)) && committed === 'done') {
-      commit(folder, 'Add the measured results to the README', 'README.md');
-    }
     return 0;
   },
 };
-
-/** Adds the measured results to the README, and returns whether it did. The library is usable either way. */
-async function measure(folder: string, signal: AbortSignal): Promise<boolean> {
-  process.stdout.write('\nThe library is ready. Measuring step 04 for its README; press Ctrl-C to skip.\n');
-  const bar = progressBar(displayOf({ plain: false }).animated ? process.stdout : { write: printStatus });
-  let shown = 0;
-  const onProgress = (share: number): void => {
-    const done = Math.floor(share * PROGRESS_STEPS);
-    if (done > shown) bar.show(done, PROGRESS_STEPS, 'measured');
-    shown = done;
-  };
-  try {
-    await appendResults(folder, { trials: TRIALS, onProgress, signal }).finally(() => bar.end());
-    process.stdout.write('Added the measured results to README.md.\n');
-    return true;
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
-    process.stdout.write(`The README has no measured results${signal.aborted ? '.' : `: ${error.message}`}\n`);
-    return false;
-  }
-}
 
 type Selection = Pick<ExportOptions, 'own' | 'hasApplications'>;
 
@@ -143,17 +120,16 @@ async function passingSteps(secondOpinion?: SecondOpinionFor): Promise<Selection
     const unfinished = hasSolutions(ROOT, step.number) ? `${far}: using the reference solution` : far;
     process.stdout.write(`${rowOf(step, passes ? 'done' : unfinished)}\n`);
   }
-  const isProtocolComplete = own.size === STEPS.length;
   const applications = await checkApplications(known.get(APPLICATIONS_STEP.number)?.passed === true);
   if (applications === 'own') own.add(APPLICATIONS_STEP.number);
   if (own.size === 0) throw new UsageError('none of your own steps passes yet: run npm start to continue');
-  if (!isProtocolComplete && !hasSolutions(ROOT)) {
+  if (STEPS.some(({ number }) => !own.has(number) && !hasSolutions(ROOT, number))) {
     throw new UsageError('finish all steps first: this copy of the workshop has no solutions to fill in the rest');
   }
   return { own, hasApplications: applications !== undefined };
 }
 
-/** Whose step 10 to export, if any. A class stops after the counter, so the other applications may be unwritten. */
+/** Whose step 10 to export, if any. */
 async function checkApplications(isKnownToPass: boolean): Promise<'own' | 'reference' | undefined> {
   const step = APPLICATIONS_STEP;
   const { file } = lookAt(ROOT, 'steps')[indexOfStep(step.number)]!;
@@ -167,21 +143,12 @@ async function checkApplications(isKnownToPass: boolean): Promise<'own' | 'refer
     report('done');
     return 'own';
   }
-  let passing: string[] = [];
-  let explanations: Line[] = [];
   for await (const [, outcome] of testSteps(ROOT, 'steps', [step])) {
-    if (outcome.trouble !== undefined) continue;
-    // The reference stands in for open gaps during a test run, so their tests say nothing about the learner's code.
-    const written = exportsOf(step).filter((name) => !outcome.gaps?.open.some((gap) => gap.name === name));
-    const failureOf = (name: string): TestOutcome | undefined =>
-      required(outcome).find(({ passed, exercises }) => !passed && (exercises?.includes(name) ?? true));
-    passing = written.filter((name) => failureOf(name) === undefined);
-    explanations = [...new Set(written.flatMap((name) => failureOf(name) ?? []))].flatMap((test) => failureLines(test));
+    const { isExported, unfinished, failures } = judgeApplications(outcome);
+    if (!isExported) report('left out, because its counter does not pass');
+    else report(unfinished.length === 0 ? 'done' : `exported with ${unfinished.join(' and ')} unfinished`);
+    if (failures.length > 0) displayOf({ plain: true }).print([[], ...failures.flatMap((test) => failureLines(test))]);
+    if (isExported) return 'own';
   }
-  const isExported = passing.includes('createCounter');
-  const unfinished = exportsOf(step).filter((name) => !passing.includes(name));
-  if (!isExported) report('left out, because its counter does not pass');
-  else report(unfinished.length === 0 ? 'done' : `exported with ${unfinished.join(' and ')} unfinished`);
-  if (explanations.length > 0) displayOf({ plain: true }).print([[], ...explanations]);
-  return isExported ? 'own' : undefined;
+  return undefined;
 }

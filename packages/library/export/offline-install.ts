@@ -3,7 +3,6 @@ import { cp } from 'node:fs/promises';
 import { createRequire, findPackageJSON } from 'node:module';
 import { dirname, join } from 'node:path';
 import { npm } from '../../../src/platform/process/run-npm.ts';
-import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 
 /** pnpm installs a package as a link. */
@@ -30,13 +29,19 @@ export async function installOffline(folder: string): Promise<boolean> {
   }
 }
 
-/** Makes a package of the workshop a dependency of the library in `folder`, and installs it there. */
-export async function addDependency(folder: string, name: string): Promise<void> {
-  const from = dirname(findPackageJSON(name, import.meta.url)!);
-  const manifest = manifestIn(folder);
-  const dependencies = { ...manifest.dependencies, [name]: `^${manifestIn(from).version}` };
-  replaceFile(join(folder, 'package.json'), `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`);
-  await cp(from, join(folder, 'node_modules', name), WHOLE_TREE);
+/** Installs the dependencies of the library in `folder` from the workshop's packages. */
+export async function copyDependencies(folder: string): Promise<void> {
+  for (const name of Object.keys(manifestIn(folder).dependencies ?? {})) {
+    await cp(packageFolder(name), join(folder, 'node_modules', name), WHOLE_TREE);
+  }
+}
+
+export function installedVersion(name: string): string {
+  return manifestIn(packageFolder(name)).version;
+}
+
+function packageFolder(name: string): string {
+  return dirname(findPackageJSON(name, import.meta.url)!);
 }
 
 /** What is used of a package.json. */

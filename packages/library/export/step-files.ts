@@ -1,22 +1,20 @@
-import { readFileSync } from 'node:fs';
-import { isBuiltin } from 'node:module';
-import { join, posix } from 'node:path';
+import { strFromU8, strToU8 } from 'fflate';
 import { decode } from '../../../src/platform/text/encoding.ts';
-import { importCandidates } from '../../../src/course/source/import-candidates.ts';
-import { isFile } from '../../../src/course/source/imported-files.ts';
+import { importCandidates, normalize } from '../../../src/course/source/import-candidates.ts';
 import { isOwnTest } from '../../../src/course/source/test-names.ts';
-import { filesIn } from '../../../src/course/content/material.ts';
 import { STEPS } from '../../../src/course/content/course-steps.ts';
 import { fileOf, type Step } from '../../../src/course/content/step.ts';
-import { tryTransform } from '../../../src/course/source/esbuild.ts';
 import { Refusal } from '../../../src/platform/refusal.ts';
 import { importedPaths, replaceImports } from '../../../src/course/source/imports.ts';
+import type { WorkshopSource } from './workshop-source.ts';
 
 /** File contents by slash-separated path in the new repository. */
-export type Contents = ReadonlyMap<string, string | Uint8Array>;
+export type Contents = ReadonlyMap<string, Uint8Array>;
 
 /** The grader allows it for log lines, so a step that imports it can be done. */
-const ALLOWED_PACKAGE = 'chalk';
+export const ALLOWED_PACKAGE = 'chalk';
+/** With this argument, fflate converts each byte to one character and back, whatever the encoding. */
+const BYTE_FOR_BYTE = true;
 
 class ImportError extends Refusal {}
 
@@ -24,70 +22,62 @@ class ImportError extends Refusal {}
  * The learner's code for the steps in `own`, and the reference for the rest. Files are copied byte for byte, except
  * that imports get their file extension, which is optional in watch mode but required by Node.
  */
-export function stepFiles(root: string, own: ReadonlySet<number>, steps: readonly Step[] = STEPS): Contents {
-  const files = new Map<string, Buffer>(
+export function stepFiles(source: WorkshopSource, own: ReadonlySet<number>, steps: readonly Step[] = STEPS): Contents {
+  const files = new Map<string, Uint8Array>(
     steps.flatMap(({ number, folder }) => {
       const from = `${own.has(number) ? 'steps' : 'solutions'}/${folder}`;
       // A learner may have split a step into several files.
-      const names = filesIn(root, from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name) && !isOwnTest(name));
-      return names.map((name) => [`steps/${folder}/${name}`, readFileSync(join(root, from, name))] as const);
+      const names = source.list(from).filter((name) => /^[^.].*(?<!\.d)\.ts$/.test(name) && !isOwnTest(name));
+      return names.map((name) => [`steps/${folder}/${name}`, source.read(`${from}/${name}`)!] as const);
     }),
   );
   const used = new Set(steps.filter(({ number }) => own.has(number)).map((step) => `steps/${fileOf(step)}`));
   for (const name of used) {
-    const bytes = files.get(name) ?? readFileSync(join(root, name));
-    refusePackages(name, decode(bytes));
+    const bytes = files.get(name) ?? source.read(name)!;
+    refusePackages(source, name, decode(bytes));
+    const resolve = (path: string): string => normalize(`${name}/../${path}`);
     const text = replaceImports(
-      bytes.toString('latin1'),
+      strFromU8(bytes, BYTE_FOR_BYTE),
       (statement, { specifier = '', start, specifierStart, specifierEnd }) => {
-        const endings = specifier.startsWith('.') ? importCandidates(Buffer.from(specifier, 'latin1').toString()) : [];
-        const found = endings.find((each) => isFile(join(root, name, '..', each)));
+        const endings = specifier.startsWith('.') ? importCandidates(strFromU8(strToU8(specifier, BYTE_FOR_BYTE))) : [];
+        const found = endings.find((each) => source.read(resolve(each)) !== undefined);
         if (found === undefined) return statement;
-        const target = posix.join(name, '..', found);
-        if (target.startsWith('steps/')) used.add(target);
+        if (resolve(found).startsWith('steps/')) used.add(resolve(found));
         return (
           statement.slice(0, specifierStart - start) +
-          Buffer.from(found).toString('latin1') +
+          strFromU8(strToU8(found), BYTE_FOR_BYTE) +
           statement.slice(specifierEnd - start)
         );
       },
     );
-    files.set(name, Buffer.from(text, 'latin1'));
+    files.set(name, strToU8(text, BYTE_FOR_BYTE));
   }
   // An unused draft that does not compile would break the library's build.
-  const isWanted = (source: string): boolean => compiles(source) && !isTestHelper(source);
+  const isWanted = (text: string): boolean => source.compiler.toJavaScript(text) !== undefined && !isTestHelper(text);
   return new Map([...files].filter(([name, bytes]) => used.has(name) || isWanted(decode(bytes))));
 }
 
 /** The library has neither Vitest nor the simulator. */
-function isTestHelper(source: string): boolean {
-  return importedPaths(source).some((path) => path === 'vitest' || path.includes('/test/support/'));
+function isTestHelper(text: string): boolean {
+  return importedPaths(text).some((path) => path === 'vitest' || path.includes('/test/support/'));
 }
 
-function compiles(source: string): boolean {
-  return tryTransform(source).code !== undefined;
-}
-
-function refusePackages(name: string, source: string): void {
-  const missing = importsAtRunTime(source).find((path) => isPackage(path) && path !== ALLOWED_PACKAGE);
+function refusePackages(source: WorkshopSource, name: string, text: string): void {
+  const isPackage = (path: string): boolean =>
+    !path.startsWith('.') && source.compiler.builtInExports?.(path) === undefined;
+  const missing = importsAtRunTime(source, text).find((path) => isPackage(path) && path !== ALLOWED_PACKAGE);
   if (missing === undefined) return;
   throw new ImportError(`${name} imports ${missing}, but the library has no dependencies: remove that import`);
 }
 
-/** The packages that these files need. */
-export function packagesFor(files: Contents): string[] {
-  const sources = [...files.values()].map((bytes) => (typeof bytes === 'string' ? bytes : decode(bytes)));
-  const isUsed = sources.some(
-    (text) => text.includes(ALLOWED_PACKAGE) && importsAtRunTime(text).includes(ALLOWED_PACKAGE),
+export function usesAllowedPackage(source: WorkshopSource, files: Contents): boolean {
+  const texts = [...files.values()].map((bytes) => decode(bytes));
+  return texts.some(
+    (text) => text.includes(ALLOWED_PACKAGE) && importsAtRunTime(source, text).includes(ALLOWED_PACKAGE),
   );
-  return isUsed ? [ALLOWED_PACKAGE] : [];
 }
 
-function isPackage(path: string): boolean {
-  return !path.startsWith('.') && !isBuiltin(path);
-}
-
-function importsAtRunTime(source: string): string[] {
+function importsAtRunTime({ compiler }: WorkshopSource, text: string): string[] {
   // Compiling drops the imports that are used only as types.
-  return importedPaths(tryTransform(source).code ?? '');
+  return importedPaths(compiler.toJavaScript(text) ?? '');
 }

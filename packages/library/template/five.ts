@@ -2,6 +2,7 @@
 import { fork } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { join } from './index.ts';
+import { settings } from './settings.ts';
 
 const NAMES = ['anna', 'ben', 'cleo', 'dan', 'eva'];
 const VICTIM = 'cleo';
@@ -12,7 +13,7 @@ await (name === undefined ? runDemo() : runMember(name));
 /** Joins the cluster, and reports its view of the victim to the parent process. */
 async function runMember(name: string): Promise<void> {
   process.on('disconnect', () => process.exit());
-  const gossip = await join({ name, secret: 'five friends', seeds: ['127.0.0.1:7101', '127.0.0.1:7102'] });
+  const gossip = await join({ ...settings, name, secret: 'five friends', seeds: ['127.0.0.1:7101', '127.0.0.1:7102'] });
   gossip.on('member', () => process.send!(gossip.members().find((peer) => peer.name === VICTIM)?.state ?? ''));
 }
 

@@ -40,7 +40,7 @@ export interface Gossip extends EventEmitter<Events> {
   delete(key: string): void;
   /** The keys on the local replica that start with `prefix`, in no particular order. */
   keys(prefix?: string): string[];
-  /** A separate set of keys for one application, with the interface of step 10. Create that application only once. */
+  /** A separate set of keys for one application. Create that application only once. */
   store(name: string): Store;
   /** A snapshot of this member's counters and gauges. */
   stats(): Stats;

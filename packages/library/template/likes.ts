@@ -1,12 +1,13 @@
-/** Step 10's like counter on a real cluster. Run `node dist/likes.js` in three terminals. */
+/** A like counter on a real cluster. Run `node dist/likes.js` in three terminals. */
 import { createInterface } from 'node:readline';
 import { createCounter } from './applications.ts';
 import { join } from './index.ts';
+import { settings } from './settings.ts';
 
 const name = process.argv[2] ?? `process ${process.pid}`;
 // A fixed secret is acceptable only because this demo stays on loopback.
 const secret = process.env.GOSSIP_SECRET ?? 'like it';
-const gossip = await join({ name, secret, seeds: ['127.0.0.1:7301', '127.0.0.1:7302', '127.0.0.1:7303'] });
+const gossip = await join({ ...settings, name, secret, seeds: ['127.0.0.1:7301', '127.0.0.1:7302', '127.0.0.1:7303'] });
 const counter = createCounter(gossip.store('likes'));
 
 let shown: number | undefined;

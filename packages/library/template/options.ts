@@ -38,12 +38,12 @@ export type Config = Options & Required<Omit<Options, 'host' | 'port'>>;
 /** The steps assume that a round lasts this many milliseconds. Their timers are scaled to the `round` option. */
 export const STEP_ROUND = 1_000;
 const DAY = 24 * 60 * 60 * 1_000;
-const SUSPICION_ROUNDS = 4.5;
+export const SUSPICION_ROUNDS = 4.5;
 /** Node fires a longer timer at once. */
-const MAX_TIMEOUT = 2 ** 31 - 1;
+export const MAX_TIMEOUT = 2 ** 31 - 1;
 
 /** The options that count something. The library's work for each rumor or probe grows with the first three. */
-const COUNTS = {
+export const COUNTS = {
   fanout: { fallback: 2, min: 1, max: 100 },
   k: { fallback: 3, min: 1, max: 100 },
   proxies: { fallback: 3, min: 0, max: 100 },

@@ -3,12 +3,15 @@ import { expect, test } from 'vitest';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { stepFiles } from '../export/step-files.ts';
 import { temporaryFolder } from '../../../test/unit/support/code-folder.ts';
+import { folderSource } from '../export/folder-source.ts';
 
 function exportedWith(source: string): Record<string, string> {
   const root = temporaryFolder();
   replaceFile(join(root, 'steps/02-push/push.ts'), source);
   replaceFile(join(root, 'steps/lïb/index.ts'), '// ä');
-  return Object.fromEntries([...stepFiles(root, new Set([2]))].map(([name, bytes]) => [name, String(bytes)]));
+  return Object.fromEntries(
+    [...stepFiles(folderSource(root), new Set([2]))].map(([name, bytes]) => [name, Buffer.from(bytes).toString()]),
+  );
 }
 
 test.each(['../lïb', '../lïb/index', '../lïb/index.js'])('an import of %s is exported with its extension', (path) => {

@@ -11,13 +11,11 @@ import { SOLUTION_STYLES, styledSolution } from '../../../src/course/content/var
 import { npm } from '../../../src/platform/process/run-npm.ts';
 import { removeFolder } from '../../../src/platform/fs/remove.js';
 import { installOffline } from '../export/offline-install.ts';
-import { appendResults } from '../export/readme-results.ts';
 import { commitAll, writeRepository } from '../export/repository.ts';
 import { openUdp } from '../../../src/wire/udp.ts';
 import type { Gossip, Options } from '../template/index.ts';
 import { Workshop } from '../../../test/journeys/workshop.ts';
 import { ROOT } from '../../../test/unit/support/cli.ts';
-import { drive, HAS_TERMINAL } from '../../../test/unit/support/terminal.ts';
 import { stateOf } from './members.ts';
 
 const above = mkdtempSync(join(tmpdir(), 'rumor-home-'));
@@ -26,7 +24,6 @@ let joinExported: (options: Options) => Promise<Gossip>;
 
 beforeAll(async () => {
   await writeRepository({ root: ROOT, folder, own: new Set(), hasApplications: true, onBusy: () => {} });
-  await appendResults(folder, { trials: 5 });
   expect(await installOffline(folder)).toBe(true);
   await npm(['test'], folder);
   ({ join: joinExported } = await import(pathToFileURL(join(folder, 'dist', 'index.js')).href));
@@ -53,8 +50,7 @@ test('the package name is valid, and the README credits the reference solution',
   expect(read('README.md')).toContain("import { join } from 'mine-yours'");
   expect(read('README.md')).toContain('is the reference solution of the');
   expect(read('README.md')).not.toContain('I wrote');
-  expect(read('README.md')).toMatch(/\| 1 \| 0\.[12]\d \| 0\.18 \| 1\.[678] \| 1\.7 \|/);
-  expect(read('README.md')).not.toMatch(/\{\{|my-gossip/);
+  expect(read('README.md')).not.toMatch(/\{\{|<!--|my-gossip/);
 });
 
 test('a step that logs with chalk is exported with it as a dependency', async () => {
@@ -65,16 +61,6 @@ test('a step that logs with chalk is exported with it as a dependency', async ()
   expect(Object.keys(JSON.parse(readFileSync(join(target, 'package.json'), 'utf8')).dependencies)).toEqual(['chalk']);
   expect(readFileSync(join(target, 'README.md'), 'utf8')).not.toContain('no runtime dependency');
   expect(read('README.md')).toContain('no runtime dependency');
-});
-
-test.runIf(HAS_TERMINAL)('Ctrl-C during the measurement keeps the export', async () => {
-  const target = join(above, 'interrupted');
-  const terminal = drive(ROOT, ['take-home', target, '--code', 'solutions']);
-  await terminal.shows(/Created [^]*Ctrl-C to skip[^]*\d\/10 measured/);
-  terminal.press('\x03');
-  expect(await terminal.ended).toBe(0);
-  expect(readFileSync(join(target, 'README.md'), 'utf8')).toContain("import { join } from 'interrupted'");
-  expect(readFileSync(join(target, 'dist', 'index.js'), 'utf8')).toContain('function join(');
 });
 
 test('the first commit has the sources but no build output', () => {

@@ -26,7 +26,6 @@ import { observeRun } from '../../../src/course/claims/claims.ts';
 import { queryFor, type Query } from '../../../src/course/incidents/investigation.ts';
 import { observationFile, planRun } from '../../../src/course/incidents/queries.ts';
 import { sizingQueries } from '../../../src/course/incidents/sizing.ts';
-import { FINALE } from '../../../src/course/content/finale.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import type { Handout } from '../handout/handout.ts';
 import { recordTrials } from './record-trials.ts';
@@ -44,7 +43,7 @@ const PLAY: Grammar = {
   flags: { ...RUN_FLAGS, ...LEVEL_FLAGS, code: codeFlag, plain: { type: 'boolean', help: '' } },
 };
 
-/** Records each withheld step's standard and featured run, its experiments, the finale, the tour and quoted runs. */
+/** Records each withheld step's standard and featured run, its experiments, the tour and quoted runs. */
 export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>> {
   const { released } = handout.limits;
   const incidents = incidentPages(ROOT).filter((page) => OFFERS.incidents && handout.has(page));
@@ -57,11 +56,7 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
       isDecision(each) ? [] : [...each.measurements.map(({ run }) => run), ...comparedRuns(each.run, each.comparison)],
     )
     .map((run) => run.join(' '));
-  const commands = [
-    ...(OFFERS.finale ? [FINALE.run, FINALE.baseline] : []),
-    ...experiments,
-    ...pages.flatMap((page) => commandsIn(handout.text(page))),
-  ];
+  const commands = [...experiments, ...pages.flatMap((page) => commandsIn(handout.text(page)))];
   const lessonRuns = [...standardRuns, ...commands.map(runOf)].map((run) => ({
     ...run,
     file: demoFile(run.step, run.scenario),

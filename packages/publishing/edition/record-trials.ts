@@ -13,6 +13,9 @@ import { Refusal } from '../../../src/platform/refusal.ts';
 import type { RunToMeasure } from '../../../src/runner/claims/measure.ts';
 import { measureRuns, trialRuns } from '../../../src/runner/claims/measure-runs.ts';
 import { solutionEntries } from './solution-cache.ts';
+import { DAY_READINGS, dayRun, type Cluster } from '../../../src/course/claims/bad-day.ts';
+import { runForArguments } from '../../../src/course/scenario/command-line.ts';
+import { stepAt } from '../../../src/course/content/course-steps.ts';
 
 const ENGINE = ['packages/publishing/edition/record-trials.ts', 'src/runner/claims/measure.ts'];
 
@@ -24,6 +27,22 @@ export async function recordTrials(decision: Decision, signal?: AbortSignal): Pr
     if (error instanceof Refusal) return { fault: error.message };
     throw error;
   }
+  return recordGroups(runs, signal);
+}
+
+/** The figures of the course's ending, for each of `clusters`. */
+export function recordDays(clusters: readonly Cluster[], signal?: AbortSignal): Promise<RecordedTrials> {
+  const runs = clusters.flatMap((cluster) =>
+    SEEDS.map((seed) => {
+      const { step, scenario } = runForArguments(dayRun(cluster, seed)).request;
+      return { step: stepAt(step), scenario, conditions: DAY_READINGS };
+    }),
+  );
+  return recordGroups(runs, signal);
+}
+
+/** `runs` has groups with one run for each seed. */
+async function recordGroups(runs: readonly RunToMeasure[], signal: AbortSignal | undefined): Promise<RecordedTrials> {
   const findEntry = (): string | undefined => solutionEntries(ENGINE)(runs[0]!.step, runs);
   const entry = findEntry();
   const cached = entry === undefined ? undefined : readEntry(entry);
@@ -31,7 +50,9 @@ export async function recordTrials(decision: Decision, signal?: AbortSignal): Pr
 
   const measured = await measureUntilFault(runs, signal);
   if (!Array.isArray(measured)) return measured;
-  const figures = decision.options.map((_, index) => measured.slice(index * SEEDS.length, (index + 1) * SEEDS.length));
+  const figures = Array.from({ length: runs.length / SEEDS.length }, (_, index) =>
+    measured.slice(index * SEEDS.length, (index + 1) * SEEDS.length),
+  );
   // If a file was saved in the meantime, it is unknown which version ran.
   if (entry !== undefined && entry === findEntry()) writeEntry(entry, JSON.stringify(figures));
   return { figures };

@@ -24,6 +24,7 @@ import { addressesOf, isHere, tellLostHost } from '../../wire/own-addresses.ts';
 import { NODES, OPEN_PORT, ROUND, ROUNDS, settingsOf, type Settings } from '../arguments/cluster-settings.ts';
 import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
 import { duringActivity } from '../../terminal/activity.ts';
+import { phrasesOf, readTuning, type Tuning } from '../../course/claims/tuning.ts';
 
 /** Who has not answered after so many milliseconds is in a loop. */
 const LONGEST_ANSWER = 60_000;
@@ -80,7 +81,9 @@ export const cluster: Command = {
     const maker = new Recorder({ scenario, view: 'beliefs', features: CLUSTER_STEP.features, title: 'Cluster', motion: live ? 'live' : undefined });
     const told = new Told();
     if (isHeavy(settings)) process.stderr.write(`${HEAVY}\n`);
-    const running = create(settings, maker.listen, told);
+    // Watch mode passes on what the learner has decided.
+    const decided = readTuning((process.env.RUMOR_SETTINGS ?? '').split(' '));
+    const running = create(settings, decided, maker.listen, told);
     process.on('exit', () => running.close());
     for (const signal of ENDINGS) {
       process.on(signal, () => void end(running, settings, exitCodeOf(signal)).then(process.exit));
@@ -92,7 +95,9 @@ export const cluster: Command = {
     }
     if (live) {
       const invite = settings.open ? () => inviteOnScreen(running, settings) : undefined;
-      await showLive({ cluster: running, maker, round, capacity, told, inLoop: process.env.RUMOR_IN_LOOP === '1', invite, onOthers: (others) => missOthers(others, running, settings, told) });
+      const origin = { inLoop: process.env.RUMOR_IN_LOOP === '1', decided: phrasesOf(decided) };
+      const onOthers = (others: Others): void => missOthers(others, running, settings, told);
+      await showLive({ cluster: running, maker, round, capacity, told, ...origin, invite, onOthers });
       process.exit(await end(running, settings, 0));
     }
     return playPlain(running, settings, args, told);
@@ -178,7 +183,7 @@ function inviteTo(running: Cluster, { host, secret, label, round }: Settings, te
   return tell(addresses, secret, label, round === ROUND ? undefined : round);
 }
 
-function create(settings: Settings, listener: TraceListener, told: Told): Cluster {
+function create(settings: Settings, decided: Partial<Tuning>, listener: TraceListener, told: Told): Cluster {
   const { program, codeOf, nodes, seed, round, host, port, first, secret, label, seeds, deeds } = settings;
   return new Cluster({
     program,
@@ -191,7 +196,7 @@ function create(settings: Settings, listener: TraceListener, told: Told): Cluste
     first,
     secret,
     label,
-    knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3 }),
+    knobs: nodeKnobs({ ...KNOB_DEFAULTS, fanout: 2, k: 3, ...decided }),
     isScripted: deeds.length > 0,
     listener,
     onFailure: (id, sentence, failure) => {

@@ -60,6 +60,8 @@ export interface Decision {
   readonly id: string;
   readonly title: string;
   readonly prompt: string;
+  /** It is not on the way to the takeaway. */
+  readonly isOptional?: boolean;
   /** The settings and faults that every run shares. Empty if the lesson does not state them. */
   readonly setup: string;
   /** The arguments of its `play` command, without `flag`. */
@@ -232,7 +234,8 @@ export class Trials {
       const excess = Number(figure) - limit;
       return limit > 0 && excess > 0 ? `${phrase}, ${formatAmount(excess)} over the limit` : phrase;
     });
-    return phrases.length === 0 ? '' : `This run ${phrases.join(' and ')}.`;
+    const { label } = this.decision.options.find((option) => option.value === value)!;
+    return phrases.length === 0 ? '' : `With “${label}”, this run ${phrases.join(' and ')}.`;
   }
 
   /** Compares the first value whose runs have finished with the winner, or else with the last such value. */

@@ -14,6 +14,8 @@ export interface Prediction {
   readonly isGuess: boolean;
   /** It comes before the takeaway, although no decision follows it. */
   readonly isRequired?: boolean;
+  /** Its answers are things to do, and the run does the right one. */
+  readonly playsAnswer?: boolean;
   /** The arguments of its `play` command. */
   readonly run: readonly string[];
   /** What happened, with a `{measure}` for each figure of the run. */

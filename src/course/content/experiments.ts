@@ -27,6 +27,8 @@ const GOAL = new RegExp(`^- (.+) in (\\d+) of ${SEEDS.length} runs <!-- goal: (.
 const NON_GOAL = /^- (.+) \(not a goal\) <!-- shown: (.+?) -->/gm;
 const OPTIONS = /^<!-- values of (--[\w-]+): (.+) -->/m;
 const REQUIRED = /^<!-- required -->/m;
+const OPTIONAL = /^<!-- optional -->/m;
+const PLAYS_ANSWER = /^<!-- plays the answer -->/m;
 const ID = /^<!-- id: ([\p{L}\p{N}-]+) -->/mu;
 
 /** The titles of the experiments that would lose the learners' results if they were reworded. */
@@ -99,7 +101,8 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   const { round } = figures[0]!;
   const isRequired = REQUIRED.test(details);
   const comparison = parseComparison(details, missing);
-  return { id, title, question, isGuess, isRequired, run, caption, round, conditions, measurements, comparison };
+  const kind = { isGuess, isRequired, playsAnswer: PLAYS_ANSWER.test(details) };
+  return { id, title, question, ...kind, run, caption, round, conditions, measurements, comparison };
 }
 
 /** Reads `value: label | value: label`. A value without a label is its own. */
@@ -155,6 +158,7 @@ function parseDecision(
   }
   return {
     price,
+    isOptional: OPTIONAL.test(details),
     prompt: plain(prompt.split('\n')[0]!),
     setup: plain(
       prompt

@@ -1,10 +1,12 @@
-/** Estimates the traffic of a cluster of any size from three short runs of the learner's code and settings. */
+/** Estimates the traffic of a cluster of any size from three short runs with the learner's settings. */
 import type { Reading } from '../../course/claims/claims.ts';
 import { CLUSTER_STEP } from '../../course/content/course-steps.ts';
 import { COUNT, KILOBYTES_PER_SECOND, PER_SECOND, type Quantity } from '../../platform/text/read-number.ts';
 import { counted } from '../../recording/story/moment.ts';
 import { KNOB_DEFAULTS } from '../../sim/knobs.ts';
 import type { Finding } from './findings.ts';
+import { flagsOf, phrasesOf, type Tuning } from '../../course/claims/tuning.ts';
+import { decidedTuning } from './settings.ts';
 
 export interface ClusterSize {
   readonly nodes: number;
@@ -29,8 +31,6 @@ export const SIZE_FIELDS: readonly SizeField[] = [
 export const SIZING_READING: Reading = { measure: 'bytes', round: undefined };
 
 const [SMALL, LARGE] = [12, 24];
-/** The decided settings that change the traffic of a healthy cluster. */
-const SETTINGS = ['--fanout', '--k', '--repair-every'];
 /** In incident 6, a cluster overloads at about half of the rate that fills its links. */
 const SAFE_SHARE = 0.5;
 /** Probes fail if one digest occupies the link this long. In simulations, 0.66 s was healthy, and 0.92 s was not. */
@@ -40,14 +40,15 @@ const MAX_DIGEST_SECONDS = 0.8;
 export function sizingRuns(findings: readonly Finding[]): string[][] {
   // The link fault sets the usual latency. It only replaces the step's own faults.
   const healthy = [String(CLUSTER_STEP.number), '--rounds', '40', '--slow', `all@1:${String(KNOB_DEFAULTS.latency)}`];
-  const run = (nodes: number): string[] => [...healthy, ...decidedFlags(findings), '--nodes', String(nodes)];
+  const flags = flagsOf(trafficSettings(findings));
+  const run = (nodes: number): string[] => [...healthy, ...flags, '--nodes', String(nodes)];
   return [run(SMALL), run(LARGE), [...run(LARGE), '--write-rate', '1']];
 }
 
-function decidedFlags(findings: readonly Finding[]): string[] {
-  return findings.flatMap(({ decision: { flag }, choice }) =>
-    choice !== undefined && SETTINGS.includes(flag) ? [flag, choice.value] : [],
-  );
+/** The decided settings that change the traffic of a healthy cluster. */
+function trafficSettings(findings: readonly Finding[]): Partial<Tuning> {
+  const { proxies: _proxies, suspicionTimeout: _timeout, ...others } = decidedTuning(findings);
+  return others;
 }
 
 /** Undefined for a usable value. */
@@ -68,14 +69,19 @@ export function estimateTraffic(
   };
 }
 
-/** The paragraphs of the answer. */
-export function describeSize(findings: readonly Finding[], bytes: readonly number[], size: ClusterSize): string[] {
+/** The paragraphs of the answer. `code` says whose code was measured. */
+export function describeSize(
+  findings: readonly Finding[],
+  bytes: readonly number[],
+  size: ClusterSize,
+  code: string,
+): string[] {
   const { nodes, writes, bandwidth } = size;
   const { idle, perWrite, list } = estimateTraffic(bytes, nodes);
   const total = idle + writes * perWrite;
   const ceiling = (bandwidth - idle) / perWrite;
-  const interval = findings.find(({ decision }) => decision.flag === '--repair-every')?.choice?.value;
-  const digestSeconds = (list * Number(interval ?? KNOB_DEFAULTS.repairEvery)) / bandwidth;
+  const interval = decidedTuning(findings).repairEvery;
+  const digestSeconds = (list * (interval ?? KNOB_DEFAULTS.repairEvery)) / bandwidth;
   const burst = `each digest blocks the link for ${amount(digestSeconds)} s, and acks wait behind it.`;
   let verdict = 'That fits.';
   if (1000 * digestSeconds > KNOB_DEFAULTS.pingTimeout) verdict = `That leaves little margin: ${burst}`;
@@ -86,13 +92,13 @@ export function describeSize(findings: readonly Finding[], bytes: readonly numbe
     ceiling > 0 && digestSeconds <= MAX_DIGEST_SECONDS
       ? `The links are full at ${amount(ceiling)} writes per second; plan for half of that.`
       : 'The member list alone is too much for these links: sync a part of it at a time, or compare hashes.';
-  const settings = decidedFlags(findings).join(' ') || 'the default settings';
+  const settings = phrasesOf(trafficSettings(findings)).join(', ') || 'the default settings';
   return [
     `With ${counted(nodes, 'node')} and ${counted(writes, 'write')} per second, each node sends about ` +
       `${amount(total)} of its ${amount(bandwidth)} kB/s. ${verdict}`,
     `Probes and the member list take ${amount(idle)} kB/s, which grows with the cluster. Every node passes on every ` +
       `write, at ${amount(perWrite)} kB each. ${limit}`,
-    `This is extrapolated from your code on ${SMALL} and ${LARGE} nodes, with ${settings}, ` +
+    `This is extrapolated from ${code}, on ${SMALL} and ${LARGE} nodes, with ${settings}, ` +
       `${KNOB_DEFAULTS.valueBytes}-byte values, 20 keys and no failures. More keys enlarge each digest, and a write ` +
       'that is quickly overwritten costs less.',
   ];

@@ -1,7 +1,8 @@
 /** The page that ends the course: each setting that the learner decided, with their own figures. */
 import { nounOf, settingOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
 import { DecisionPage } from './decision.ts';
-import type { Activity } from './record/activity.ts';
+import { NO_ACTIVITY, type Activity } from './record/activity.ts';
+import { isSkipped, keptValue } from './record/decision-activity.ts';
 import type { Written } from './standing.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { indexOfStep } from '../../course/content/course-steps.ts';
@@ -15,7 +16,7 @@ export interface Finding {
   readonly decision: Decision;
   /** Such as `02 The fanout`. */
   readonly setting: string;
-  /** The value that met the goals. Undefined if the learner has not found it. */
+  /** The learner's setting. Undefined if they have not decided it. */
   readonly choice: Option | undefined;
   /** The rest of the heading: the choice, or what is missing. */
   readonly outcome: string;
@@ -32,22 +33,26 @@ export function findingsOf(
   return decisions.map((decision) => {
     const page = new DecisionPage(decision, activity);
     page.useCode(files[indexOfStep(Number(decision.run[0]))]?.codeId() ?? '');
-    return findingOf(page);
+    return findingOf(page, activity);
   });
 }
 
-/** The IDs of the decisions for which the learner has found a value that meets the goals. */
+/** The IDs of the decisions that the learner has made. */
 export function madeDecisions(decisions: readonly Decision[], activity: Activity): string[] {
   return findingsOf(decisions, activity, []).flatMap(({ decision, choice }) =>
     choice === undefined ? [] : decision.id,
   );
 }
 
-export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutdated }: DecisionPage): Finding {
+/** Until the learner has gone on with a value, which an older record does not say, it is the one that met the goals. */
+export function findingOf(page: DecisionPage, activity: Activity = NO_ACTIVITY): Finding {
+  const { decision, trials, isTouched, hasOutdatedRuns: isOutdated } = page;
   const step = Number(decision.run[0]);
   const setting = settingOf(decision);
   const complete = trials.tried.filter(({ value }) => trials.verdict(value) !== undefined);
-  const choice = isTouched ? complete.find(({ value }) => trials.verdict(value)!.isRight) : undefined;
+  const winner = complete.find(({ value }) => trials.verdict(value)!.isRight);
+  const kept = decision.options.find(({ value }) => value === keptValue(activity, decision));
+  const choice = kept ?? (isTouched && !isSkipped(activity, decision) ? winner : undefined);
   if (choice === undefined) {
     const outcome = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
     return { step, decision, setting, choice, outcome, isOutdated, points: [] };
@@ -64,6 +69,9 @@ export function findingOf({ decision, trials, isTouched, hasOutdatedRuns: isOutd
 /** A gain and a cost, in different figures. `rivals` are in the order of the options. */
 function pointsOf(trials: Trials, choice: Option, rivals: readonly Option[]): Finding['points'] {
   const { options, lesson } = trials.decision;
+  const verdict = trials.verdict(choice.value);
+  if (verdict === undefined) return [];
+  if (!verdict.isRight) return [{ label: 'Cost', text: verdict.text }];
   const comparisons = rivals.map((rival) => ({
     isBeyond: options.indexOf(rival) > options.indexOf(choice),
     gains: differences(trials, choice, rival),

@@ -72,18 +72,18 @@ export function startFlow(
   pageOf = (decision: Decision): DecisionPage => new DecisionPage(decision),
 ): Flow {
   const decisions = experiments.filter(isDecision);
-  const ordered = [...new Set([...decisions.slice(0, 1), ...experiments])];
+  const ordered = [...new Set([...decisions.filter(isRequired).slice(0, 1), ...experiments])];
   return { page: 'run', isFirstRun, experiments: ordered, finished, skipped: [], decisions: decisions.map(pageOf) };
 }
 
-/** What comes before the takeaway: each open decision or required prediction, and the predictions that lead to it. */
+/** What comes before the takeaway: each required decision or prediction, and the predictions that lead to it. */
 export function pendingExperiment({ experiments, finished, skipped }: Flow): Experiment | undefined {
   const open = experiments.filter(({ id }) => !finished.includes(id) && !skipped.includes(id));
   return open.some(isRequired) ? open[0] : undefined;
 }
 
 export function isRequired(experiment: Experiment): boolean {
-  return isDecision(experiment) || experiment.isRequired === true;
+  return isDecision(experiment) ? experiment.isOptional !== true : experiment.isRequired === true;
 }
 
 export function leadsToDecision(flow: Flow): boolean {
@@ -188,8 +188,12 @@ function detourAction(flow: Flow): Actions['detour'] {
   const { page, experiments, finished } = flow;
   if (page === 'decision' || pendingExperiment(flow) !== undefined) return undefined;
   const open = page === 'prediction' ? flow.experiment : undefined;
-  const next = experiments.find((each) => each !== open && !isDecision(each) && !finished.includes(each.id));
+  const next = experiments.find((each) => each !== open && !isRequiredDecision(each) && !finished.includes(each.id));
   return next && experimentAction(flow, next);
+}
+
+function isRequiredDecision(experiment: Experiment): boolean {
+  return isDecision(experiment) && isRequired(experiment);
 }
 
 function experimentAction(flow: Flow, experiment: Experiment): Action & { readonly to: Flow } {

@@ -5,8 +5,11 @@ import type { DecisionPage, TrialRunner } from '../model/decision.ts';
 import type { Action, Block, OpenPage, PageHost } from './page.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { noteFinished } from '../model/record/step-activity.ts';
+import { findingOf } from '../model/findings.ts';
+import { hasWon, noteKept } from '../model/record/decision-activity.ts';
 
-export function decisionPage(model: DecisionPage): OpenPage {
+/** `offersToKeep` is for a page that is opened outside its step, and so has no other way on. */
+export function decisionPage(model: DecisionPage, { offersToKeep = false } = {}): OpenPage {
   const { decision } = model;
   const index = indexOfStep(Number(decision.run[0]));
   return (host) => {
@@ -44,17 +47,31 @@ export function decisionPage(model: DecisionPage): OpenPage {
           host.watch(args, caption);
         },
       };
+      const { value, label } = model.option;
+      const isOther = value !== findingOf(model, host.activity()).choice?.value && model.trials.verdict(value);
+      const keep: Action = {
+        label: `Make “${label}” your setting`,
+        isPrimary: true,
+        run() {
+          host.addActivity(noteKept(host.activity(), decision, model.option.value));
+          host.restart();
+          host.notify(`Your setting is now “${model.option.label}”.`);
+        },
+      };
+      const isKeptByGoingOn = !offersToKeep && isOther && hasWon(host.activity(), decision);
+      const warning = isKeptByGoingOn ? ` If you go on now, “${label}” becomes your setting.` : '';
       return [
         { kind: 'question', title: capitalized(decision.title), text: decision.prompt },
         { kind: 'trials', model, select },
         {
           kind: 'answer',
           tone,
-          text: tone === 'dim' && isReference ? `${text} This is the reference solution.` : text,
+          text: tone === 'dim' && isReference ? `${text} This is the reference solution.` : text + warning,
         },
         ...(decision.setup === '' ? [] : [{ kind: 'footnote', text: decision.setup } as const]),
         // A withheld solution has published results, but no code to replay.
         { kind: 'buttons', actions: isReference && !host.hasSolution(ALL_STEPS[index]!) ? [] : [replay] },
+        ...(offersToKeep && isOther && model.isTouched ? [{ kind: 'buttons', actions: [keep] } as const] : []),
       ];
     }
 

@@ -1,9 +1,10 @@
 /** The summary after the core course, and the learner's cluster and library at the end of the whole one. */
-import { concludeFinale, FINALE } from '../../course/content/finale.ts';
 import { OFFERS, REQUIRED_STEPS } from '../../course/content/course-steps.ts';
 import { labelOf } from '../../course/content/step.ts';
 import { finishOf, ideasUpTo, summaryAfter, type Offer } from '../model/finish.ts';
 import type { Action, Block, OpenPage } from './page.ts';
+import { badDayPage } from './bad-day.ts';
+import { findingsOf, type Finding } from '../model/findings.ts';
 
 const FURTHER_READING = {
   kind: 'reading',
@@ -46,23 +47,7 @@ const recapPage: OpenPage = (host) => {
   };
 };
 
-const finalePage: OpenPage = (host) => ({
-  name: 'experiment',
-  title: finishOf(host.standings()).title,
-  blocks: () => [
-    { kind: 'text', text: FINALE.setting, isExtra: true },
-    {
-      kind: 'run',
-      args: FINALE.run.split(' '),
-      async conclude(recording) {
-        const baseline = await host.record(FINALE.baseline.split(' '));
-        return { result: concludeFinale(recording, baseline.recording) };
-      },
-    },
-  ],
-});
-
-export const finishPage: OpenPage = OFFERS.finale ? finalePage : recapPage;
+export const finishPage: OpenPage = OFFERS.finale ? badDayPage : recapPage;
 
 export const libraryPage: OpenPage = (host) => {
   const { offers } = finishOf(host.standings());
@@ -71,12 +56,19 @@ export const libraryPage: OpenPage = (host) => {
     title: 'Your library',
     blocks: () => [
       { kind: 'text', text: 'Steps 01 to 08 together are a gossip library for your own programs.' },
-      { kind: 'command', label: 'To export it', command: 'node rumor take-home ../my-gossip' },
+      { kind: 'text', text: describeSettings(findingsOf(host.decisions(), host.activity(), host.files())) },
+      { kind: 'export' },
       { kind: 'offers', actions: offers.map((offer) => offerAction(offer, 'Try')) },
       { ...FURTHER_READING, isExtra: true },
     ],
   };
 };
+
+function describeSettings(findings: readonly Finding[]): string {
+  return findings.some(({ choice }) => choice !== undefined)
+    ? 'It comes with the settings that you decided, in one file.'
+    : 'You have not decided a setting yet, so it uses its defaults.';
+}
 
 export function offerAction({ step, goal }: Offer, verb: string): Action {
   return { label: `${verb} step ${labelOf(step.number)}: ${goal}`, run: { kind: 'step', step } };

@@ -7,7 +7,8 @@ import type { Action, Block, FormBlock, OpenPage, PageHost } from './page.ts';
 import { destinationOf, offersLibrary } from '../model/course-map.ts';
 import { isDiagnosed } from '../model/record/incident-activity.ts';
 import { offerAction } from './ending.ts';
-import { OFFERS } from '../../course/content/course-steps.ts';
+import { OFFERS, CLUSTER_STEP } from '../../course/content/course-steps.ts';
+import { describeWithheld, measuredCode } from '../model/measured-code.ts';
 
 const EXAMPLE = { nodes: 100, writes: 5, bandwidth: 100 };
 
@@ -63,9 +64,11 @@ function sizeForm(host: PageHost, findings: readonly Finding[]): Omit<FormBlock,
     async submit([nodes = 0, writes = 0, bandwidth = 0], signal) {
       const size = { nodes, writes, bandwidth };
       const files = host.files();
-      const runs = sizingRuns(findings).map((args) => ({ args }));
+      const { isReference, name } = measuredCode(host, CLUSTER_STEP);
+      if (isReference && !host.hasSolution(CLUSTER_STEP)) return [describeWithheld(CLUSTER_STEP)];
+      const runs = sizingRuns(findings).map((args) => ({ args, isReference }));
       const bytes = (await host.measure(runs, [SIZING_READING], signal)).flat().map(Number);
-      const paragraphs = describeSize(findings, bytes, size);
+      const paragraphs = describeSize(findings, bytes, size, name);
       host.addActivity(noteEstimate(host.activity(), files, size, paragraphs));
       return paragraphs;
     },

@@ -32,5 +32,5 @@ export function pageAt(
 ): OpenPage {
   if (to.kind !== 'decision') return to.kind === 'findings' ? findingsPage : libraryPage;
   const title = `Your decision in step ${labelOf(Number(to.decision.run[0]))}`;
-  return (host) => ({ ...decisionPage(modelOf(to.decision))(host), title });
+  return (host) => ({ ...decisionPage(modelOf(to.decision), { offersToKeep: true })(host), title });
 }

@@ -18,6 +18,7 @@ import type { Move } from '../../sim/histories/history.ts';
 import type { DecisionPage } from '../model/decision.ts';
 import type { Change } from '../model/record/activity.ts';
 import type { Destination, Whereabouts } from '../model/course-map.ts';
+import type { DayRow } from '../../course/claims/bad-day.ts';
 
 /** A page keeps its state in this function's closure. */
 export type OpenPage = (host: PageHost) => Page;
@@ -62,11 +63,13 @@ export type Block =
   | { readonly kind: 'offers'; readonly actions: readonly Action[] }
   | { readonly kind: 'buttons'; readonly actions: readonly Action[] }
   | { readonly kind: 'reading'; readonly documents: readonly { label: string; path: string }[]; isExtra?: boolean }
-  /** It needs the workshop's folder. */
-  | { readonly kind: 'command'; readonly label: string; readonly command: string }
+  /** The way to export the library: a command in the terminal, and a download in the browser. */
+  | { readonly kind: 'export' }
   /** The page as a file: the terminal writes it to `.workshop`, and the browser offers a download. */
   | { readonly kind: 'file'; readonly note: string; readonly name: string; readonly content: string }
   | FormBlock
+  | SettingsBlock
+  | DaysBlock
   | RunBlock
   | TrialsBlock
   | ReplicasBlock;
@@ -79,6 +82,22 @@ export interface FormBlock {
   readonly answer: readonly string[];
   /** Resolves to the new answer. */
   submit(values: readonly number[], signal: AbortSignal): Promise<readonly string[]>;
+}
+
+/** Values to change for another run. The terminal asks for one at a time, and keeps the others. */
+export interface SettingsBlock {
+  readonly kind: 'settings';
+  /** Each example is the current value. */
+  readonly fields: readonly Field[];
+  change(values: readonly number[]): void;
+}
+
+/** The table of the course's ending. The conclusion compares two of its rows, which may be the same. */
+export interface DaysBlock {
+  readonly kind: 'days';
+  readonly rows: readonly DayRow[];
+  readonly baseline: DayRow;
+  readonly latest: DayRow;
 }
 
 export interface Field {
@@ -97,6 +116,8 @@ export interface RunBlock {
   /** It waits for an answer, and gives nothing away. */
   readonly isHeld?: boolean;
   readonly caption?: string | undefined;
+  /** Says which of the question's answers the run tries, if they are things to do. */
+  readonly playing?: string | undefined;
   /** The round that the conclusion is about, if it is not the last. */
   readonly round?: number | undefined;
   /** It is not asked about a run in which the code failed. */
@@ -135,6 +156,8 @@ export interface ReplicasBlock {
 export interface RunToMeasure {
   /** The arguments of `play`. */
   readonly args: readonly string[];
+  /** It runs the reference solution instead of the learner's code. */
+  readonly isReference?: boolean;
   /** Which run of a decision it is. A student edition has those results for its withheld solutions. */
   readonly trial?: { readonly decision: Decision; readonly value: string; readonly seed: number };
 }

@@ -8,12 +8,13 @@ import { answerTo, noteAnswer } from '../model/record/step-activity.ts';
 import type { Block, OpenPage, Page, PageHost, RunBlock } from './page.ts';
 
 export function predictionPage(experiment: Prediction): OpenPage {
-  const { title, question, isGuess, run: args, round, measurements } = experiment;
+  const { title, question, isGuess, run: args, round, measurements, playsAnswer } = experiment;
   return (host) => {
     const runFor = (letter: string): RunBlock => ({
       kind: 'run',
       args,
       round,
+      playing: playsAnswer ? `This run plays ${labeledAnswer(question, question.right)}.` : undefined,
       async conclude(_recording, signal) {
         const figures: Figure[] = [];
         for (const { run, readings } of measurements) {
@@ -75,9 +76,11 @@ function askThenRun(
   { preview = [], guess }: Extras = {},
 ): Page {
   const { text, answers } = question;
-  const runAfter = (letter: string): Block[] => [
-    { ...onAnswer(letter), caption: `You predicted ${labeledAnswer(question, letter)}.` },
-  ];
+  function runAfter(letter: string): Block[] {
+    const run = onAnswer(letter);
+    const caption = `You predicted ${labeledAnswer(question, letter)}. ${run.playing ?? ''}`;
+    return [{ ...run, caption: caption.trimEnd() }];
+  }
   const choices: Block = { kind: 'choices', label: text, choices: answers, choose };
   let rest = guess !== undefined && LETTERS.includes(guess) ? runAfter(guess) : [choices, ...preview];
   function choose(letter: string): void {

@@ -6,6 +6,7 @@ import { applicationOpening } from '../pages/replicas.ts';
 import { placeOf } from '../screen/header.ts';
 import type { Page, Session, Shortcut } from '../session/page.ts';
 import { actionsIn, awaitedIn, canRetryWithMoreTime, isRewarded, type WatchState } from '../session/state.ts';
+import { noteGoingOn } from '../../learner/model/settings.ts';
 
 export const next: Shortcut = {
   keys: ['return'],
@@ -48,6 +49,7 @@ export function follow(session: Session, to: Flow | Step): void {
   if (!('page' in to)) return session.host.goTo(to);
   // A page that is open over the flow would hide where it leads.
   if (session.page?.isInFlow !== true) session.show(undefined);
+  session.dispatch({ type: 'activity', change: noteGoingOn(session.state.activity, session.state.flow, to) });
   session.dispatch({ type: 'flow', flow: to });
   // Only the next part of a step starts with a first run again.
   if (!to.isFirstRun) return;

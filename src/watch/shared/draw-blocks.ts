@@ -9,6 +9,7 @@ import { drawTakeaway } from '../screen/takeaway.ts';
 import type { Viewport } from '../session/page.ts';
 import type { WatchState } from '../session/state.ts';
 import type { PlayedRun } from './played-run.ts';
+import { dayTable } from './day-table.ts';
 
 /** In a low window, a question has this many rows above its picture or table. */
 const QUESTION_ROWS = 2;
@@ -61,8 +62,11 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
       return details.isRepeat || details.run?.stage === 'result' ? [] : [extra(line(` ${block.text}`, block.tone))];
     case 'footnote':
       return details.isRepeat ? [] : [{ priority: 'normal', lines: [line(` ${block.text}`, 'dim')] }];
-    case 'list':
-      return [{ priority: 'high', lines: block.items.map(itemLine), minRows: MIN_ITEMS }];
+    case 'list': {
+      // A table's conclusion matters more than its earlier rows.
+      const priority = all.some(({ kind }) => kind === 'days') ? 'essential' : 'high';
+      return [{ priority, lines: block.items.map(itemLine), minRows: MIN_ITEMS }];
+    }
     case 'points':
       return drawTakeaway(block.takeaway, columns);
     case 'choices':
@@ -76,8 +80,12 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
       const reading = line(` Further reading: ${listText(block.documents.map(({ path }) => path))}`, 'dim');
       return block.isExtra === true ? [extra(...gap, reading)] : [reading];
     }
-    case 'command':
-      return [join(line(` ${block.label}: `), line(block.command, 'bold'))];
+    case 'export':
+      return [join(line(' To export it: '), line('node rumor take-home ../my-gossip', 'bold'))];
+    case 'days':
+      return [dayTable(block, viewport)];
+    case 'settings':
+      return [{ priority: 'normal', lines: [line(' To try another setting or size, open the menu (?).', 'dim')] }];
     case 'form':
       return menuLines([block.title]);
     case 'file':
@@ -110,6 +118,7 @@ function drawQuestion(
   const played = all.find((block) => block.kind === 'run');
   if (played !== undefined) {
     if (run !== undefined && run.stage !== 'playing') return [];
+    if (compact && played.playing !== undefined) return [line(`  ${played.playing}`, 'good')];
     const whole = plain ? [] : wrap(`  ${text}`, columns);
     // A longer question loses its introduction.
     const rows = compact && whole.length > QUESTION_ROWS ? [`  ${text.split(/(?<=\.) /).at(-1)}`] : whole;

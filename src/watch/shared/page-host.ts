@@ -15,6 +15,7 @@ import type { Session } from '../session/page.ts';
 import { standingsIn, stepOf } from '../session/state.ts';
 import { readIncidents, type Incident } from '../../course/content/incidents.ts';
 import { UsageError } from '../../platform/refusal.ts';
+import { hasSolutions } from '../../course/content/material.ts';
 
 const TRY_PROGRAM = join(ROOT, 'src/runner/recording/try-child.ts');
 
@@ -32,8 +33,7 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
     decisions: () => allDecisions(ROOT),
     incidents: listIncidents,
     lacksLibrary: !host.commands.includes('take-home'),
-    // Watch mode opens a decision only on code that passes.
-    hasSolution: () => true,
+    hasSolution: ({ number }) => hasSolutions(ROOT, number),
     activity: () => session.state.activity,
     addActivity(change) {
       if (Object.keys(change).length > 0) session.dispatch({ type: 'activity', change });
@@ -46,7 +46,9 @@ export function pageHost(session: Session): Omit<PageHost, 'redraw' | 'restart' 
     },
     notify: (text) => session.notify(text),
     async measure(runs, readings, signal, onRun) {
-      const requests = runs.map(({ args }) => requestOf(args, session));
+      const requests = runs.map(({ args, isReference }) =>
+        isReference === true ? runForArguments(args).request : requestOf(args, session),
+      );
       let fault: string | undefined;
       const measurements = await host.measure(requests, readings, signal, (each) => {
         if ('fault' in each) fault ??= each.fault;

@@ -61,16 +61,12 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
   const width = Math.max(...options.map(({ label }) => label.length)) + 4;
   const hasMarks = width + goals.length * GOAL_COLUMNS <= viewport.columns + 2;
   const cellWidth = hasMarks ? GOAL_COLUMNS : Math.floor((viewport.columns - width) / goals.length);
-  const { met, failed } = viewport.unicode ? MARKS.unicode : MARKS.ascii;
   const cellOf = ({ goal, marks, count, average, isMet }: GoalRow, index: number): Line => {
-    const drawn = SEEDS.map((_, run) =>
-      line(run < marks.length ? (marks[run] ? met : failed) : '.', styleOf(marks[run])),
-    );
     const tally = isMet === undefined || hasMarks ? '' : `${count} of ${SEEDS.length}`;
     const figure = (marks.length === 0 ? '' : average).padStart(AVERAGE_COLUMNS);
     return join(
       line(index === 0 ? '' : '  '),
-      ...(hasMarks ? drawn : []),
+      hasMarks ? drawMarks(marks, viewport) : [],
       line(tally.padEnd(hasMarks ? 0 : cellWidth - AVERAGE_COLUMNS - 2), isGoal(goal) ? styleOf(isMet) : 'plain'),
       line(figure, 'bold'),
     );
@@ -84,6 +80,14 @@ function tableOf({ decision: { options, goals }, trials, option }: DecisionPage,
       ),
     ),
   ];
+}
+
+/** One mark for each seed. A dot is a run that has not finished. */
+export function drawMarks(marks: readonly boolean[], { unicode }: Viewport): Line {
+  const { met, failed } = unicode ? MARKS.unicode : MARKS.ascii;
+  return join(
+    ...SEEDS.map((_, run) => line(run < marks.length ? (marks[run] ? met : failed) : '.', styleOf(marks[run]))),
+  );
 }
 
 /** Each goal's unit is beside its label, or else on a second row. */

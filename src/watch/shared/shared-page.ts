@@ -9,6 +9,7 @@ import { drawBlocks } from './draw-blocks.ts';
 import { pageHost, saveFile } from './page-host.ts';
 import { PlayedRun } from './played-run.ts';
 import type { Destination } from '../../learner/model/course-map.ts';
+import { settingEntries } from './setting-entries.ts';
 
 const PLAIN = { columns: Infinity, unicode: false, compact: false, plain: true };
 const BACKWARD = ['up', 'left', '-'];
@@ -136,6 +137,7 @@ export class SharedPage {
 
   #entriesOf(block: Block): Entry[] {
     if (block.kind === 'form') return [{ name: block.title, run: () => this.#ask(block, []) }];
+    if (block.kind === 'settings') return settingEntries(block);
     const actions = block.kind === 'offers' ? block.actions : block.kind === 'replicas' ? block.others : [];
     return actions
       .filter(({ isPrimary }) => !isPrimary)
@@ -179,7 +181,7 @@ export class SharedPage {
     const field = form.fields[values.length];
     if (field === undefined) {
       return session.request({
-        wait: { name: 'The estimate', text: 'Measuring your code …' },
+        wait: { name: 'The estimate', text: 'Measuring …' },
         run: (signal) => form.submit(values, signal).catch(({ message }: Error) => [message]),
         onDone: (answer) => this.#showAnswer(form, answer),
       });

@@ -77,7 +77,7 @@ test('a value with a further flag runs both, and a column that is no goal cannot
   page.select(2);
   await page.run(runnerOf({ counter: [1, 0, 1], hybrid: [0, 0, 1] }), new AbortController().signal, () => {});
   expect([page.isWon, page.trials.rows('hybrid')[2]!.count]).toEqual([true, 0]);
-  expect(page.nextReplay().caption).toBe('This run survived the restart and survived the skew.');
+  expect(page.nextReplay().caption).toBe('With “a hybrid”, this run survived the restart and survived the skew.');
 });
 
 test('a decision that was not won says so, and the file has the command of one that was', async () => {
@@ -123,5 +123,5 @@ test.each([
   [{ nodes: 100, writes: 0, bandwidth: 5 }, 'That does not fit, because each digest blocks the link for 1 s'],
   [{ nodes: 100, writes: 0, bandwidth: 10 }, 'That leaves little margin: each digest'],
 ])('%j is judged', (size, words) => {
-  expect(describeSize([], [380, 500, 3500], size).join(' ')).toContain(words);
+  expect(describeSize([], [380, 500, 3500], size, 'your code').join(' ')).toContain(words);
 });

@@ -108,6 +108,17 @@ describe('a decision', () => {
     expect(follow(withFinished(second, SECOND), 'onward').page).toBe('takeaway');
   });
 
+  test('that is optional is a detour, and the required prediction before it stays on the way', () => {
+    const [required, optional] = [
+      { ...PREDICTION, isRequired: true },
+      { ...SECOND, isOptional: true },
+    ];
+    const predicting = follow(withFinished(deciding([DECISION, required, optional]), DECISION), 'onward');
+    expect(predicting.experiment).toBe(required);
+    const done = follow(withFinished(predicting, required), 'onward');
+    expect([done.page, actionsIn(done, 4).detour?.to.experiment]).toEqual(['takeaway', optional]);
+  });
+
   test('leaves the later predictions as a detour, until they are finished', () => {
     const flow = atRest(withFinished(deciding(), DECISION));
     expect(actionsIn(flow, 4)).toMatchObject({
@@ -219,7 +230,7 @@ describe('a decision', () => {
     expect(page.replayLabel).toBe('a failed run');
     expect(page.nextReplay()).toEqual({
       args: ['4', '--k', '1', '--seed', '12'],
-      caption: 'This run missed 12 nodes, 10 over the limit.',
+      caption: 'With “k = 1”, this run missed 12 nodes, 10 over the limit.',
     });
     expect(page.nextReplay().args.at(-1)).toBe('13');
   });

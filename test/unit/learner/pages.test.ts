@@ -3,11 +3,11 @@ import { expect, test, vi } from 'vitest';
 import { SEEDS } from '../../../src/course/claims/decision.ts';
 import type { Prediction } from '../../../src/course/claims/prediction.ts';
 import { APPLICATIONS, COUNTER } from '../../../src/course/content/applications.ts';
-import { decisionsOf, experimentsOf } from '../../../src/course/content/experiments.ts';
+import { decisionsOf, experimentsOf, allDecisions } from '../../../src/course/content/experiments.ts';
 import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import type { Step } from '../../../src/course/content/step.ts';
 import { DecisionPage } from '../../../src/learner/model/decision.ts';
-import { mergeActivity, NO_ACTIVITY } from '../../../src/learner/model/record/activity.ts';
+import { mergeActivity, NO_ACTIVITY, type Activity } from '../../../src/learner/model/record/activity.ts';
 import type { Standing, Written } from '../../../src/learner/model/standing.ts';
 import { byHandPage } from '../../../src/learner/pages/by-hand.ts';
 import { decisionPage } from '../../../src/learner/pages/decision.ts';
@@ -20,6 +20,11 @@ import type { Recording } from '../../../src/recording/recording.ts';
 import { ROOT } from '../support/cli.ts';
 import { courseMap } from '../../../src/learner/model/course-map.ts';
 import { noteIncident } from '../../../src/learner/model/record/incident-activity.ts';
+import { cellsOf } from '../../../src/course/claims/bad-day.ts';
+import { readTuning } from '../../../src/course/claims/tuning.ts';
+import type { Figure } from '../../../src/course/claims/measures.ts';
+import { keptValue, noteKept } from '../../../src/learner/model/record/decision-activity.ts';
+import { pageAt } from '../../../src/learner/pages/flow-pages.ts';
 
 const DECISION = decisionsOf(ROOT)[2]!;
 const PREDICTION = experimentsOf(ROOT, ALL_STEPS[1]!).find(({ id }) => id === 'drop-packets') as Prediction;
@@ -28,15 +33,16 @@ const INCIDENT = { id: 'outage', number: 1, title: 'Outage' };
 const SIGNAL = new AbortController().signal;
 
 /** The first `passed` steps are done. Every reading of every run is 1. */
-function open(page: OpenPage, { step = 2, passed = step, file = 'own', hasSolution = true }: Record<string, any> = {}) {
-  let activity = NO_ACTIVITY;
+function open(page: OpenPage, setup: Record<string, any> = {}) {
+  const { step = 2, passed = step, file = 'own', hasSolution = true, code = 'code', decisions = [DECISION] } = setup;
+  let activity: Activity = setup.activity ?? NO_ACTIVITY;
   let work = Promise.resolve();
   const host = {
     step: ALL_STEPS[step - 1]!,
     standings: () => ALL_STEPS.map(({ number }): Standing => (number <= passed ? 'done' : 'open')),
-    files: () => ALL_STEPS.map(() => ({ file, codeId: () => 'code' }) as Written),
+    files: () => ALL_STEPS.map(() => ({ file, codeId: () => code }) as Written),
     takeaways: () => [],
-    decisions: () => [DECISION],
+    decisions: () => decisions,
     incidents: () => [INCIDENT],
     hasSolution: () => hasSolution,
     activity: () => activity,
@@ -48,7 +54,7 @@ function open(page: OpenPage, { step = 2, passed = step, file = 'own', hasSoluti
     notify: vi.fn(),
     watch: vi.fn(),
     measure: vi.fn<PageHost['measure']>(async (runs, readings, _signal, onRun) => {
-      const results = runs.map(() => readings.map(() => 1));
+      const results = runs.map(({ args }) => setup.figuresOf?.(args) ?? readings.map(() => 1));
       for (const figures of results) onRun?.(figures);
       return results;
     }),
@@ -76,6 +82,12 @@ test('a prediction holds its run until the answer, and is finished by its conclu
   expect(host.finish).not.toHaveBeenCalled();
   block('run').onConcluded!();
   expect(host.finish).toHaveBeenCalledWith(PREDICTION);
+});
+
+test('a run that tries one of the answers says which', () => {
+  const { block } = open(predictionPage({ ...PREDICTION, playsAnswer: true }));
+  block('choices').choose('c');
+  expect(block('run').caption).toMatch(/^You predicted c\).* This run plays a\)/);
 });
 
 test("a prediction that is the lesson's guess is asked once", () => {
@@ -169,6 +181,91 @@ test("the map has the course in order, with the learner's choices, and opens a p
   expect(courseMap({ ...host, standings: () => ALL_STEPS.map(() => 'open') })[2]!.to).toMatchObject({ kind: 'step' });
 });
 
+/** Keeps these values, by the flags of their decisions. */
+function decided(values: Record<string, string>): Activity {
+  const changes = allDecisions(ROOT).flatMap((each) =>
+    each.flag in values ? noteKept(NO_ACTIVITY, each, values[each.flag]!) : [],
+  );
+  return changes.reduce<Activity>(mergeActivity, NO_ACTIVITY);
+}
+
+/** A fanout of 1 spreads in 11 rounds, each further peer saves 2, and no proxies means that nothing arrives. */
+function figuresOfDay(args: readonly string[]): Figure[] {
+  const { fanout = 1, proxies } = readTuning(args);
+  return proxies === 0 ? ['never', 'never', 90, 60_000] : [32 - 2 * fanout, 15, fanout > 1 ? 0 : 15, 20_000 * fanout];
+}
+
+async function openEnding(activity: Activity, setup = {}) {
+  const opened = open(finishPage, {
+    step: 8,
+    activity,
+    decisions: allDecisions(ROOT),
+    figuresOf: figuresOfDay,
+    ...setup,
+  });
+  await opened.settled();
+  const rows = () => opened.block('days').rows.map((row) => [row.label, ...cellsOf(row)].join(' '));
+  return { ...opened, rows, text: () => JSON.stringify(opened.model.blocks()) };
+}
+
+test('the ending compares the settings with untuned ones, and keeps each trial after a restart', async () => {
+  const { host, block, rows, settled } = await openEnding(decided({ '--fanout': '3' }));
+  expect(rows()).toEqual(['Untuned 11 11 15 5', 'Yours 7 11 0 15']);
+  expect(block('list').items).toEqual([
+    'Gain: The update reached every node in 7 rounds instead of 11, and 0 live nodes were declared dead instead of 15.',
+    'Cost: Each node sent 15 messages a round instead of 5.',
+  ]);
+  block('settings').change([200, 2, 2, 3, 4.5, 5]);
+  await settled();
+  expect(rows().slice(2)).toEqual(['Untuned, 200 nodes 11 11 15 2.5', 'With fanout 2, 200 nodes 9 11 0 5']);
+  expect(block('days').baseline.label).toBe('Untuned, 200 nodes');
+
+  const again = await openEnding(host.activity());
+  expect([again.rows(), again.host.measure.mock.calls]).toEqual([rows(), []]);
+  const edited = await openEnding(host.activity(), { code: 'edited' });
+  expect(edited.host.measure.mock.calls[0]![0]).toHaveLength(2 * SEEDS.length);
+  expect(edited.rows().at(-1)).toContain('on earlier code');
+});
+
+test('the ending claims no gain without a decision, or with bad ones', async () => {
+  const undecided = await openEnding(NO_ACTIVITY);
+  expect([undecided.rows().length, undecided.block('list').items]).toEqual([
+    1,
+    [expect.stringContaining('not decided')],
+  ]);
+  const { block } = await openEnding(decided({ '--proxies': '0' }));
+  expect(block('list').items).toEqual([
+    'Gain: No figure is better than with untuned settings.',
+    expect.stringContaining('Cost: The day ended before the update reached every node'),
+  ]);
+});
+
+test('a figure says whose code it measured', async () => {
+  expect((await openEnding(NO_ACTIVITY)).text()).toContain('They ran on your code.');
+  const unwritten = await openEnding(NO_ACTIVITY, { passed: 3 });
+  expect(unwritten.text()).toContain('They ran on the reference solution.');
+  expect(unwritten.host.measure.mock.calls[0]![0][0]!.isReference).toBe(true);
+  const estimate = async (setup: object) =>
+    (
+      await open(findingsPage, { step: 3, ...setup })
+        .block('form')
+        .submit([30, 2, 50], SIGNAL)
+    ).at(-1);
+  expect(await estimate({})).toContain('from the reference solution');
+  expect(await estimate({ hasSolution: false })).toContain('not released');
+});
+
+test('a decision that is opened from the map can change the setting', async () => {
+  const { host, model, block, settled } = open(pageAt({ kind: 'decision', decision: DECISION }));
+  block('trials').select(2);
+  await settled();
+  press(
+    model.blocks().flatMap((each) => (each.kind === 'buttons' ? each.actions : [])),
+    'Make “fanout 3” your setting',
+  );
+  expect(keptValue(host.activity(), DECISION)).toBe('3');
+});
+
 test('an estimate is stored, and becomes part of the file', async () => {
   const { block } = open(findingsPage, { step: 8 });
   const answer = await block('form').submit([30, 2, 50], SIGNAL);
@@ -205,7 +302,7 @@ test('the wording of every page', async () => {
     const words: string[] = [];
     JSON.stringify([{ title: model.title }, model.blocks()], (key, value) => {
       if (/^(title|text|label|note|caption|headline|command)$/.test(key) && value) words.push(value);
-      return /^(model|run|to)$/.test(key) ? undefined : value;
+      return /^(model|run|to|baseline|latest)$/.test(key) ? undefined : value;
     });
     wording.push([`# ${model.name}`, ...words].join('\n'));
   }

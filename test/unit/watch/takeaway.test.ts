@@ -3,7 +3,7 @@ import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { solutionOf } from '../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../src/course/content/course-steps.ts';
 import { parseTakeaway, takeawaysOf } from '../../../src/course/content/takeaways.ts';
-import { isRequired } from '../../../src/learner/model/flow.ts';
+import { afterRun, isRequired, withFinished } from '../../../src/learner/model/flow.ts';
 import { describeChanges } from '../../../src/watch/screen/plain-form.ts';
 import { initialState, reduce } from '../../../src/watch/session/reduce.ts';
 import type { WatchState } from '../../../src/watch/session/state.ts';
@@ -46,9 +46,11 @@ function passedWithoutDecision(setup: Setup = {}) {
 /** Skips the run, and whatever else comes before the takeaway. */
 function toTakeaway(watch: ReturnType<typeof openSession>) {
   watch.after('return');
-  while (watch.session.state.flow.page !== 'takeaway') {
-    const isAsking = watch.session.state.flow.page === 'prediction';
-    watch.after(...(isAsking ? [entry('Decide where')] : []), entry(ENTRIES.bypass));
+  for (const _ of watch.session.state.flow.experiments) {
+    const { flow } = watch.session.state;
+    if (flow.page === 'decision') watch.after(entry(ENTRIES.bypass));
+    else if (flow.page === 'prediction')
+      watch.after({ type: 'flow', flow: afterRun(withFinished(flow, flow.experiment!)) });
   }
   return watch;
 }
@@ -164,10 +166,10 @@ describe('the summary', () => {
   });
 });
 
-test("the course ends on a run of the learner's cluster", () => {
+test("the course ends on runs of the learner's cluster", () => {
   const watch = toTakeaway(justPassed(8)).after('return');
-  expect(watch.words()).toMatch(/This is your cluster.*enter skip to the result/);
-  expect(watch.host.record.mock.lastCall![0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
+  expect(watch.words()).toMatch(/This is your cluster.*Untuned.*enter findings/);
+  expect(watch.host.measure.mock.lastCall![0][0]).toMatchObject({ step: 7, scenario: { nodes: 100 } });
 });
 
 describe("step 09's milestone", () => {

@@ -5,6 +5,7 @@ import { ENTRIES } from '../../../../src/course/content/menu-entries.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { ALL_STEPS } from '../../../../src/course/content/course-steps.ts';
 import { packSteps } from '../../../grading/hand-in/pack.ts';
+import { folderSource } from '../../../library/export/folder-source.ts';
 import { stepFiles } from '../../../library/export/step-files.ts';
 import { ROOT } from '../../../../test/unit/support/cli.ts';
 import { HAS_TERMINAL, Workshop } from '../../../../test/journeys/workshop.ts';
@@ -76,7 +77,9 @@ test('tests that fail, loop or do not compile affect nothing else, and are kept'
   expect(code).toBe(0);
 
   expect(packSteps(workshop.root)).toMatchObject({ bytes: before.bytes, left: new Map() });
-  expect([...stepFiles(workshop.root, new Set([1, 2, 3])).keys()].join()).not.toMatch(/\.(test|spec)\.ts/);
+  expect([...stepFiles(folderSource(workshop.root), new Set([1, 2, 3])).keys()].join()).not.toMatch(
+    /\.(test|spec)\.ts/,
+  );
   for (const command of ['reset 3', 'catch-up 4', 'update'])
     expect((await workshop.run(...command.split(' '))).code).toBe(0);
   expect(workshop.read(MINE)).toBe(WRONG_TEST);

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { escapeRegExp } from '../../../../src/course/content/declared-tests.ts';
 import { ALL_STEPS, REQUIRED_STEPS } from '../../../../src/course/content/course-steps.ts';
@@ -10,6 +12,7 @@ import { drive, type Drive } from '../../../../test/unit/support/terminal.ts';
 import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { isRequired } from '../../../../src/learner/model/flow.ts';
 import { isDecision, type Option } from '../../../../src/course/claims/decision.ts';
+import { temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
 
 const DOWN = '\x1b[B';
 
@@ -68,7 +71,7 @@ test.runIf(HAS_TERMINAL)(
       // Passing step 08 starts the learner's nodes as real processes.
       if (step.reward === 'cluster')
         await play(watch, [
-          ['', /LIVE[^]*enter go on/],
+          ['', /LIVE[^]*You chose fanout 3, k = 4, 3 proxies, a timeout of 9 rounds[^]*enter go on/],
           ['\r', /all \d+ pass/],
         ]);
       await watch.shows(/all \d+ pass[^]*round +\d+\/\d+/);
@@ -85,7 +88,7 @@ test.runIf(HAS_TERMINAL)(
     }
     await play(watch, [
       ['', 'This is your cluster'],
-      ['\r', /With anti-entropy[^]*enter findings/],
+      ['', /Yours[^]*Gain: The update reached[^]*enter findings/],
       ['\r', /Your findings[^]*02 The fanout: fanout 3/],
       ['\r', 'Incident 1: Bad routes'],
       ['\r', 'Dashboard'],
@@ -109,6 +112,11 @@ test.runIf(HAS_TERMINAL)(
     }
     watch.press('\x03');
     expect(await watch.ended).toBe(0);
+
+    const library = temporaryFolder();
+    expect(await workshop.run('take-home', library)).toMatchObject({ code: 0 });
+    expect(readFileSync(join(library, 'settings.ts'), 'utf8')).toMatch(/fanout: 3,[^]*suspicionTimeout: 9000,/);
+    expect(readFileSync(join(library, 'README.md'), 'utf8')).toMatch(/^\| Tuned: fanout 3, k = 4/m);
 
     const handedIn = await workshop.run('hand-in', 'ann');
     expect(handedIn.stdout.match(/^\d\d {2}.* done\b/gm), handedIn.stdout).toHaveLength(ALL_STEPS.length);

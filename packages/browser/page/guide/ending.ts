@@ -5,6 +5,8 @@ import type { Action } from '../../../../src/learner/model/flow.ts';
 import { revealPanel } from '../layout.ts';
 import { renderPoints } from '../shared/render-blocks.ts';
 import { currentActions, currentVisit, moveOn } from './visit.ts';
+import { noteGoingOn } from '../../../../src/learner/model/settings.ts';
+import { activityStore, addActivity } from '../../shared/record-storage.ts';
 
 /** The next thing is primary, unless it would leave a prediction that is still open. */
 export function renderActions(): HTMLElement[] {
@@ -24,6 +26,7 @@ export function renderActions(): HTMLElement[] {
 function renderAction({ label, to }: Action, style: string): HTMLElement {
   if (!('page' in to)) return el('a', { href: `#${to.number}`, class: `button ${style}` }, label);
   const open = (): void => {
+    addActivity(noteGoingOn(activityStore.read(), currentVisit().flow, to));
     moveOn({ flow: to, isOpening: to.isFirstRun && to.introduced !== undefined });
     revealPanel('guide');
     document

@@ -36,12 +36,13 @@ export function pageHost(
     async measure(runs, readings, signal, onRun) {
       const code = files();
       const results: Figure[][] = [];
-      for (const { args, trial } of runs) {
+      for (const { args, trial, isReference } of runs) {
         signal.throwIfAborted();
+        const words = isReference === true ? [...args, '--code', 'solutions'] : args;
         // A whole class waits for a decision, and the figures' worker has already started.
         const call = trial
           ? figureRecorder.call('trial', code, trial.decision, trial.value, trial.seed)
-          : recorder.call('measure', code, args.join(' '), readings);
+          : recorder.call('measure', code, words.join(' '), readings);
         results.push(await call.catch(withDescription));
         onRun?.(results.at(-1)!);
       }

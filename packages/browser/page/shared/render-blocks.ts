@@ -1,7 +1,7 @@
 /** Turns the blocks of a page of `src/learner/pages` into elements. */
 import { documents } from 'generated:page';
 import { button, el, setText } from '../../../canvas/dom.ts';
-import { trialRows } from '../../../canvas/views.ts';
+import { trialRows, renderDays } from '../../../canvas/views.ts';
 import { LETTERS } from '../../../../src/course/content/questions.ts';
 import type { Takeaway } from '../../../../src/course/content/takeaways.ts';
 import type { Action, Block, FormBlock, ReplicasBlock, TrialsBlock } from '../../../../src/learner/pages/page.ts';
@@ -10,6 +10,8 @@ import { ReplicaFigure } from '../guide/replicas.ts';
 import { showDocument } from '../lesson/markdown.ts';
 import { ConcludedRun } from './concluded-run.ts';
 import { linkTo } from '../destination-link.ts';
+import { settingsView } from './settings-form.ts';
+import { renderExport } from '../export-library.ts';
 
 export interface BlockView<Shown = Block> {
   show(block: Shown): HTMLElement[];
@@ -19,6 +21,7 @@ export function viewOf(block: Block): BlockView {
   if (block.kind === 'run') return new ConcludedRun(block);
   if (block.kind === 'trials') return trialsView(block);
   if (block.kind === 'form') return formView(block);
+  if (block.kind === 'settings') return settingsView(block);
   if (block.kind === 'replicas') return replicasView(block);
   if (block.kind === 'answer') return answerView();
   let shown: { readonly json: string; readonly elements: HTMLElement[] } | undefined;
@@ -42,7 +45,7 @@ function render(block: Block): HTMLElement[] {
     case 'footnote':
       return [el('p', { class: 'dim' }, block.text)];
     case 'list':
-      return [el('ul', {}, ...block.items.map((item) => el('li', {}, item)))];
+      return [el('ul', {}, ...block.items.map(renderItem))];
     case 'points': {
       const { takeaway, to } = block;
       const [name = '', outcome = ''] = takeaway.headline.split(/(?<=^[^:]*: )/);
@@ -65,8 +68,10 @@ function render(block: Block): HTMLElement[] {
       const links = present.map(({ label, path }) => button(label, () => showDocument(path), 'link'));
       return [el('p', { class: 'row wrap' }, ...links)];
     }
-    case 'command':
-      return [el('p', { class: 'dim' }, `${block.label}: download your work, and run `, el('code', {}, block.command))];
+    case 'export':
+      return renderExport();
+    case 'days':
+      return [renderDays(block.rows, block.latest)];
     case 'file': {
       const save = (): void => saveFile(block.name, new Blob([block.content], { type: 'text/markdown' }));
       return [el('p', { class: 'dim' }, block.note, ' ', button('Save as a file', save))];
@@ -74,6 +79,11 @@ function render(block: Block): HTMLElement[] {
     default:
       return [];
   }
+}
+
+function renderItem(item: string): HTMLElement {
+  const end = item.indexOf(':') + 1;
+  return el('li', {}, el('strong', {}, item.slice(0, end)), item.slice(end));
 }
 
 export function renderPoints({ points }: Takeaway): HTMLElement {
@@ -133,7 +143,7 @@ function formView(block: FormBlock): BlockView<FormBlock> {
       const refusal = field.refuse(values[index]!);
       if (refusal !== undefined) return [`${field.label}: ${refusal}`];
     }
-    say(['Measuring your code …']);
+    say(['Measuring …']);
     return block.submit(values, new AbortController().signal).catch(({ message }: Error) => [message]);
   }
   const labels = fields.map(({ label }, index) => el('label', {}, label, inputs[index]!));

@@ -101,6 +101,13 @@ test('a correction that would break the step is not applied', async () => {
   expect(await savedSource(page, 1)).toBe(source);
 });
 
+test('no library is made while a withheld step does not pass', async () => {
+  const page = await openWith({});
+  await choose(page, '#steps :text("Export your library")');
+  await page.click('text=Download your library');
+  await expectText(page, '#dialog', 'not saved: step 03 does not pass, and its solution is not released');
+});
+
 test('Catch up names the withheld step that fails, not an earlier one that passes', async () => {
   const page = await openWith(Object.fromEntries([1, 2, 3].map((step) => [path(step), { source: solution(step) }])));
   await page.goto(`${url}#4`);

@@ -1,9 +1,12 @@
 /** A learner writes each step, presses only the next action, and chooses where asked. */
+import { exec } from 'node:child_process';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, expect, inject, test } from 'vitest';
 import { isDecision } from '../../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { REQUIRED_STEPS } from '../../../../src/course/content/course-steps.ts';
-import type { Step } from '../../../../src/course/content/step.ts';
+import { fileOf, type Step } from '../../../../src/course/content/step.ts';
 import { takeawayOf } from '../../../../src/course/content/takeaways.ts';
 import { alternativesOf } from '../../../../src/course/content/variants.ts';
 import { isRequired } from '../../../../src/learner/model/flow.ts';
@@ -11,6 +14,10 @@ import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { axeIn, faultsIn } from '../../../classroom/test/browser/axe.ts';
 import { expectText } from './expect-text.ts';
 import { choose, launch, replaceCode } from './support.ts';
+import { temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
+import { unzip } from '../../../../test/unit/support/unzip.ts';
+import { readText } from '../../../../src/course/content/material.ts';
+import { installOffline } from '../../../library/export/offline-install.ts';
 
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
@@ -53,7 +60,16 @@ test('the next action leads through every decision, the findings and an incident
     await goOn('');
     if (step.endsCore) await page.click('#guide .summary .primary');
   }
-  await expectText(page, '#guide .conclusion', 'all 97 live nodes');
+  await expectText(page, '#guide .bad-day', 'Gain: The update reached every node');
+  await page.getByLabel('Nodes', { exact: true }).fill('20');
+  await page.click('#guide button:text("Run again")');
+  await expectText(page, '#guide .days [aria-current]', 'of 20');
+  expect(await page.locator('#guide .days [scope=row] div').allInnerTexts()).toEqual([
+    'Untuned',
+    'Yours',
+    'Untuned, 20 nodes',
+    'Yours, 20 nodes',
+  ]);
   await goOn('See your findings');
   await expectText(page, '#guide .findings', 'The fanout: fanout 3');
   await page.click('#guide .findings .primary');
@@ -62,8 +78,25 @@ test('the next action leads through every decision, the findings and an incident
   await page.locator('#lesson [name=choice]').nth(2).check();
   await page.click('#lesson form .primary');
   await page.click('#lesson .primary:text("Go on to your library")');
-  await expectText(page, '#dialog', 'node rumor take-home');
   await expectText(page, '#dialog .offers', 'step 10');
+});
+
+test("the download is a running library with the learner's code and settings", async () => {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('text=Download your library')]);
+  const folder = temporaryFolder();
+  unzip(await download.path(), folder);
+  const library = join(folder, 'my-gossip');
+  expect(readText(library, `steps/${fileOf(REQUIRED_STEPS[5]!)}`)).toBe(
+    alternativesOf(ROOT, REQUIRED_STEPS[5]!)[0]!.source,
+  );
+  expect(readText(library, 'README.md')).toMatch(/I wrote the protocol[^]*^\| Tuned: fanout 3, k = 4/m);
+  expect(await page.innerText('#dialog pre')).toBe('cd my-gossip\nnpm install\nnpm start');
+  // This stands in for `npm install`, which needs a registry.
+  expect(await installOffline(library)).toBe(true);
+  const { stdout } = await promisify(exec)('npm start', { cwd: library });
+  expect(readText(library, 'dist/settings.js')).toMatch(/fanout: 3,[^]*suspicionTimeout: 9000,/);
+  expect(stdout).toMatch(/dead +dead +killed +dead +dead/);
+  await page.keyboard.press('Escape');
 });
 
 test('the map has what the learner chose, and opens a decision over the page that they are on', async () => {

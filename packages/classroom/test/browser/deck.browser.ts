@@ -60,6 +60,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
 
   test('has the results of every decision as soon as it opens', async () => {
     const page = await all();
+    expect(await page.locator('gossip-bad-day .met').count()).toBeGreaterThan(15);
     expect(await page.locator('gossip-decision').count()).toBeGreaterThan(5);
     expect(await page.locator('gossip-decision:not(:has(.winner)), gossip-decision .pending').count()).toBe(0);
   });

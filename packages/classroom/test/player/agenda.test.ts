@@ -86,9 +86,10 @@ test.each(PATHS)('path %s shows the lost likes after merge, the whole protocol a
   expect(text).not.toMatch(/\{[\w ]+: /);
 });
 
-test.each(PATHS)('the last picture of path %s is the playground, or the answer to the talk’s question', (path) => {
+test.each(PATHS)('the last picture of path %s is the playground, the bad day, or the answer to the talk’s question', (path) => {
   const text = deckOf(path, texts).map((slide) => textOf(slide, path)).join('');
-  expect(text.match(/<gossip-\w+/g)!.at(-1)).toBe(path === 'talk' ? '<gossip-sim' : '<gossip-playground');
+  const last = { talk: 'sim', day: 'bad-day', all: 'bad-day', half: 'playground', 90: 'playground' }[path];
+  expect(text.match(/(?<=<gossip-)[\w-]+/g)!.at(-1)).toBe(last);
 });
 
 test('each break of the half day has a slide, and ten minutes are unplanned', () => {

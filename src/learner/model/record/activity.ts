@@ -28,9 +28,15 @@ export const Activity = v.object({
   hints: entries({ count: Count }),
   /** `STEP/EXPERIMENT` or `INCIDENT/VARIANT/ATTEMPT/QUESTION`. */
   finished: entries({}),
-  /** `DECISION`: the chosen value. `INCIDENT`: the variant that was open last. */
+  /**
+   * `DECISION`: the selected value. `DECISION/kept`: the one that the learner went on with. `DECISION/skipped`: empty.
+   * `INCIDENT`: the variant that was open last.
+   */
   choices: entries({ value: v.string() }),
-  /** `DECISION VALUE/ORIGIN`: the figures of each run. Earlier releases stored neither scenario nor measures. */
+  /**
+   * `DECISION VALUE/ORIGIN` or `bad day CLUSTER/ORIGIN`: the figures of each run. Earlier releases stored neither
+   * scenario nor measures.
+   */
   runs: entries({ code: v.string(), scenario: v.string(), measures: v.optional(v.string()), runs: listOf(Figures) }),
   /** `INCIDENT/VARIANT`. Starting over begins the next attempt. */
   incidents: entries({ attempt: Count, stage: v.picklist(STAGES) }),
