@@ -46,7 +46,7 @@ function passedWithoutDecision(setup: Setup = {}) {
 /** Skips the run, and whatever else comes before the takeaway. */
 function toTakeaway(watch: ReturnType<typeof openSession>) {
   watch.after('return');
-  for (const _ of watch.session.state.flow.experiments) {
+  for (let left = watch.session.state.flow.experiments.length; left > 0; left--) {
     const { flow } = watch.session.state;
     if (flow.page === 'decision') watch.after(entry(ENTRIES.bypass));
     else if (flow.page === 'prediction')
