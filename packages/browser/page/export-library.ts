@@ -4,7 +4,7 @@ import { release } from 'generated:page';
 import { button, el, setText } from '../../canvas/dom.ts';
 import { judgeApplications, learnerSettings, TEMPLATE_NAME } from '../../library/exporter.ts';
 import { APPLICATIONS_STEP, indexOfStep, STEPS } from '../../../src/course/content/course-steps.ts';
-import { labelOf } from '../../../src/course/content/step.ts';
+import { labelOf, type Step } from '../../../src/course/content/step.ts';
 import { listText } from '../../../src/platform/text/list.ts';
 import { LIBRARY_PART } from '../shared/late-workers.ts';
 import { saveFile } from './dom.ts';
@@ -12,7 +12,9 @@ import { textOfPart } from './late-parts.ts';
 import { pageHost } from './shared/page-host.ts';
 import { createRecorder } from './simulation/recorder.ts';
 import { currentFiles, lessonOf } from './store.ts';
-import { standingOfStep, testStep, writtenSteps } from './testing.ts';
+import { testStep, writtenSteps, hasPassed, tryStep } from './testing.ts';
+import type { Files } from '../shared/protocol.ts';
+import { isDone } from '../../../src/runner/tests/outcome.ts';
 
 const exporter = createRecorder();
 
@@ -33,16 +35,10 @@ export function renderExport(): HTMLElement[] {
 /** Resolves to what the learner should know about the download. */
 async function saveLibrary(): Promise<string> {
   const files = currentFiles();
-  for (const step of STEPS) if (standingOfStep(step) === 'unknown') await testStep(lessonOf(step));
-  const others = STEPS.filter((step) => standingOfStep(step) !== 'done');
-  // A page has no withheld solution, so none can end up in a library.
-  const missing = others.find((step) => lessonOf(step).solution === undefined);
-  if (missing !== undefined) {
-    throw new Error(
-      `step ${labelOf(missing.number)} does not pass, and its solution is not released. Finish it first.`,
-    );
-  }
-  const own = new Set(STEPS.filter((step) => !others.includes(step)).map(({ number }) => number));
+  const others = await unfinishedSteps(files);
+  const own = new Set(
+    STEPS.map(({ number }) => number).filter((number) => others.every((step) => step.number !== number)),
+  );
   const applications = await chooseApplications();
   if (applications === 'own') own.add(APPLICATIONS_STEP.number);
   if (JSON.stringify(files) !== JSON.stringify(currentFiles())) throw new Error('your code has changed. Try again.');
@@ -56,6 +52,31 @@ async function saveLibrary(): Promise<string> {
   const filled =
     others.length === 0 ? '' : ` It has the reference solution for step${others.length > 1 ? 's' : ''} ${labels}.`;
   return `Saved ${TEMPLATE_NAME}.zip.${filled}`;
+}
+
+/** The steps that the reference solution stands in for. A later step is judged on that stand-in. */
+async function unfinishedSteps(files: Files): Promise<Step[]> {
+  const unfinished: Step[] = [];
+  const exported = { ...files };
+  for (const lesson of STEPS.map(lessonOf)) {
+    const label = labelOf(lesson.number);
+    if (writtenSteps()[indexOfStep(lesson.number)]!.file === 'own') {
+      const isKnownToPass =
+        hasPassed(lesson) && STEPS.every((step) => exported[lessonOf(step).path] === files[lessonOf(step).path]);
+      if (isKnownToPass) continue;
+      const { outcome } = await tryStep(lesson, exported);
+      if (isDone(outcome)) continue;
+      // Otherwise, one typo would replace work that may be finished.
+      if (outcome.trouble?.isSyntax === true) throw new Error(`step ${label} has a syntax error. Correct it first.`);
+    }
+    // A page has no withheld solution, so none can end up in a library.
+    if (lesson.solution === undefined) {
+      throw new Error(`step ${label} does not pass, and its solution is not released. Finish it first.`);
+    }
+    unfinished.push(lesson);
+    exported[lesson.path] = lesson.solution;
+  }
+  return unfinished;
 }
 
 /** Whose step 10 to export, if any. */

@@ -1,7 +1,7 @@
 /** Turns a learner's decisions into the library's `settings.ts`, and into the part of its README about them. */
 import { DAY_FAULTS, cellsOf, DAY_COLUMNS, type DayRow } from '../../../src/course/claims/bad-day.ts';
 import { SEEDS } from '../../../src/course/claims/decision.ts';
-import { phrasesOf } from '../../../src/course/claims/tuning.ts';
+import { phrasesOf, flagsOf } from '../../../src/course/claims/tuning.ts';
 import { listText } from '../../../src/platform/text/list.ts';
 import { capitalized } from '../../../src/platform/text/sentence.ts';
 import { COUNTS, MAX_TIMEOUT, STEP_ROUND, SUSPICION_ROUNDS } from '../template/options.ts';
@@ -51,10 +51,12 @@ function timeout(value: number): Outcome {
   };
 }
 
-function outcomesOf({ decided }: LearnerSettings): { readonly lines: string[]; readonly reasons: string[] } {
-  const outcomes = Object.entries(OUTCOMES).flatMap(([flag, outcomeOf]) =>
-    decided[flag] === undefined ? [] : (outcomeOf(decided[flag]) ?? []),
-  );
+function outcomeOf({ decided }: LearnerSettings, flag: string): Outcome {
+  return decided[flag] === undefined ? undefined : OUTCOMES[flag]!(decided[flag]);
+}
+
+function outcomesOf(settings: LearnerSettings): { readonly lines: string[]; readonly reasons: string[] } {
+  const outcomes = Object.keys(OUTCOMES).flatMap((flag) => outcomeOf(settings, flag) ?? []);
   return {
     lines: outcomes.flatMap((each) => ('option' in each ? `${each.option}: ${each.value}` : [])),
     reasons: outcomes.flatMap((each) => ('reason' in each ? each.reason : [])),
@@ -74,7 +76,11 @@ export function settingsSection(settings: LearnerSettings): string {
     const list = reasons.map((reason) => `- ${reason}`).join('\n');
     paragraphs.push('These choices of mine would be unsafe in a real cluster, so the library does not use them:', list);
   }
-  if (settings.days !== undefined) paragraphs.push(...describeDays(settings.days.untuned, settings.days.tuned));
+  // Figures of a setting that is not applied would pass for those of the library.
+  const isApplied = (flag: string): boolean => !('reason' in (outcomeOf(settings, flag) ?? {}));
+  const measured = flagsOf(settings.days?.tuned.cluster ?? {}).filter((word) => word in OUTCOMES);
+  if (settings.days !== undefined && measured.every(isApplied))
+    paragraphs.push(...describeDays(settings.days.untuned, settings.days.tuned));
   return paragraphs.join('\n\n');
 }
 
@@ -86,6 +92,7 @@ function describeDays(untuned: DayRow, tuned: DayRow): string[] {
   ];
   return [
     `I tested my choices in a simulation of ${tuned.cluster.nodes} nodes. In each run, ${DAY_FAULTS}.`,
+    "Any value that I did not choose is the simulator's default, which may differ from the library's.",
     rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n'),
     `These are medians of ${SEEDS.length} runs of the protocol in \`steps/\` alone. The library adds to it, so ` +
       'its own figures differ: for example, it forwards a write without waiting for the next round.',

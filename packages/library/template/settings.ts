@@ -1,4 +1,4 @@
-/** The tuning that the demos and the README's examples pass to `join`. Its timeout assumes rounds of one second. */
+/** The tuning that the demos and the README's examples pass to `join`. Any timeout assumes one-second rounds. */
 import type { Options } from './options.ts';
 
 export const settings = {} satisfies Partial<Options>;

@@ -48,7 +48,7 @@ test.each([
   expect(read('README.md')).toMatch(new RegExp(`would be unsafe.*\\n\\n- .*${words}`));
 });
 
-test("the README has the ending's figures", () => {
+test("the README has the ending's figures, unless they are of a setting that is not applied", () => {
   const row = (label: string, fanout: number, wronglyDead: number) => ({
     label,
     cluster: { ...UNTUNED, fanout, nodes: 100 },
@@ -56,6 +56,7 @@ test("the README has the ending's figures", () => {
   });
   const days = { tuned: row('Tuned', 3, 0), untuned: row('Untuned', 1, 15) };
   expect(exported({ decided: {}, days })('README.md')).toMatch(/^\| Tuned: fanout 3, .* \| 5 \| 14 \| 0 \| 10 \|$/m);
+  expect(exported({ decided: { '--proxies': '0' }, days })('README.md')).not.toContain('Tuned');
 });
 
 test('the README names no lesson, and no application or picture that the export lacks', () => {

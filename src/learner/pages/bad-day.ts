@@ -69,16 +69,22 @@ export const badDayPage: OpenPage = (host) => {
 
   function start(): void {
     fault = undefined;
-    const { code, wanted } = view();
-    const pending = [...new Set(wanted)].filter((row) => !isComplete(row));
+    unfinished = unfinished.filter((day) => day.code === measuredCode(host, STORE_STEP).id);
+    const { code, rows, wanted } = view();
+    const pending = [...new Set([...wanted, ...rows])].filter((row) => !isComplete(row));
     if (pending.length === 0) return;
     if (code.isReference && !host.hasSolution(STORE_STEP)) {
       fault = describeWithheld(STORE_STEP);
       return host.redraw();
     }
-    // The rows take turns, so that each has figures from the start.
-    const runs = SEEDS.flatMap((seed, index) =>
-      pending.filter((row) => index >= row.runs.length).map(({ cluster }) => ({ cluster, seed })),
+    // The two rows that are compared take turns, so that each has figures from the start. Those left early follow.
+    const [compared, others] = [true, false].map((isFirst) =>
+      pending.filter((row) => wanted.slice(0, 2).includes(row) === isFirst),
+    );
+    const runs = [compared!, others!].flatMap((group) =>
+      SEEDS.flatMap((seed, index) =>
+        group.filter((row) => index >= row.runs.length).map(({ cluster }) => ({ cluster, seed })),
+      ),
     );
     const requests = runs.map(({ cluster, seed }) => ({ args: dayRun(cluster, seed), isReference: code.isReference }));
     host.work(async (signal) => {

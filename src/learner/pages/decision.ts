@@ -6,7 +6,7 @@ import type { Action, Block, OpenPage, PageHost } from './page.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { noteFinished } from '../model/record/step-activity.ts';
 import { findingOf } from '../model/findings.ts';
-import { hasWon, noteKept } from '../model/record/decision-activity.ts';
+import { hasWon, noteKept, keptValue } from '../model/record/decision-activity.ts';
 
 /** `offersToKeep` is for a page that is opened outside its step, and so has no other way on. */
 export function decisionPage(model: DecisionPage, { offersToKeep = false } = {}): OpenPage {
@@ -20,6 +20,9 @@ export function decisionPage(model: DecisionPage, { offersToKeep = false } = {})
       if (model.isWon) {
         // The map opens a decision from any step.
         host.addActivity(noteFinished(host.activity(), ALL_STEPS[index]!, [decision.id]));
+        // Without its runs, nothing else would say which value won.
+        const isUnrecorded = host.standings()[index] === 'open' && keptValue(host.activity(), decision) === undefined;
+        if (isUnrecorded) host.addActivity(noteKept(host.activity(), decision, model.option.value));
         host.finish(decision);
       }
       host.redraw();
@@ -48,7 +51,7 @@ export function decisionPage(model: DecisionPage, { offersToKeep = false } = {})
         },
       };
       const { value, label } = model.option;
-      const isOther = value !== findingOf(model, host.activity()).choice?.value && model.trials.verdict(value);
+      const isOther = value !== findingOf(model, host.activity()).choice?.value;
       const keep: Action = {
         label: `Make “${label}” your setting`,
         isPrimary: true,
@@ -59,19 +62,20 @@ export function decisionPage(model: DecisionPage, { offersToKeep = false } = {})
         },
       };
       const isKeptByGoingOn = !offersToKeep && isOther && hasWon(host.activity(), decision);
-      const warning = isKeptByGoingOn ? ` If you go on now, “${label}” becomes your setting.` : '';
+      const warning = `If you go on now, “${label}” becomes your setting.`;
+      const usual = tone === 'dim' && isReference ? `${text} This is the reference solution.` : text;
+      // A low window leaves out a dim answer, so the warning takes its place while the runs are under way.
+      const warned = tone === 'dim' ? ({ tone: 'bad', text: warning } as const) : { tone, text: `${text} ${warning}` };
       return [
         { kind: 'question', title: capitalized(decision.title), text: decision.prompt },
         { kind: 'trials', model, select },
-        {
-          kind: 'answer',
-          tone,
-          text: tone === 'dim' && isReference ? `${text} This is the reference solution.` : text + warning,
-        },
+        { kind: 'answer', ...(isKeptByGoingOn ? warned : { tone, text: usual }) },
         ...(decision.setup === '' ? [] : [{ kind: 'footnote', text: decision.setup } as const]),
         // A withheld solution has published results, but no code to replay.
         { kind: 'buttons', actions: isReference && !host.hasSolution(ALL_STEPS[index]!) ? [] : [replay] },
-        ...(offersToKeep && isOther && model.isTouched ? [{ kind: 'buttons', actions: [keep] } as const] : []),
+        ...(offersToKeep && isOther && model.isTouched && model.hasRuns(value)
+          ? [{ kind: 'buttons', actions: [keep] } as const]
+          : []),
       ];
     }
 

@@ -39,7 +39,7 @@ export function dayTable({ rows, baseline, latest }: DaysBlock, viewport: Viewpo
 }
 
 function describeRow(row: DayRow): Line {
-  if (!isComplete(row)) return line(`  ${row.label}: running ${SEEDS.length} times …`);
+  if (!isComplete(row)) return line(`  ${row.label}: ${row.runs.length} of ${SEEDS.length} runs have finished.`);
   const figures = cellsOf(row).map((cell, index) => `${DAY_COLUMNS[index]!.title} ${cell}`);
   const clean = marksOf(row).filter(Boolean).length;
   return line(`  ${row.label}: ${figures.join(', ')}. ${clean} of ${SEEDS.length} runs declared no live node dead.`);

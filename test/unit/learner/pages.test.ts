@@ -227,6 +227,27 @@ test('the ending compares the settings with untuned ones, and keeps each trial a
   expect(edited.rows().at(-1)).toContain('on earlier code');
 });
 
+test('the ending finishes a trial that was left early', async () => {
+  const { host, block, settled } = await openEnding(decided({ '--fanout': '3' }));
+  host.measure.mockImplementationOnce(async (runs, _readings, _signal, onRun) => {
+    onRun!(figuresOfDay(runs[0]!.args));
+    return [];
+  });
+  block('settings').change([100, 2, 2, 3, 4.5, 5]);
+  block('settings').change([100, 4, 2, 3, 4.5, 5]);
+  await settled();
+  expect(block('days').rows.map(({ runs }) => runs.length)).toEqual([20, 20, 20, 20]);
+});
+
+test('a won decision warns before another value becomes the setting, even before its runs', async () => {
+  const { host, block, settled } = open(decisionPage(new DecisionPage(DECISION)));
+  block('trials').select(0);
+  await settled();
+  host.measure.mockImplementation(async () => []);
+  block('trials').select(3);
+  expect(block('answer')).toMatchObject({ tone: 'bad', text: 'If you go on now, “fanout 6” becomes your setting.' });
+});
+
 test('the ending claims no gain without a decision, or with bad ones', async () => {
   const undecided = await openEnding(NO_ACTIVITY);
   expect([undecided.rows().length, undecided.block('list').items]).toEqual([

@@ -30,7 +30,9 @@ export function renderLesson(lesson: Lesson): HTMLElement {
   optionsUnder(root, 'Guess first')?.replaceWith(renderChoices(guess, lesson, 'guess'));
   for (const [index, place] of root.querySelectorAll('.experiment').entries()) {
     const experiment = lesson.experiments[index]!;
-    const page = isDecision(experiment) ? decisionPage(decisionPageOf(experiment)) : predictionPage(experiment);
+    const page = isDecision(experiment)
+      ? decisionPage(decisionPageOf(experiment), { offersToKeep: true })
+      : predictionPage(experiment);
     place.replaceWith(renderPage(page, lesson));
   }
   if (lesson.walkthrough) root.querySelector('.diagram')?.replaceWith(renderWalkthrough(lesson.walkthrough));

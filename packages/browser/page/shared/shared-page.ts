@@ -24,8 +24,8 @@ on('testsStarted', () => forEachPage((page) => page.followsEdits && page.start()
 // Code that cannot run leaves the last results in place.
 on('codeSettled', ({ trouble }) => forEachPage((page) => !page.followsEdits && trouble === undefined && page.start()));
 
-// A decision in the dialog shares its model with the one behind it.
-byId('dialog').addEventListener('close', () => forEachPage((page) => page.isDecision && page.start()));
+// A decision in the dialog shares its model with the one behind it, and may have changed a setting.
+byId('dialog').addEventListener('close', () => forEachPage((page) => page.followsDecisions && page.start()));
 
 export function renderPage(open: OpenPage, lesson: Lesson, finish: PageHost['finish'] = () => {}): HTMLElement {
   const page = new SharedPage(open, lesson, finish);
@@ -77,8 +77,8 @@ class SharedPage {
     return this.#page.followsEdits === true;
   }
 
-  get isDecision(): boolean {
-    return this.#page.name === 'decision';
+  get followsDecisions(): boolean {
+    return this.#page.name === 'decision' || this.#page.name === 'bad-day';
   }
 
   start(): void {

@@ -99,6 +99,27 @@ test("the download is a running library with the learner's code and settings", a
   await page.keyboard.press('Escape');
 });
 
+test('a typo stops the download, and a failing step costs only itself', async () => {
+  const source = alternativesOf(ROOT, REQUIRED_STEPS[0]!)[0]!.source!;
+  await page.goto(`${inject('page')}#1`);
+  await expectText(page, '#filename', REQUIRED_STEPS[0]!.folder);
+  for (const [code, message] of [
+    [`${source}const oops = ;`, 'step 01 has a syntax error'],
+    ['export const selectPeers = () => [];', 'It has the reference solution for step 01.'],
+  ] as const) {
+    await replaceCode(page, code);
+    await choose(page, '#steps :text("Export your library")');
+    await page.click('text=Download your library');
+    await expectText(page, '#dialog', message);
+    await page.keyboard.press('Escape');
+  }
+  await replaceCode(page, source);
+  await expectText(page, '#tests', 'Step 1 is done');
+  // The last test needs to know again that step 02 passes.
+  await page.goto(`${inject('page')}#2`);
+  await expectText(page, '#tests', 'Step 2 is done');
+});
+
 test('the map has what the learner chose, and opens a decision over the page that they are on', async () => {
   await page.goto(`${inject('page')}#3`);
   await expectText(page, '#steps :has-text("Decide the fanout")', 'fanout 3');
