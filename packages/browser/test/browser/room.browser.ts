@@ -66,7 +66,7 @@ function solved(...numbers: number[]): Record<string, string> {
 test('a terminal learner, a browser learner and a phone get help, outlast a restart, and go home', async () => {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', await buildHtml(releasedThrough(0)));
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   const first = await openRoom(workshop, '--port', String((await freePort()) - 1));
   const [projectorUrl, join, boardUrl, pageUrl] = first.addresses as [string, string, string, string];
   start(workshop, ...join.split(' '), '--name', 'Tess');
@@ -195,7 +195,7 @@ test('a stranger gets only the join page, and a listener nothing to read or to r
   const workshop = Workshop.fresh();
   const port = await freePort();
   workshop.write('dist/workshop.html', '<!doctype html><h1>The whole edition</h1>');
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   const { addresses } = await openRoom(workshop, '--port', String(port - 1));
   const listener = await listenBefore(port);
   const overheard = addresses.map((each) => each.replace(`:${port}/`, `:${listener.port}/`));
@@ -256,7 +256,7 @@ test('a stranger gets only the join page, and a listener nothing to read or to r
 test('a built deck takes the address of the projector view', async () => {
   const workshop = Workshop.fresh();
   expect(await workshop.run('slides', 'build')).toMatchObject({ code: 0 });
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   workshop.write('dist/workshop.html', '');
   const [projectorUrl, join] = (await openRoom(workshop, '--port', String((await freePort()) - 1))).addresses;
   const browser = await launch();
@@ -302,7 +302,7 @@ async function teach(workshop: Workshop, ...args: string[]) {
 
 test('a phone has one vote in any number of tabs, which outlasts a crash but not its class', async () => {
   const workshop = Workshop.fresh();
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   const { room, browser, deck, goTo, openSpeakerView, printed } = await teach(workshop, '--host', '127.0.0.1');
   await expect.poll(printed).toContain('There is no browser edition');
   const output = printed();
@@ -439,7 +439,7 @@ test("the deck's clicker runs a demonstration, also from the speaker view, and c
 test('a decision in either edition reaches the board and the summary', async () => {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', await buildHtml(releasedThrough(2)));
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   const { child, addresses } = await openRoom(workshop, '--port', String((await freePort()) - 1));
   const [, join, boardUrl, pageUrl] = addresses as [string, string, string, string];
   start(workshop, ...join.split(' '), '--name', 'Tess');

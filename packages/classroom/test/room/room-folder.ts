@@ -5,6 +5,6 @@ import { Workshop } from '../../../../test/journeys/workshop.ts';
 export function roomFolder(): Workshop {
   const workshop = Workshop.fresh();
   workshop.write('dist/workshop.html', '<!doctype html>');
-  rmSync(`${workshop.root}/web/package-lock.json`);
+  rmSync(`${workshop.root}/packages/browser/package-lock.json`);
   return workshop;
 }
