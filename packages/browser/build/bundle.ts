@@ -1,8 +1,20 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import type { Handout } from '../../publishing/handouts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { BUNDLED_COURSE } from '../../../src/course/declarations/bundled-course.ts';
+
+const PACKAGES = join(import.meta.dirname, '..', '..');
+
+/** A package's entry file only re-exports, so a script needs just the modules whose exports it uses. */
+const ONLY_WHAT_IS_USED: Plugin = {
+  name: 'only-what-is-used',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\.\/.*\.ts$/ }, ({ path, resolveDir }) =>
+      dirname(resolveDir) === PACKAGES ? { path: join(resolveDir, path), sideEffects: false } : undefined,
+    );
+  },
+};
 
 /** Bundles a file of this package into one script. `generated` holds the source of each `generated:` module. */
 export async function bundle(
@@ -21,7 +33,7 @@ export async function bundle(
     logLevel: 'silent',
     tsconfigRaw: { compilerOptions: { alwaysStrict: true } },
     define: { global: 'globalThis', 'process.env': '{}', 'process.platform': '"browser"' },
-    plugins: [virtualModules(generated), BUNDLED_COURSE],
+    plugins: [virtualModules(generated), BUNDLED_COURSE, ONLY_WHAT_IS_USED],
   });
   // An input with a colon in its name is not a file.
   handout.checkBundled(Object.keys(metafile.inputs).filter((name) => !name.includes(':')));
