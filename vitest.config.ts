@@ -128,7 +128,7 @@ export default defineConfig({
       { test: { name: 'course', include: OUR_COURSE, ...SHARED, ...PATIENT } },
       { test: { name: 'exhaustive', include: EXHAUSTIVE, ...SHARED, ...PATIENT } },
       { test: { name: 'programs', include: PROGRAMS, exclude: [...NOT_OURS, ...INSTRUCTOR], ...SHARED, ...WAITING, ...PATIENT } },
-      { test: { name: 'instructor', include: INSTRUCTOR, ...SHARED, ...WAITING, ...PATIENT } },
+      { test: { name: 'instructor', include: INSTRUCTOR, exclude: [...NOT_OURS, ...OUR_COURSE], ...SHARED, ...WAITING, ...PATIENT } },
       { test: { name: 'journeys', include: JOURNEYS, ...SHARED, ...WAITING, ...PATIENT, testTimeout: JOURNEY_TIMEOUT } },
       // In Wine, where test/windows/setup.sh has put one; skipped elsewhere.
       { test: { name: 'windows', include: ['test/windows/**/[^.]*.test.ts'], ...PATIENT } },
