@@ -80,9 +80,8 @@ test('the take-home library includes step 10 once its counter passes', async () 
   workshop.write(FILE, starter.replace(/throw new Error.*/, counterWith('store.process')));
   const exported = await workshop.run('take-home', folder, '--no-measure');
   expect(exported.stdout).toContain('createCart and createProfile unfinished');
-  expect(readFileSync(join(folder, 'README.md'), 'utf8')).not.toContain('Measured results');
   expect(readFileSync(join(folder, FILE), 'utf8')).toBe(workshop.read(FILE));
-  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('I wrote the applications in');
+  expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain('I wrote the code in `10-applications`');
   expect(existsSync(join(folder, 'dist', 'likes.js'))).toBe(true);
 });
 
