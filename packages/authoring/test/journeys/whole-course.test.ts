@@ -35,7 +35,7 @@ async function decide(watch: Drive, step: Step) {
         ['\r', 'a/b/c predict'],
         ['a', 'enter skip'],
         ['\r', 'enter why?'],
-        ['\r', /You predicted[^]*enter (takeaway|decide|break it)/],
+        ['\r', /You predicted[^]*enter (takeaway|decide|break it|predict)/],
       ]);
       continue;
     }
