@@ -10,7 +10,7 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 const folder = mkdtempSync(join(tmpdir(), 'rumor-repository-'));
 afterAll(() => removeFolder(folder));
 
-const OURS = ['README.md', 'package.json', 'src/a.ts', 'packages/authoring/test/coverage/coverage.ts'];
+const OURS = ['README.md', 'package.json', 'packages/labs/a.ts', 'src/a.ts'];
 const THEIRS = ['submissions/ann/steps.zip', 'points.csv', 'report.xml', 'exam.txt', 'node_modules/x/index.js', '.workshop/progress.json', 'src/node_modules/y.js', 'dist/old.zip'];
 
 function treeOf(name: string): string {
@@ -46,7 +46,8 @@ test('in somebody else\'s checkout, known files and folders belong to it', () =>
 
 test.skipIf(!existsSync(join(ROOT, '.git')))('everything at the top of this repository is known', () => {
   const tops = git(ROOT, 'ls-files', '-z').split('\0').filter((name) => name !== '').map((name) => name.split('/')[0]!);
-  expect([...new Set(tops)].sort()).toEqual([...KNOWN].sort());
+  const formerFolders = ['bench', 'take-home', 'web'];
+  expect([...new Set(tops), ...formerFolders].sort()).toEqual([...KNOWN].sort());
 });
 
 test.skipIf(!existsSync(join(ROOT, '.git')))('git is not offered the submissions and reports that WORKSHOP.md names', () => {

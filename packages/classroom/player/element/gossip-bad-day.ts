@@ -5,6 +5,7 @@ import { BAD_DAY, compareDays, DAY_METHOD, type DayRow } from '../../../../src/c
 import { phrasesOf } from '../../../../src/course/claims/tuning.ts';
 import { STORE_STEP } from '../../../../src/course/content/course-steps.ts';
 import { labelOf } from '../../../../src/course/content/step.ts';
+import { listText } from '../../../../src/platform/text/list.ts';
 import { notReleased } from '../model/code.ts';
 
 /** The course's ending, with each decision's answer, on the reference solution. */
@@ -28,13 +29,14 @@ export class GossipBadDay extends HTMLElement {
     if (days === undefined) throw notReleased(`the solution for step ${labelOf(STORE_STEP.number)}`);
     const { default: recorded } = await days();
     if ('fault' in recorded) throw new Error(recorded.fault);
-    const differs = (phrase: string): boolean => recorded.clusters.some((each) => !phrasesOf(each).includes(phrase));
     const [untuned, tuned] = recorded.clusters.map((cluster, index) => ({
-      label: `${index === 0 ? 'Untuned' : 'Tuned'}: ${phrasesOf(cluster).filter(differs).join(', ')}`,
+      label: index === 0 ? 'Untuned' : 'Tuned',
       cluster,
       runs: recorded.figures[index]!,
     })) as [DayRow, DayRow];
-    const method = `${BAD_DAY} There are ${tuned.cluster.nodes} nodes, which run the reference solution. ${DAY_METHOD}`;
+    const changes = phrasesOf(tuned.cluster).filter((phrase) => !phrasesOf(untuned.cluster).includes(phrase));
+    const tuning = changes.length === 0 ? '' : ` Tuned means ${listText(changes)}.`;
+    const method = `${BAD_DAY} The ${tuned.cluster.nodes} nodes run the reference solution.${tuning} ${DAY_METHOD}`;
     this.prepend(el('p', { class: 'source' }, method), renderDays([untuned, tuned], tuned));
     const { gain, cost } = compareDays(tuned, untuned);
     this.#conclusion.append(el('p', {}, el('b', {}, 'Gain: '), gain), el('p', {}, el('b', {}, 'Cost: '), cost));
