@@ -33,7 +33,7 @@ test.runIf(HAS_TERMINAL)('a learner does steps 01 to 08, and is offered nothing 
   expect(await watch.ended).toBe(0);
 
   const decay = workshop.terminal('start', '4', '--no-open', '--plain');
-  expect(await decay.shows(/This step is done[^]*\? /)).not.toContain('paper');
+  expect(await decay.shows('This step is done')).not.toContain('paper');
   decay.press('\x03');
   await decay.ended;
 

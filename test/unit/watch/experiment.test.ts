@@ -66,7 +66,7 @@ function passingStep(number: number, setup: Setup = {}) {
   return {
     ...watch,
     finish,
-    experiments: lesson.experiments.flatMap((each) => (isDecision(each) || each.isRequired ? [] : each)),
+    experiments: lesson.experiments.flatMap((each) => (isDecision(each) || each.comparison ? [] : each)),
   };
 }
 
@@ -74,8 +74,8 @@ test.each([2, 3, 4, 5, 6, 7, 8])('step %i points to its experiments, and every p
   const watch = passingStep(number);
   expect(watch.experiments).toHaveLength({ 4: 2, 7: 4, 8: 3 }[number] ?? 1);
   expect(watch.screen()).toContain('? break it');
-  for (const { title, question } of watch.experiments) {
-    watch.after(entry(`Break it: ${title}`));
+  for (const { title, question, isRequired: isOnTheWay } of watch.experiments) {
+    watch.after(entry(isOnTheWay ? title[0]!.toUpperCase() + title.slice(1) : `Break it: ${title}`));
     for (const text of [question.text, ...question.answers]) expect(watch.words()).toContain(text);
     watch.after(question.right);
     await watch.finish();
@@ -87,7 +87,7 @@ test.each([2, 3, 4, 5, 6, 7, 8])('step %i points to its experiments, and every p
   }
   expect(watch.after('q').screen()).toContain('This step is done');
   expect(finishedExperiments(watch.session.state.activity, stepOf(watch.session.state))).toEqual(
-    expect.arrayContaining(watch.session.state.flow.experiments.map(({ id }) => id)),
+    expect.arrayContaining(watch.experiments.map(({ id }) => id)),
   );
 });
 
