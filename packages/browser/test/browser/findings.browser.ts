@@ -38,9 +38,7 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
   await expectText(page, '#guide .decision', 'This meets the goals');
   await press('Add a field');
   await press('Deploy in two stages');
-  await press('Break it: lose a zone');
-  await press('Decide where the seeds go');
-  await press('Skip this decision');
+  await press('See the takeaway');
   await expectText(page, '#tests .takeaway', 'From forever to 10, retry, your bytes went from');
   await page.click('[data-panel=lesson]');
   const table = page.locator('#lesson .decision').first();
