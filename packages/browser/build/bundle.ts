@@ -1,18 +1,23 @@
-import { dirname, join } from 'node:path';
+import { dirname, join, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import type { Handout } from '../../publishing/handouts.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { BUNDLED_COURSE } from '../../../src/course/declarations/bundled-course.ts';
 
-const PACKAGES = join(import.meta.dirname, '..', '..');
+const OWN_PACKAGE = join(import.meta.dirname, '..') + sep;
+const PACKAGES = dirname(OWN_PACKAGE) + sep;
 
-/** A package's entry file only re-exports, so a script needs just the modules whose exports it uses. */
+/**
+ * Another package's modules do nothing on import, so a script needs only those whose exports it uses. The answer must
+ * not depend on the importer: esbuild keeps the first one that arrives, and two builds would then differ.
+ */
 const ONLY_WHAT_IS_USED: Plugin = {
   name: 'only-what-is-used',
   setup({ onResolve }) {
-    onResolve({ filter: /^\.\/.*\.ts$/ }, ({ path, resolveDir }) =>
-      dirname(resolveDir) === PACKAGES ? { path: join(resolveDir, path), sideEffects: false } : undefined,
-    );
+    onResolve({ filter: /^\..*\.ts$/ }, ({ path: relative, resolveDir }) => {
+      const path = join(resolveDir, relative);
+      return path.startsWith(PACKAGES) && !path.startsWith(OWN_PACKAGE) ? { path, sideEffects: false } : undefined;
+    });
   },
 };
 
