@@ -1,13 +1,11 @@
 /** Gives the deck each decision's results. Running them in the page would keep a class waiting for up to a minute. */
 import type { Plugin } from 'vite';
 import { isDecision, type Decision } from '../../../src/course/claims/decision.ts';
-import { experimentsOf, allDecisions } from '../../../src/course/content/experiments.ts';
+import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import { findStep } from '../../../src/course/content/course-steps.ts';
 import type { Step } from '../../../src/course/content/step.ts';
-import { recordTrials, recordDays } from '../../publishing/edition.ts';
+import { endingClusters, recordDays, recordTrials } from '../../publishing/edition.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
-import { readTuning, UNTUNED } from '../../../src/course/claims/tuning.ts';
-import { USUAL_NODES } from '../../../src/course/claims/bad-day.ts';
 
 const PREFIX = 'virtual:trials/';
 const RESOLVED_PREFIX = `\0${PREFIX}`;
@@ -65,9 +63,7 @@ async function trialsModule(path: string, signal: AbortSignal): Promise<string |
   return `export default ${JSON.stringify(trials)};`;
 }
 
-/** Compares untuned settings with each decision's answer. */
 async function daysModule(signal: AbortSignal): Promise<string> {
-  const answers = readTuning(allDecisions(ROOT).flatMap(({ flag, answer }) => [flag, ...answer.split(' ')]));
-  const clusters = [UNTUNED, { ...UNTUNED, ...answers }].map((tuning) => ({ ...tuning, nodes: USUAL_NODES }));
+  const clusters = endingClusters();
   return `export default ${JSON.stringify({ clusters, ...(await recordDays(clusters, signal)) })};`;
 }

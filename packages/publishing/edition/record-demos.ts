@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { constants, gzipSync } from 'node:zlib';
+import { promisify } from 'node:util';
+import { constants, gzip } from 'node:zlib';
 import { scenarioOf, parseTour, runsIn, TOUR_FILE, tourDemoFile, trialsFile } from '../../canvas/runs.ts';
 import { comparedRuns } from '../../../src/course/claims/comparison.ts';
 import { isDecision } from '../../../src/course/claims/decision.ts';
-import type { CreateNode } from '../../../src/gossip/types.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ALL_STEPS, OFFERS, REQUIRED_STEPS, stepAt } from '../../../src/course/content/course-steps.ts';
 import { isRunnable } from '../../../src/course/content/released-steps.ts';
@@ -22,18 +22,21 @@ import { parse } from '../../../src/terminal/usage.ts';
 import type { Grammar } from '../../../src/platform/arguments.ts';
 import { incidentPages } from '../../../src/course/content/incident-pages.ts';
 import { parseIncident } from '../../../src/course/content/incidents.ts';
-import { observeRun } from '../../../src/course/claims/claims.ts';
 import { queryFor, type Query } from '../../../src/course/incidents/investigation.ts';
-import { observationFile, planRun } from '../../../src/course/incidents/queries.ts';
+import { observationFile, planRun, type PlannedRun } from '../../../src/course/incidents/queries.ts';
 import { sizingQueries } from '../../../src/course/incidents/sizing.ts';
 import { experimentsOf } from '../../../src/course/content/experiments.ts';
 import type { Handout } from '../handout/handout.ts';
-import { recordTrials } from './record-trials.ts';
-import { solutionEntries } from './solution-cache.ts';
+import { recordTrials, runnableSolutions } from './record-trials.ts';
+import { solutionEntries, type EntryFinder } from './solution-cache.ts';
 import { NodeFault } from '../../../src/host/node/node-fault.ts';
+import { measureRuns } from '../../../src/runner/claims/measure-runs.ts';
 
-/** Returns the gzipped JSON of what `record` makes of a step's solution. `input` is what else it depends on. */
-type Recorder = (step: Step, input: object, record: (createNode: CreateNode) => unknown) => Promise<Buffer>;
+interface PlayedRun {
+  readonly step: Step;
+  readonly scenario: Scenario;
+  readonly file: string;
+}
 
 /** Its imports include the simulator and the recorder. */
 const THIS_FILE = 'packages/publishing/edition/record-demos.ts';
@@ -61,7 +64,6 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
     ...run,
     file: demoFile(run.step, run.scenario),
   }));
-  const recordDemo = cachedRecorder();
   const demos = new Map<string, Buffer>();
   // The tour also shows the decisions of steps that are left out.
   const withheld = ALL_STEPS.filter((step) => step.optional !== true && !isRunnable(released, step));
@@ -69,25 +71,65 @@ export async function recordDemos(handout: Handout): Promise<Map<string, Buffer>
   const recorded = await Promise.all(decisions.map(async (each) => [each, await recordTrials(each)] as const));
   for (const [decision, trials] of recorded) {
     if ('fault' in trials) throw new UsageError(`cannot record "${decision.title}": ${trials.fault}`);
-    decision.options.forEach(({ value }, index) =>
-      demos.set(trialsFile(decision, value), compress(trials.figures[index])),
-    );
+    for (const [index, { value }] of decision.options.entries()) {
+      demos.set(trialsFile(decision, value), await compress(trials.figures[index]));
+    }
   }
   const tourRuns = runsIn(parseTour(readText(ROOT, TOUR_FILE))).map((settings) => ({
     step: stepAt(settings.step),
     scenario: scenarioOf(settings),
     file: tourDemoFile(settings),
   }));
-  for (const { step, scenario, file } of [...lessonRuns, ...tourRuns]) {
-    // The recording of an overload takes megabytes, so only its evidence and figures are published.
-    if (isRunnable(released, step) || demos.has(file) || scenario.bandwidth !== Infinity) continue;
-    demos.set(file, await recordDemo(step, scenario, (createNode) => recordNodes(scenario, createNode)));
-  }
-  for (const run of incidentQueries(incidents).map((query) => planRun(query, runForArguments))) {
-    if (isRunnable(released, run.step)) continue;
-    demos.set(observationFile(run), await recordDemo(run.step, run, (createNode) => observeRun(run, createNode)));
+  // The recording of an overload takes megabytes, so only its evidence and figures are published.
+  const played = [...lessonRuns, ...tourRuns].filter(
+    ({ step, scenario }) => !isRunnable(released, step) && scenario.bandwidth === Infinity,
+  );
+  const observed = incidentQueries(incidents)
+    .map((query) => planRun(query, runForArguments))
+    .filter(({ step }) => !isRunnable(released, step));
+  const findEntry = solutionEntries([THIS_FILE]);
+  // The observations run in another process, so the two halves share two cores.
+  const [observations, recordings] = await Promise.all([observeAll(observed, findEntry), recordAll(played, findEntry)]);
+  return new Map([...demos, ...recordings, ...observations]);
+}
+
+async function recordAll(runs: readonly PlayedRun[], findEntry: EntryFinder): Promise<Map<string, Buffer>> {
+  const demos = new Map<string, Buffer>();
+  for (const { step, scenario, file } of runs) {
+    if (demos.has(file)) continue;
+    const entry = findEntry(step, scenario);
+    demos.set(file, readDemo(entry) ?? (await storeDemo(entry, await record(step, scenario))));
   }
   return demos;
+}
+
+async function record(step: Step, scenario: Scenario): Promise<unknown> {
+  try {
+    return recordNodes(scenario, await loadCode(join(ROOT, 'solutions'), step));
+  } catch (error) {
+    throw error instanceof NodeFault ? refusal(step, error.message) : error;
+  }
+}
+
+async function observeAll(runs: readonly PlannedRun[], findEntry: EntryFinder): Promise<Map<string, Buffer>> {
+  const entries = runs.map((run) => findEntry(run.step, run));
+  const demos = entries.map(readDemo);
+  const missing = [...runs.keys()].filter((index) => demos[index] === undefined);
+  const measurements = await measureRuns(
+    runnableSolutions(),
+    missing.map((index) => runs[index]!),
+  );
+  for (const [position, measurement] of measurements.entries()) {
+    const index = missing[position]!;
+    if ('fault' in measurement) throw refusal(runs[index]!.step, measurement.fault);
+    demos[index] = await storeDemo(entries[index], measurement);
+  }
+  return new Map(runs.map((run, index) => [observationFile(run), demos[index]!]));
+}
+
+function refusal(step: Step, fault: string): UsageError {
+  const advice = `To see where, run node rumor play ${step.number} --code solutions`;
+  return new UsageError(`cannot record a run of the solution for ${step.folder}: ${fault}. ${advice}`);
 }
 
 /** What an investigation of each incident's first variant asks for. */
@@ -99,26 +141,19 @@ function incidentQueries(pages: readonly string[]): Query[] {
   ]);
 }
 
-function cachedRecorder(): Recorder {
-  const findEntry = solutionEntries([THIS_FILE]);
-  return async (step, input, record) => {
-    const entry = findEntry(step, input);
-    const cached = entry === undefined ? undefined : readEntry(entry);
-    if (cached !== undefined) return Buffer.from(cached, 'base64');
-    const demo = await loadCode(join(ROOT, 'solutions'), step)
-      .then((createNode) => compress(record(createNode)))
-      .catch((error: unknown) => {
-        if (!(error instanceof NodeFault)) throw error;
-        const advice = `To see where, run node rumor play ${step.number} --code solutions`;
-        throw new UsageError(`cannot record a run of the solution for ${step.folder}: ${error.message}. ${advice}`);
-      });
-    if (entry !== undefined) writeEntry(entry, demo.toString('base64'));
-    return demo;
-  };
+function readDemo(entry: string | undefined): Buffer | undefined {
+  const cached = entry === undefined ? undefined : readEntry(entry);
+  return cached === undefined ? undefined : Buffer.from(cached, 'base64');
 }
 
-function compress(recording: unknown): Buffer {
-  return gzipSync(JSON.stringify(recording), { level: 9, strategy: constants.Z_FILTERED });
+async function storeDemo(entry: string | undefined, recording: unknown): Promise<Buffer> {
+  const demo = await compress(recording);
+  if (entry !== undefined) writeEntry(entry, demo.toString('base64'));
+  return demo;
+}
+
+function compress(recording: unknown): Promise<Buffer> {
+  return promisify(gzip)(JSON.stringify(recording), { level: 9, strategy: constants.Z_FILTERED });
 }
 
 function commandsIn(markdown: string): string[] {

@@ -1,5 +1,5 @@
 /** Runs every value of a decision on the reference solution, for the deck and for a student edition. */
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { SEEDS, type Decision, type RecordedTrials } from '../../../src/course/claims/decision.ts';
 import type { Figure } from '../../../src/course/claims/measures.ts';
 import { readText } from '../../../src/course/content/material.ts';
@@ -9,14 +9,17 @@ import { readIfThere } from '../../../src/platform/fs/files.ts';
 import { replaceFile } from '../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
 import { readEntry, writeEntry } from '../../../src/platform/loader/cache.js';
-import { Refusal } from '../../../src/platform/refusal.ts';
+import { Refusal, UsageError } from '../../../src/platform/refusal.ts';
 import type { RunToMeasure } from '../../../src/runner/claims/measure.ts';
 import { measureRuns, trialRuns } from '../../../src/runner/claims/measure-runs.ts';
 import { solutionEntries } from './solution-cache.ts';
-import { DAY_READINGS, dayRun, type Cluster } from '../../../src/course/claims/bad-day.ts';
+import { DAY_READINGS, dayRun, USUAL_NODES, type Cluster } from '../../../src/course/claims/bad-day.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
 import { stepAt } from '../../../src/course/content/course-steps.ts';
+import { allDecisions } from '../../../src/course/content/experiments.ts';
+import { readTuning, UNTUNED } from '../../../src/course/claims/tuning.ts';
 
+export const RELEASED_FIGURES = 'generated/reference-figures.txt';
 const ENGINE = ['packages/publishing/edition/record-trials.ts', 'src/runner/claims/measure.ts'];
 
 export async function recordTrials(decision: Decision, signal?: AbortSignal): Promise<RecordedTrials> {
@@ -30,22 +33,54 @@ export async function recordTrials(decision: Decision, signal?: AbortSignal): Pr
   return recordGroups(runs, signal);
 }
 
+/** The course's ending compares these two: untuned settings, and each decision's answer. */
+export function endingClusters(): Cluster[] {
+  const answers = readTuning(allDecisions(ROOT).flatMap(({ flag, answer }) => [flag, ...answer.split(' ')]));
+  return [UNTUNED, { ...UNTUNED, ...answers }].map((tuning) => ({ ...tuning, nodes: USUAL_NODES }));
+}
+
 /** The figures of the course's ending, for each of `clusters`. */
 export function recordDays(clusters: readonly Cluster[], signal?: AbortSignal): Promise<RecordedTrials> {
-  const runs = clusters.flatMap((cluster) =>
+  return recordGroups(dayRuns(clusters), signal);
+}
+
+/** Writes the figures that a release comes with, so that an instructor's first build need not run them. */
+export async function writeReleasedFigures(): Promise<void> {
+  const decisions = allDecisions(ROOT).map((each) => each.options.flatMap(({ value }) => trialRuns(each, value)));
+  const lines = await Promise.all(
+    [...decisions, dayRuns(endingClusters())].map(async (runs) => {
+      const recorded = await recordGroups(runs, undefined);
+      if ('fault' in recorded) throw new UsageError(`cannot record step ${runs[0]!.step.number}: ${recorded.fault}`);
+      return `${basename(entryOf(runs)!)} ${JSON.stringify(recorded.figures)}\n`;
+    }),
+  );
+  replaceFile(join(ROOT, RELEASED_FIGURES), lines.join(''));
+}
+
+/** An entry's name is a hash of the solution, the simulator and the runs, so after any change there is no match. */
+function releasedFigures(entry: string): string | undefined {
+  const prefix = `${basename(entry)} `;
+  const lines = readIfThere(join(ROOT, RELEASED_FIGURES))?.split('\n') ?? [];
+  return lines.find((line) => line.startsWith(prefix))?.slice(prefix.length);
+}
+
+function entryOf(runs: readonly RunToMeasure[]): string | undefined {
+  return solutionEntries(ENGINE)(runs[0]!.step, runs);
+}
+
+function dayRuns(clusters: readonly Cluster[]): RunToMeasure[] {
+  return clusters.flatMap((cluster) =>
     SEEDS.map((seed) => {
       const { step, scenario } = runForArguments(dayRun(cluster, seed)).request;
       return { step: stepAt(step), scenario, conditions: DAY_READINGS };
     }),
   );
-  return recordGroups(runs, signal);
 }
 
 /** `runs` has groups with one run for each seed. */
 async function recordGroups(runs: readonly RunToMeasure[], signal: AbortSignal | undefined): Promise<RecordedTrials> {
-  const findEntry = (): string | undefined => solutionEntries(ENGINE)(runs[0]!.step, runs);
-  const entry = findEntry();
-  const cached = entry === undefined ? undefined : readEntry(entry);
+  const entry = entryOf(runs);
+  const cached = entry === undefined ? undefined : (readEntry(entry) ?? releasedFigures(entry));
   if (cached !== undefined) return { figures: JSON.parse(cached) as Figure[][][] };
 
   const measured = await measureUntilFault(runs, signal);
@@ -54,7 +89,7 @@ async function recordGroups(runs: readonly RunToMeasure[], signal: AbortSignal |
     measured.slice(index * SEEDS.length, (index + 1) * SEEDS.length),
   );
   // If a file was saved in the meantime, it is unknown which version ran.
-  if (entry !== undefined && entry === findEntry()) writeEntry(entry, JSON.stringify(figures));
+  if (entry !== undefined && entry === entryOf(runs)) writeEntry(entry, JSON.stringify(figures));
   return { figures };
 }
 
@@ -74,7 +109,7 @@ async function measureUntilFault(
 }
 
 /** The deck accepts solutions in any encoding, but Node cannot run UTF-16. Those run from a decoded copy. */
-function runnableSolutions(): string {
+export function runnableSolutions(): string {
   const folder = join(ROOT, 'solutions');
   const sources = filesBelow(folder).filter((name) => /\.(ts|js|json)$/.test(name));
   if (!sources.some((name) => isUtf16(join(folder, name)))) return folder;

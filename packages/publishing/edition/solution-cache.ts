@@ -10,7 +10,7 @@ import { ROOT } from '../../../src/platform/fs/root.ts';
 import { entryFor } from '../../../src/platform/loader/cache.js';
 
 /** Returns the cache entry for a recording of the step's solution, or undefined if it must not be cached. */
-type EntryFinder = (step: Step, input: object) => string | undefined;
+export type EntryFinder = (step: Step, input: object) => string | undefined;
 
 /** `engine` lists the files that do the recording. The finder may miss later changes to any file. */
 export function solutionEntries(engine: readonly string[]): EntryFinder {

@@ -80,7 +80,7 @@ export async function timeCommands(root: string, isWanted: (name: string) => boo
   }
 }
 
-async function timeCommand(root: string, command: string, isShown: RegExp | undefined): Promise<Timing> {
+export async function timeCommand(root: string, command: string, isShown: RegExp | undefined): Promise<Timing> {
   const start = performance.now();
   const program = openCommand(root, command.split(' '));
   const done = isShown === undefined ? program.exit : program.shows(isShown);

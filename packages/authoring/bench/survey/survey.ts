@@ -13,6 +13,7 @@ import { copyWorkshop, openCommand } from '../watchers.ts';
 import { timeCommands } from './commands.ts';
 import { timePages } from './pages.ts';
 import { HEADINGS, rowOf, type Report, type Timing } from './timing.ts';
+import { timeFirstRuns } from './first-runs.ts';
 
 const BROWSER_PACKAGES = ['packages/browser', 'packages/classroom/test/browser'];
 
@@ -45,6 +46,7 @@ export function survey(code: string, filter: string, write: (text: string) => vo
     }
     // These come last, because some of them replace the steps.
     await timeCommands(root, isWanted, report);
+    await timeFirstRuns(join(folder, 'instructor'), isWanted, report);
     return timings;
   });
 }

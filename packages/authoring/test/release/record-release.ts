@@ -13,11 +13,12 @@ import { ROOT } from '../../../../src/platform/fs/root.ts';
 import { Refusal, UsageError } from '../../../../src/platform/refusal.ts';
 import { nextVersion, writeVersion } from './raise-version.ts';
 import { writeReleaseList } from '../../../../test/unit/support/release-list.ts';
+import { RELEASED_FIGURES, writeReleasedFigures } from '../../../publishing/edition/record-trials.ts';
 
 const COPIES = 'generated/unpacked';
 const OMITTED_BY_NPM = /^(package-lock\.json|\.gitignore|\.npmignore|(.+\/)?\.npmrc)$/;
 
-function recordRelease(): void {
+async function recordRelease(): Promise<void> {
   if (existsSync(join(ROOT, COURSE_FILE))) {
     throw new UsageError(`this copy has ${COURSE_FILE}, so it belongs to a course. A course needs no release`);
   }
@@ -30,8 +31,9 @@ function recordRelease(): void {
   for (const name of repositoryFiles(ROOT).files.filter((each) => OMITTED_BY_NPM.test(each))) {
     replaceFile(join(ROOT, COPIES, `${name}.txt`), readFileSync(join(ROOT, name)));
   }
+  await writeReleasedFigures();
   // The list covers tracked files only, and the steps above may have created some.
-  execFileSync('git', ['add', '--', 'test/earlier', COPIES], { cwd: ROOT });
+  execFileSync('git', ['add', '--', 'test/earlier', COPIES, RELEASED_FIGURES], { cwd: ROOT });
 
   const added = addedFiles(ROOT);
   const names = repositoryFiles(ROOT).files;
@@ -43,7 +45,7 @@ function recordRelease(): void {
 }
 
 try {
-  recordRelease();
+  await recordRelease();
 } catch (error) {
   if (!(error instanceof Refusal)) throw error;
   console.error(error.message);
