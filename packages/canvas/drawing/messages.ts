@@ -109,7 +109,7 @@ export function paintMessageLabel(ctx: CanvasRenderingContext2D, view: Viewport,
   const middle = placeOf(view, places, { ...moving, progress: moving.isTwoWay === true ? 0.33 : 0.5 });
   const center = toScreen(view, { x: 0, y: 0 });
   ctx.save();
-  const size = Math.max(13, Math.round(view.radius * 0.8));
+  const size = Math.max(13, view.labelSize, Math.round(view.radius * 0.8));
   ctx.font = `bold ${size}px system-ui, sans-serif`;
   const width = ctx.measureText(moving.label).width + 8;
   // Toward the center, so that a label between neighbors covers no node.

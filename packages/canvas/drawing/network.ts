@@ -4,7 +4,7 @@ import type { Flight } from '../../../src/recording/recording.ts';
 import type { Point } from '../run/place.ts';
 import type { Across, Pending } from '../run/run-state.ts';
 import { fade, paintChain } from './causal-chain.ts';
-import type { Layer } from './surface.ts';
+import { type Layer, labelSizeOf } from './surface.ts';
 import type { Look } from './looks.ts';
 import { CROWD, paintLines, paintLost, paintMessageLabel, paintMessages, type MovingFlight } from './messages.ts';
 import { GROUND, GREEN, INK, VERMILLION, YELLOW } from './palette.ts';
@@ -50,7 +50,7 @@ export interface Kept {
 /** Draws the network into `width` by `height` CSS pixels. Nodes, and lines that are finished, are drawn when they change. */
 export function paintNetwork(ctx: CanvasRenderingContext2D, width: number, height: number, scene: Scene, kept: Kept): void {
   const { places, looks, flights, cut, apart, chain = [] } = scene;
-  const view = viewOf(width, height, places.length);
+  const view = viewOf(width, height, places.length, labelSizeOf(ctx));
   const underWay = flights.filter(({ progress }) => progress > 0 && progress < 1);
   const finished = flights.filter(({ progress }) => progress >= 1);
   ctx.clearRect(0, 0, width, height);
@@ -176,7 +176,7 @@ function paintSlow(ctx: CanvasRenderingContext2D, view: Viewport, place: Point):
   ctx.beginPath();
   ctx.arc(x, y, radius, 0, 2 * Math.PI);
   ctx.stroke();
-  ctx.font = `bold ${Math.max(12, view.radius * 1.3)}px system-ui, sans-serif`;
+  ctx.font = `bold ${Math.max(view.labelSize, view.radius * 1.3)}px system-ui, sans-serif`;
   ctx.textAlign = isLeft ? 'left' : 'right';
   ctx.textBaseline = place.y < 0 ? 'top' : 'bottom';
   const label = ['slow', x + (isLeft ? radius : -radius), y + (place.y < 0 ? radius : -radius) / 2] as const;

@@ -5,7 +5,6 @@ import type { Placement } from '../../../src/recording/views/placement.ts';
 import { GROUND, INK } from './palette.ts';
 import { toScreen, type Viewport } from './viewport.ts';
 
-const MIN_FONT_SIZE = 12;
 /** How far a bracket reaches beyond its outer nodes, as a share of the distance between nodes. */
 const OVERHANG = 0.35;
 
@@ -23,7 +22,7 @@ export function paintPlacement(
   { zones, marks }: Placement,
 ): void {
   if (places.length > RING) return;
-  const size = Math.max(MIN_FONT_SIZE, 0.8 * view.radius);
+  const size = Math.max(view.labelSize, 0.8 * view.radius);
   const radius = view.scale - view.radius - 6;
   const angleOf = (node: number): number => (node / places.length) * 2 * Math.PI - Math.PI / 2;
 

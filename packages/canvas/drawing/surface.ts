@@ -1,4 +1,5 @@
 import { el } from './controls.ts';
+import { LABEL_SIZE } from './viewport.ts';
 
 /** A drawing that is kept, and drawn again only when what it shows has changed. */
 export class Layer {
@@ -27,6 +28,13 @@ export class Layer {
 const MOST_PIXELS_PER_PIXEL = 3;
 const LEAST_PIXELS_PER_PIXEL = 0.25;
 
+const labelSizes = new WeakMap<HTMLCanvasElement, number>();
+
+/** The smallest font size for text on a surface, in pixels. A style sheet sets it with `--label-size`. */
+export function labelSizeOf({ canvas }: CanvasRenderingContext2D): number {
+  return labelSizes.get(canvas) ?? LABEL_SIZE;
+}
+
 /** A canvas that is as sharp as the slide is scaled. Measuring costs a layout, so it is done when something may have changed. */
 export class Surface {
   readonly canvas: HTMLCanvasElement = el('canvas', { role: 'img', 'aria-label': 'Loading the visualization' });
@@ -53,6 +61,7 @@ export class Surface {
     [this.#width, this.#height] = [canvas.offsetWidth, canvas.offsetHeight];
     if (this.#width === 0 || this.#height === 0) return;
     this.#stale = false;
+    labelSizes.set(canvas, parseFloat(getComputedStyle(canvas).getPropertyValue('--label-size')) || LABEL_SIZE);
     const zoom = canvas.getBoundingClientRect().width / this.#width;
     this.#sharpness = Math.min(MOST_PIXELS_PER_PIXEL, Math.max(LEAST_PIXELS_PER_PIXEL, Math.min(1, 2 * zoom), zoom * devicePixelRatio));
     const [pixelsX, pixelsY] = [Math.round(this.#width * this.#sharpness), Math.round(this.#height * this.#sharpness)];

@@ -2,14 +2,7 @@
 import type { Update } from '../../../src/gossip/types.ts';
 import { isSameWrite } from './cluster.ts';
 import { holdersOf } from './spread.ts';
-import { shownValues, workingNodes, type PlaygroundState } from './state.ts';
-
-export interface Defeat {
-  readonly winner: Update;
-  readonly loser: Update;
-  /** Some node has also given up the winner for the loser, so no rule decided. */
-  readonly wasByChance: boolean;
-}
+import { shownValues, workingNodes, type Defeat, type PlaygroundState } from './state.ts';
 
 /** The contenders that a working node holds. */
 export function survivorsOf({ spread, nodes, down }: PlaygroundState): Update[] {

@@ -1,7 +1,7 @@
 /** Keeps the playground's cluster running, and turns its rounds and a visitor's actions into the state to show. */
 import { isEstranged, mistakenNodes, sidesOf } from './beliefs.ts';
 import { NODE_IDS, type ClientWrite, type Round, type RoundInput } from './cluster.ts';
-import { DARES, withDareMet } from './dares.ts';
+import { DARES, withDareJudged } from './dares.ts';
 import type { Row } from '../../../src/learner/model/record/playground-row.ts';
 import { followSpread, missedBy, rowOf, type Spread } from './spread.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type Progress,
 } from './state.ts';
 import { progressOf } from './progress.ts';
-import { verdictOf } from './sentence.ts';
+import { defeatIn } from './outcome.ts';
 
 /** In each round, the messages fly, and the picture then rests. */
 export const FLIGHT_MS = 600;
@@ -93,7 +93,8 @@ export class Playground {
       const hasBaseline = isTouched && !this.state.isTouched && this.state.rows.length === 0;
       const rows = hasBaseline ? [this.#baseline ?? []].flat() : this.state.rows;
       const hasNewTool = action.type === 'pause' ? this.state.hasNewTool : action.type === 'tool';
-      this.#update({ rows, ...changesFor(this.state, action), isTouched, hasNewTool });
+      const feedback = action.type === 'pause' ? {} : { won: undefined, miss: undefined };
+      this.#update({ rows, ...changesFor(this.state, action), ...feedback, isTouched, hasNewTool });
     }
     this.#resume();
   }
@@ -271,7 +272,8 @@ export class Playground {
     // Every tab has an opening rumor, and one row is enough for them.
     const isRepeat = result?.isOpening === true && next.rows.some(({ isOpening }) => isOpening === true);
     const rows = result !== undefined && next.isTouched && !isRepeat ? [...next.rows, result] : next.rows;
-    this.state = withDareMet({ ...next, rows, verdict: verdictOf(next) ?? next.verdict }, result);
+    const defeat = (next.writes.length === 0 ? defeatIn(next) : undefined) ?? next.defeat;
+    this.state = withDareJudged({ ...next, rows, defeat }, result);
     this.#options.onChange(this.state);
   }
 }

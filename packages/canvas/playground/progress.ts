@@ -41,9 +41,10 @@ export class StoredProgress {
   }
 
   /** Call this when the page may be about to close. If the spread ends after all, its row replaces this one. */
-  saveUnfinished({ spread, code, isTouched }: PlaygroundState): void {
-    if (!isTouched || spread?.isOver !== false || spread.rounds === 0 || spread.isOpening === true) return;
-    const row = { ...rowOf(spread, code), id: this.#nextId, isUnfinished: true };
+  saveUnfinished(state: PlaygroundState): void {
+    const unfinished = state.isTouched ? unfinishedRowOf(state) : undefined;
+    if (unfinished === undefined) return;
+    const row = { ...unfinished, id: this.#nextId, isUnfinished: true };
     this.#storage.save(this.#shown, { ...this.#shown, rows: [...this.#shown.rows, row] });
   }
 
@@ -52,6 +53,15 @@ export class StoredProgress {
     this.#nextId = randomId();
     return { ...row, id };
   }
+}
+
+/** The visitor's rumor that is spreading, or that is about to start. */
+function unfinishedRowOf(state: PlaygroundState): Row | undefined {
+  const { spread, code, writes, fanout, loss, hasRepair, cut, down } = state;
+  if (spread?.isOver === false && spread.isOpening !== true) return rowOf(spread, code);
+  if (writes.every(({ isOpening }) => isOpening === true)) return undefined;
+  const conditions = { fanout, loss, hasRepair, wasCut: cut !== undefined, crashed: down.length };
+  return rowOf({ ...conditions, writes: writes.length, rounds: 0, messages: 0, missed: 0, repaired: 0 }, code);
 }
 
 /** `randomUUID` is missing on a page that a room serves over HTTP. */

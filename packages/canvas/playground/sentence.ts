@@ -4,10 +4,19 @@ import { percent } from '../../../src/platform/text/brief.ts';
 import { counted } from '../../../src/recording/story/moment.ts';
 import { narrate, type Fact } from '../../../src/recording/story/narrator.ts';
 import { believedBy, believersOf, mistakenNodes, isEstranged, marksOf, sidesOf } from './beliefs.ts';
-import { defeatIn, diedWithHolders, survivorsOf, type Defeat } from './outcome.ts';
+import { defeatIn, diedWithHolders, survivorsOf } from './outcome.ts';
 import { holdersOf, missedBy } from './spread.ts';
-import { currentDare, shownValues, workingNodes, type PlaygroundState, type Tool, type Topic } from './state.ts';
+import {
+  currentDare,
+  shownValues,
+  workingNodes,
+  type Defeat,
+  type PlaygroundState,
+  type Tool,
+  type Topic,
+} from './state.ts';
 import { listText } from '../../../src/platform/text/list.ts';
+import { revealedControls } from './dares.ts';
 
 const INVITATIONS: Readonly<Record<Tool, string>> = {
   tell: 'Tap a node to tell it some news.',
@@ -31,18 +40,13 @@ const AFTER_CONFLICT: readonly Topic[] = ['tool', 'spread', 'heal', 'repair'];
 
 export function sentenceOf(state: PlaygroundState): string {
   if (state.failure !== undefined) return state.failure;
-  const { viewer, topic, tool, hasNewTool, verdict = '' } = state;
+  const { viewer, topic, tool, hasNewTool, defeat } = state;
+  const verdict = defeat === undefined ? '' : aboutDefeat(state, defeat);
   const belief = viewer === undefined ? undefined : aboutViewer(state, viewer);
   const news = [belief, TOPICS[topic](state)].filter(Boolean).join(' ');
   const result = AFTER_CONFLICT.includes(topic) && !news.includes(verdict) ? verdict : '';
   const invitation = hasNewTool || news === '' ? INVITATIONS[tool] : '';
   return [news, result, invitation].filter(Boolean).join(' ');
-}
-
-/** Undefined until a conflict has a winner. */
-export function verdictOf(state: PlaygroundState): string | undefined {
-  const defeat = state.writes.length === 0 ? defeatIn(state) : undefined;
-  return defeat && aboutDefeat(state, defeat);
 }
 
 function say(fact: Fact): string {
@@ -157,10 +161,18 @@ function aboutHealing(state: PlaygroundState): string {
   }
   const news = aboutUnfinishedSpread(state);
   const mistake = describeMistake(state);
-  if (news !== undefined) return `The network is whole. ${news}`;
+  if (news !== undefined) return `The network is whole. ${news} ${adviceAfterHealing(state)}`.trimEnd();
   if (mistake !== undefined) return `The network is whole, but ${mistake}.`;
   const hasProbes = state.code.features.includes('probes');
   return hasProbes ? 'The network is whole, and no working node is thought to be down.' : 'The network is whole.';
+}
+
+/** A rumor that cooled during the cut does not start again by itself. */
+function adviceAfterHealing(state: PlaygroundState): string {
+  if (state.spread?.isOver !== true || state.hasRepair) return '';
+  return revealedControls(state).includes('repair')
+    ? 'To make them all agree, turn on Repair.'
+    : 'To make them all agree, start a new rumor on a node that has the latest one.';
 }
 
 function aboutLoss(state: PlaygroundState): string {

@@ -84,7 +84,7 @@ export function followSpread(previous: Spread | undefined, observed: Observed): 
   return { ...next, isOver: isOver(next, observed) };
 }
 
-export function rowOf(spread: Spread, { id: code, step }: { readonly id?: string; readonly step?: number } = {}): Row {
+export function rowOf(spread: Row, { id: code, step }: { readonly id?: string; readonly step?: number } = {}): Row {
   const { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired } = spread;
   const origin = { ...(spread.isOpening === true && { isOpening: true }), ...(code !== undefined && { code, step }) };
   return { fanout, loss, hasRepair, wasCut, crashed, writes, rounds, messages, missed, repaired, ...origin };

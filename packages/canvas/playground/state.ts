@@ -1,5 +1,5 @@
 /** What the playground shows, and what a visitor's action changes at once. The nodes see it in their next round. */
-import type { NodeId } from '../../../src/gossip/types.ts';
+import type { NodeId, Update } from '../../../src/gossip/types.ts';
 import type { Feature } from '../../../src/recording/recording.ts';
 import { sides } from '../run/place.ts';
 import type { Across } from '../run/run-state.ts';
@@ -43,6 +43,13 @@ export interface Code {
   readonly ignoresFanout?: boolean;
 }
 
+export interface Defeat {
+  readonly winner: Update;
+  readonly loser: Update;
+  /** Some node has also given up the winner for the loser, so no rule decided. */
+  readonly wasByChance: boolean;
+}
+
 /** What a visitor keeps across a reload. */
 export interface Progress {
   /** The oldest comes first. */
@@ -76,8 +83,12 @@ export interface PlaygroundState extends Conditions, Progress {
   readonly topic: Topic;
   /** The last action chose a tool, so the sentence adds what a tap does. */
   readonly hasNewTool: boolean;
-  /** Which write won the latest conflict, and why. It stays until the next write. */
-  readonly verdict: string | undefined;
+  /** The latest conflict, which stays until the next write. */
+  readonly defeat: Defeat | undefined;
+  /** The dare that was met since the last action. */
+  readonly won: Dare | undefined;
+  /** Why the last action did not meet the current dare. */
+  readonly miss: string | undefined;
   /** The node through whose eyes the cluster is shown. */
   readonly viewer: NodeId | undefined;
   readonly isPaused: boolean;
@@ -92,7 +103,7 @@ export const NEW_NODES = {
   flight: undefined,
   spread: undefined,
   wasEstranged: false,
-  verdict: undefined,
+  defeat: undefined,
   failure: undefined,
 } as const;
 
@@ -114,6 +125,8 @@ export const INITIAL_STATE: PlaygroundState = {
   tool: 'tell',
   topic: 'tool',
   hasNewTool: false,
+  won: undefined,
+  miss: undefined,
   viewer: undefined,
   isPaused: false,
   isTouched: false,
@@ -191,7 +204,7 @@ function tell(
   const [value] = inTurn.filter((each) => each !== shown[node]).sort((a, b) => holders(a) - holders(b));
   const write = { node, value: value!, isScripted, isOpening };
   const writes = [...state.writes.filter((other) => other.node !== node), write];
-  return { writes, lastWrite: write, topic: 'spread', viewer: undefined, verdict: undefined };
+  return { writes, lastWrite: write, topic: 'spread', viewer: undefined, defeat: undefined };
 }
 
 /** Nodes read the fanout when they start. The last write is repeated, so that the two spreads can be compared. */

@@ -3,6 +3,7 @@ import { percent } from '../../../src/platform/text/brief.ts';
 import type { Row } from '../../../src/learner/model/record/playground-row.ts';
 import type { Code, PlaygroundState } from './state.ts';
 import { listText } from '../../../src/platform/text/list.ts';
+import { counted } from '../../../src/recording/story/moment.ts';
 
 export interface Table {
   readonly headings: readonly string[];
@@ -18,20 +19,23 @@ export interface Table {
   readonly counting: string;
 }
 
+/** The heading of the last column, whose cells go below the figures. */
+export const NOTES = 'Notes';
+
 /** A rumor that starts by itself gets no row while it runs. */
 export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Table {
   const running = isTouched && spread?.isOver === false && spread.rounds > 0 ? spread : undefined;
   const all = [...(running ? [running] : []), ...rows.toReversed()];
   const [latest, ...earlier] = rows.filter(({ isUnfinished }) => isUnfinished !== true).toReversed();
   const partner = earlier.find((row) => row.step === latest!.step && differencesOf(latest!, row).length === 1);
-  const withOf = (row: Row): string => circumstancesOf(row, row !== running && otherCodeOf(row, code));
+  const noteOf = (row: Row): string => describeCircumstances(row, row !== running && otherCodeOf(row, code));
+  const figure = (row: Row, value: number): string => (row.isUnfinished === true ? '–' : value.toLocaleString('en'));
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
     ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
-    ['Rounds', true, (row) => String(row.rounds)],
-    ['Messages', true, (row) => row.messages.toLocaleString('en')],
-    ['Missed', true, (row) => (row === running ? '…' : String(row.missed))],
-    ['By repair', all.some((row) => row.hasRepair), (row) => (row.hasRepair ? String(row.repaired) : 'off')],
-    ['With', all.some((row) => withOf(row) !== ''), withOf],
+    ['Rounds', true, (row) => figure(row, row.rounds)],
+    ['Messages', true, (row) => figure(row, row.messages)],
+    ['Missed', true, (row) => (row === running ? '…' : figure(row, row.missed))],
+    [NOTES, all.some((row) => noteOf(row) !== ''), noteOf],
   ];
   const shown = all.length === 0 ? [] : columns.filter(([, isShown]) => isShown);
   return {
@@ -83,21 +87,22 @@ function showsCostOfFanout(one: Row, other: Row): boolean {
 }
 
 function otherCodeOf(row: Row, { id, step }: Code): string | false {
-  if (row.step !== undefined && row.step !== step) return `step ${String(row.step).padStart(2, '0')}`;
+  if (row.step !== undefined && row.step !== step) return `the code of step ${String(row.step).padStart(2, '0')}`;
   return row.code !== id && 'earlier code';
 }
 
-function circumstancesOf(row: Row, otherCode: string | false): string {
-  const { writes, loss, wasCut, crashed, isOpening, isUnfinished } = row;
+function describeCircumstances(row: Row, otherCode: string | false): string {
+  const { writes, loss, wasCut, crashed, hasRepair, repaired, isOpening, isUnfinished } = row;
+  if (isUnfinished === true) return 'Unfinished, because the page was closed';
   const circumstances = [
     otherCode,
-    isOpening === true && 'the opening rumor',
-    isUnfinished === true && 'an interruption',
-    writes === 0 && 'an earlier rumor',
     writes > 1 && `${writes} rumors`,
     loss > 0 && `${percent(loss)} loss`,
     wasCut && 'a cut',
-    crashed > 0 && `${crashed} crashed`,
-  ];
-  return circumstances.filter((each) => each !== false).join(', ');
+    crashed > 0 && counted(crashed, 'crashed node'),
+    hasRepair && (repaired === 0 ? 'repair' : `repair, which reached ${counted(repaired, 'node')}`),
+  ].filter((each) => each !== false);
+  const subject = (isOpening === true && 'The opening rumor') || (writes === 0 && 'An earlier rumor');
+  if (circumstances.length === 0) return subject || '';
+  return `${subject === false ? 'With' : `${subject}, with`} ${listText(circumstances)}`;
 }

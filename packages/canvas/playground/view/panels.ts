@@ -3,12 +3,13 @@ import { button, el, setText } from '../../drawing/controls.ts';
 import { sidesOf } from '../beliefs.ts';
 import { DARES } from '../dares.ts';
 import { currentDare, type Action, type PlaygroundState } from '../state.ts';
-import { tableOf } from '../table.ts';
+import { NOTES, tableOf } from '../table.ts';
 
 export class DarePanel {
   readonly element: HTMLElement;
   readonly #stars = el('span', { class: 'stars', role: 'img' });
   readonly #text = el('span', { role: 'status' });
+  readonly #feedback = el('p', { role: 'status' });
   readonly #hint: HTMLElement;
   readonly #skip: HTMLElement;
   readonly #retry: HTMLElement;
@@ -27,11 +28,16 @@ export class DarePanel {
     this.#skip = button('Skip', () => act({ type: 'skip dare' }), 'quiet');
     this.#retry = button('Try the rest', () => act({ type: 'retry dares' }), 'quiet');
     const buttons = [this.#hint, this.#skip, this.#retry];
-    this.element = el('div', { class: 'dares' }, el('p', {}, this.#stars, ' ', this.#text), ...buttons);
+    this.element = el(
+      'div',
+      { class: 'dares' },
+      el('div', {}, this.#feedback, el('p', {}, this.#stars, ' ', this.#text)),
+      ...buttons,
+    );
   }
 
   show(state: PlaygroundState): void {
-    const { dares, met } = state;
+    const { dares, met, won, miss } = state;
     const dare = currentDare(state);
     const count = dares.filter((each) => met.includes(each)).length;
     const isHinted = dare !== undefined && dare === this.#hinted;
@@ -41,7 +47,13 @@ export class DarePanel {
     setText(this.#stars, '★'.repeat(count) + (dare === undefined ? '' : '☆'));
     const ending =
       dares.length === 1 && count === 1 ? 'You met the dare.' : `You met ${count} of ${dares.length} dares.`;
-    setText(this.#text, dare === undefined ? ending : `Dare: ${DARES[dare].text} ${isHinted ? DARES[dare].hint : ''}`);
+    const task = dare && `${won ? 'Next dare' : 'Dare'}: ${DARES[dare].text} ${isHinted ? DARES[dare].hint : ''}`;
+    setText(this.#text, task ?? ending);
+    this.#feedback.className = won === undefined ? 'miss' : 'won';
+    setText(
+      this.#feedback,
+      won === undefined ? (miss ? `Not yet. ${miss}` : '') : `★ You did it! ${DARES[won].praise}`,
+    );
     this.#hint.hidden = dare === undefined || isHinted;
     this.#skip.hidden = !isHinted || dares.length === 1;
     this.#retry.hidden = dare !== undefined || count === dares.length;
@@ -67,7 +79,7 @@ export function showSides(list: HTMLElement, state: PlaygroundState): void {
 export function showResults(table: HTMLElement, state: PlaygroundState): void {
   replaceIfChanged(table, tableOf(state), ({ headings, rows, comparison = '', counting }) => {
     if (rows.length === 0) return [];
-    const column = (index: number): Record<string, string> => (headings[index] === 'With' ? { class: 'with' } : {});
+    const column = (index: number): Record<string, string> => (headings[index] === NOTES ? { class: 'with' } : {});
     const head = el('tr', {}, ...headings.map((heading, i) => el('th', { ...column(i), scope: 'col' }, heading)));
     const body = rows.map(({ cells, isRunning, isCompared }) =>
       el(

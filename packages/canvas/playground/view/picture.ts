@@ -4,7 +4,7 @@ import type { Role } from '../../../../src/recording/views/roles.ts';
 import { lookOf, type Look } from '../../drawing/looks.ts';
 import { paintLines, paintMessages, reachOf, type DrawnMessage } from '../../drawing/messages.ts';
 import { paintChoice, paintCut } from '../../drawing/network.ts';
-import { GROUND, MUTED } from '../../drawing/palette.ts';
+import { GROUND, INK, MUTED } from '../../drawing/palette.ts';
 import { paintShape } from '../../drawing/shapes.ts';
 import { toScreen, viewOf, type Viewport } from '../../drawing/viewport.ts';
 import { sides } from '../../run/place.ts';
@@ -12,6 +12,9 @@ import type { Across } from '../../run/run-state.ts';
 import { marksOf, subjectsOf } from '../beliefs.ts';
 import { PLACES, type Transfer } from '../cluster.ts';
 import { shownValues, VALUES, type PlaygroundState } from '../state.ts';
+import { labelSizeOf } from '../../drawing/surface.ts';
+import { calloutsOf } from '../callouts.ts';
+import { paintCallouts } from './callouts.ts';
 
 /** Role 2 is a triangle, which means a suspicion. */
 const VALUE_ROLES: readonly Role[] = [0, 1, 3];
@@ -65,7 +68,7 @@ export function paintCluster(
   state: PlaygroundState,
   { progress, dragged, cursor }: Overlay,
 ): void {
-  const usual = viewOf(width, height, PLACES.length);
+  const usual = viewOf(width, height, PLACES.length, labelSizeOf(context));
   const view = { ...usual, radius: NODE_SIZE * usual.scale };
   context.clearRect(0, 0, width, height);
   if (state.viewer === undefined) {
@@ -77,6 +80,12 @@ export function paintCluster(
     if (cut !== undefined) paintCut(context, view, extended(cut));
     else if (state.lastCut !== undefined) paintHealedCut(context, view, extended(state.lastCut));
     paintNodes(context, view, state);
+    const colorOf = (value: string | undefined): string => (value === undefined ? INK : lookOfValue(value).color);
+    paintCallouts(
+      context,
+      view,
+      calloutsOf(state).map((callout) => ({ ...callout, color: colorOf(callout.value) })),
+    );
   } else {
     paintBeliefs(context, view, state, state.viewer);
     if (dragged !== undefined) paintCut(context, view, extended(dragged));
@@ -96,7 +105,6 @@ function paintNodes(context: CanvasRenderingContext2D, view: Viewport, state: Pl
     const mark = marks[node];
     if (mark !== undefined) paintBadge(context, mark, x, y, view.radius);
   }
-  for (const { node } of state.writes) if (!state.down.includes(node)) paintChoice(context, view, PLACES[node]!);
 }
 
 /** As in the tour, a thin line shows where the cut was. */

@@ -16,6 +16,7 @@ import { compileStep, solutionWith } from '../../../../test/unit/recording/event
 import { FEATURES } from './states.ts';
 import { tableOf } from '../../playground/table.ts';
 import { sides } from '../../run/place.ts';
+import { calloutsOf } from '../../playground/callouts.ts';
 
 const reference = solutionWith(7);
 
@@ -99,6 +100,31 @@ test('healing a cut reunites the sides only with repair', async () => {
   expect([mistakenNodes(playground.state), playground.state.lastCut]).toEqual([[], undefined]);
 });
 
+test('after a short cut, the sentence says how to make the nodes agree, and that works', async () => {
+  const { playground, play, values } = open();
+  await play('fanout=8', 8);
+  await play('cut tell=40', 7);
+  expect(await play('heal', 16)).toMatch(/[Rr]epair[^\n]*$/);
+  expect(values().size).toBe(2);
+  await play('repair=on', 20);
+  expect([values().size, sentenceOf(playground.state).includes('turn on Repair')]).toEqual([1, false]);
+});
+
+test('the labels count a rumor at its writer, and then mark both writers of the verdict', async () => {
+  const { playground, play } = open();
+  const labels = () => calloutsOf(playground.state).map(({ nodes, detail }) => [nodes[0], detail]);
+  await play('tell=40 tell=44', 0);
+  expect(labels()).toEqual([
+    [40, '1 of 64 nodes has it'],
+    [44, '1 of 64 nodes has it'],
+  ]);
+  await play([], 14);
+  expect(labels()).toEqual([
+    [44, 'It won: all nodes have it'],
+    [40, 'It is lost'],
+  ]);
+});
+
 test('a write on a node that crashed at once spreads when the node is revived', async () => {
   const { play } = open();
   expect(await play('tell=9 crash=9', 2)).toMatch(/is lost: the only node that had it has crashed\.$/);
@@ -179,7 +205,7 @@ test('moving the fanout early in a spread keeps that spread, as a fair partner f
 test.each([
   [{ fanout: 3, messages: 708 }, 'too little to show its cost', ''],
   [{ fanout: 4, messages: 896 }, 'differ only in the fanout.', ''],
-  [{ step: 2, code: 'other' }, 'from different steps', 'step 02'],
+  [{ step: 2, code: 'other' }, 'from different steps', 'With the code of step 02'],
 ])('beside 740 messages at fanout 2, the row %j is described as "%s"', (change, sentence, label) => {
   const row = { fanout: 2, loss: 0, hasRepair: false, wasCut: false, crashed: 0, writes: 1, missed: 0, repaired: 0 };
   const first = { ...row, rounds: 7, messages: 740, step: 5, code: 'mine' };
@@ -196,8 +222,8 @@ test('after the first two dares, the opening rumor is the row to compare with, a
   await play([{ type: 'fanout', value: 5 }], 16);
   expect(tableOf(playground.state).rows.map(({ cells, isCompared }) => [cells[0], cells.at(-1), isCompared])).toEqual([
     ['5', '', true],
-    ['2', '2 rumors', false],
-    ['2', 'the opening rumor', true],
+    ['2', 'With 2 rumors', false],
+    ['2', 'The opening rumor', true],
   ]);
 });
 

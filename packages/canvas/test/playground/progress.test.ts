@@ -47,7 +47,13 @@ test('a spread that a reload interrupts keeps its row, unless it ends after all'
   tab.stored.saveUnfinished(
     stateWith({ isTouched: true, spread: spreadWith({ fanout: 5, rounds: 3, isOver: false }) }),
   );
-  expect(tableOf(stateWith(openTab(tab.store).stored.load())).rows[0]!.cells).toContain('an interruption');
+  expect(tableOf(stateWith(openTab(tab.store).stored.load())).rows[0]!.cells).toEqual([
+    '5',
+    '–',
+    '–',
+    '–',
+    'Unfinished, because the page was closed',
+  ]);
   expect(fanoutsIn(tab)).toEqual([]);
   tab.add(5);
   expect(
@@ -55,6 +61,12 @@ test('a spread that a reload interrupts keeps its row, unless it ends after all'
       .stored.load()
       .rows.map(({ isUnfinished }) => isUnfinished),
   ).toEqual([undefined]);
+});
+
+test('a rumor that has not played a round yet keeps its row too', () => {
+  const tab = openTab();
+  tab.stored.saveUnfinished(stateWith({ fanout: 6, writes: [{ node: 0, value: 'pizza' }] }));
+  expect(openTab(tab.store).stored.load().rows).toMatchObject([{ fanout: 6, isUnfinished: true }]);
 });
 
 test('a skipped dare can be offered again', () => {

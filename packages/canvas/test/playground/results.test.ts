@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Round, RoundInput } from '../../playground/cluster.ts';
-import { ALL_DARES, revealedControls, withDareMet } from '../../playground/dares.ts';
+import { ALL_DARES, revealedControls, withDareJudged } from '../../playground/dares.ts';
 import { followSpread, rowOf, type Spread } from '../../playground/spread.ts';
 import { DOWN_THE_MIDDLE } from '../../playground/state.ts';
 import { tableOf } from '../../playground/table.ts';
@@ -83,10 +83,10 @@ test('the table has the latest spread first, and only the columns that say somet
   ]);
   const spread = spreadWith({ isOver: false, hasRepair: true, repaired: 5, loss: 0.3, wasCut: true });
   expect(tableOf(stateWith({ rows: rows.slice(0, 1), spread }))).toMatchObject({
-    headings: ['Fanout', 'Rounds', 'Messages', 'Missed', 'By repair', 'With'],
+    headings: ['Fanout', 'Rounds', 'Messages', 'Missed', 'Notes'],
     rows: [
-      { cells: ['2', '6', '700', '…', '5', '30% loss, a cut'], isRunning: true },
-      { cells: ['2', '6', '700', '2', 'off', ''], isRunning: false },
+      { cells: ['2', '6', '700', '…', 'With 30% loss, a cut and repair, which reached 5 nodes'], isRunning: true },
+      { cells: ['2', '6', '700', '2', ''], isRunning: false },
     ],
   });
 });
@@ -102,7 +102,23 @@ test.each([
   ['lossy', { loss: 0.4 }, false],
   ['lossy', { loss: 0.5, hasRepair: true }, false],
 ] as const)('the dare "%s" with the result %j is met: %s', (dare, row, isMet) => {
-  expect(withDareMet(stateWith({ dares: [dare] }), rowWith(row)).met).toEqual(isMet ? [dare] : []);
+  expect(withDareJudged(stateWith({ dares: [dare] }), rowWith(row)).met).toEqual(isMet ? [dare] : []);
+});
+
+test.each([
+  ['lost', {}, 'That rumor spread alone.'],
+  ['fast', { rounds: 5 }, 'That took 5 rounds, which is too slow.'],
+  ['fast', { rounds: 3, messages: 1101 }, 'That was fast enough, but took 1,101 messages.'],
+  ['fast', { rounds: 4, missed: 1 }, 'The rumor stopped with 1 node still to reach.'],
+  ['lossy', { loss: 0.4 }, 'The network lost only 40% of the messages.'],
+  ['lossy', { loss: 0.5, hasRepair: true }, 'Repair was on.'],
+] as const)('an attempt at the dare "%s" with the result %j is told: %s', (dare, row, reason) => {
+  expect(withDareJudged(stateWith({ dares: [dare] }), rowWith(row)).miss).toContain(reason);
+});
+
+test('the rumor that won one dare does not miss the next', () => {
+  const state = stateWith({ dares: ['lost', 'fast'], met: ['lost'], won: 'lost' });
+  expect(withDareJudged(state, rowWith({ writes: 2 })).miss).toBeUndefined();
 });
 
 test('the sides are reunited once they have given each other up, the cut has healed, and no doubt is left', () => {
@@ -112,13 +128,13 @@ test('the sides are reunited once they have given each other up, the cut has hea
     () => 'dead',
   );
   const changes = [{}, { wasEstranged: false }, { cut: DOWN_THE_MIDDLE }, { nodes: doubting }];
-  expect(changes.map((change) => withDareMet({ ...healed, ...change }).met)).toEqual([['reunited'], [], [], []]);
+  expect(changes.map((change) => withDareJudged({ ...healed, ...change }).met)).toEqual([['reunited'], [], [], []]);
 });
 
 test('each dare brings its controls, and only the current one can be met', () => {
   const first = stateWith({ dares: ALL_DARES, rows: [rowWith({ rounds: 4 })] });
-  expect([revealedControls(first), withDareMet(first, first.rows[0]).met]).toEqual([[], []]);
-  expect(withDareMet({ ...first, skipped: ['lost'] }).met).toEqual([]);
+  expect([revealedControls(first), withDareJudged(first, first.rows[0]).met]).toEqual([[], []]);
+  expect(withDareJudged({ ...first, skipped: ['lost'] }).met).toEqual([]);
   expect(revealedControls({ ...first, met: ['lost'], skipped: ['fast'] })).toEqual(['fanout', 'crash']);
   expect(revealedControls({ ...first, showsAll: true })).toHaveLength(6);
   expect(revealedControls({ ...first, showsAll: true, code: { features: [] } })).toEqual([

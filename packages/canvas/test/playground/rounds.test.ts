@@ -94,7 +94,7 @@ test('new code repeats the last write under the same conditions', async () => {
   await play(1);
   expect(inputs.at(-1)).toMatchObject({ number: 1, loss: 0.2, writes: [{ node: 7, value: 'pizza' }] });
   expect(playground.state).toMatchObject({ tool: 'tell' });
-  expect(tableOf(playground.state).rows.at(-1)!.cells.at(-1)).toBe('earlier code, 20% loss');
+  expect(tableOf(playground.state).rows.at(-1)!.cells.at(-1)).toBe('With earlier code and 20% loss');
 });
 
 test('skipping ends when the rumor has cooled, or when repair has reached the rest', async () => {
