@@ -1,14 +1,12 @@
-/** Catch up, Reset and Undo. Each one that replaces code makes a backup first. */
-import { lessons } from 'generated:page';
-import { button, el, confirmingButton } from '../../canvas/dom.ts';
+/** Catch up and Reset. Each makes a backup before it replaces code. */
+import { button } from '../../canvas/dom.ts';
 import { isDone } from '../../../src/runner/tests/outcome.ts';
 import type { Files, Lesson } from '../shared/protocol.ts';
 import { closeDialog, showDialog, showOutdatedDialog, waitInDialog } from './dom.ts';
 import { emit } from './events.ts';
-import { backups, currentFiles, eraseBackups, isCaughtUp, replaceWork, workOn, lessonOf } from './store.ts';
+import { currentFiles, isCaughtUp, replaceWork, workOn, lessonOf } from './store.ts';
 import type { Code, Work } from '../../../src/learner/model/record/record.ts';
-import { isStorageRefusing } from './storage.ts';
-import { passingWork, testResults, tryStep, writtenSteps } from './testing.ts';
+import { testResults, tryStep, writtenSteps } from './testing.ts';
 import { prerequisitesOf } from '../../../src/course/content/course-steps.ts';
 import type { Step } from '../../../src/course/content/step.ts';
 import { stepBeyond, stepsKeptByCatchUp, type Trial } from '../../../src/learner/model/catch-up.ts';
@@ -104,36 +102,4 @@ export function reset({ number, path, starter }: Lesson): void {
   const basis = currentFiles();
   const confirm = (): boolean => applyChanges('reset', basis, { [path]: { source: starter, caughtUp: false } });
   showDialog(`Reset step ${number}`, BACKUP_NOTE, button('Restore the starter', confirm, 'primary'));
-}
-
-export function undo(): void {
-  const passing = lessons.flatMap((lesson) =>
-    passingWork(lesson).flatMap((work, index) => {
-      const label = `${index === 0 ? 'The last' : 'An earlier'} version of ${lesson.file} that passed`;
-      const isCurrent = work.source === workOn(lesson).source && !isCaughtUp(lesson);
-      return isCurrent ? [] : [restoreRow(label, { [lesson.path]: work })];
-    }),
-  );
-  const replaced = backups().map(({ reason, time, steps, others, isDeclined }) => {
-    const names = Object.keys(steps).map((path) => path.split('/').at(-1));
-    if (names.length === 0) names.push('helper files');
-    const origin = isDeclined ? 'Imported, but not taken' : `Before ${reason}`;
-    return restoreRow(`${origin}, ${new Date(time).toLocaleString()}: ${names.join(', ')}`, steps, others);
-  });
-  const rows = [...replaced, ...passing];
-  if (replaced.length > 0 && isStorageRefusing()) {
-    const erase = confirmingButton('Erase the backups', 'Erase them all? Your current code stays.', () => {
-      eraseBackups();
-      undo();
-    });
-    rows.push(el('p', {}, 'Browser storage may be full. Save for home keeps a copy of these backups. ', erase));
-  }
-  const empty = 'There is nothing to undo. Catch up, Reset and Import each leave a backup here.';
-  showDialog('Undo', rows.length > 0 ? 'Restoring also backs up your current code.' : empty, ...rows);
-}
-
-function restoreRow(label: string, steps: Code, others?: Code): HTMLElement {
-  const basis = currentFiles();
-  const restore = button('Restore', () => applyChanges('undo', basis, steps, others));
-  return el('p', { class: 'row' }, restore, label);
 }

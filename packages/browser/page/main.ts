@@ -6,7 +6,8 @@ import { articles, lessons } from 'generated:page';
 import { indexOfStep } from '../../../src/course/content/course-steps.ts';
 import { labelOf } from '../../../src/course/content/step.ts';
 import type { Article, Lesson } from '../shared/protocol.ts';
-import { catchUp, reset, undo } from './actions.ts';
+import { catchUp, reset } from './actions.ts';
+import { undo } from './undo.ts';
 import { closeFailureEvents } from './debugger/failure-events.ts';
 import { byId, closeDialog, onPress, showDialog } from './dom.ts';
 import { editorText, focusEditor, onRunShortcut, openEditor } from './editor/editor.ts';
@@ -189,7 +190,7 @@ function setUpToolbar(): void {
   byId('import').onclick = () => picker.click();
   byId('catch-up').onclick = () => catchUp(lesson!);
   byId('reset').onclick = () => reset(lesson!);
-  byId('undo').onclick = undo;
+  byId('undo').onclick = () => undo(lesson);
   byId('download').onclick = download;
   byId('save-page').onclick = savePage;
   byId('go-home').onclick = () => location.assign('#home');

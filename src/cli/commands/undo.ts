@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { BACKUPS, backupsIn } from '../../learner/progress/backups.ts';
+import { BACKUPS, backupsIn, type Backup } from '../../learner/progress/backups.ts';
 import { undo as walkBack, undoTo, wayBack } from '../../learner/progress/undo.ts';
 import { restorablePasses } from '../../learner/progress/passing-versions.ts';
 import { moveTo, STATE_FILE } from '../../learner/progress/store.ts';
@@ -8,6 +8,10 @@ import { fileOf } from '../../course/content/step.ts';
 import { tellChange } from '../../learner/progress/change-summary.ts';
 import type { Command } from '../command.ts';
 import { UsageError } from '../../platform/refusal.ts';
+import { activityIn } from '../../learner/progress/folder-activity.ts';
+import { lookAt } from '../../learner/progress/written-files.ts';
+import { indexOfStep } from '../../course/content/course-steps.ts';
+import { kindOfVersion, VERSION_KINDS } from '../../learner/model/saved-version.ts';
 
 export const undo: Command = {
   name: 'undo',
@@ -34,18 +38,28 @@ function nameOf(folder: string): string {
   return folder.slice(BACKUPS.length + 1);
 }
 
-/** The backups, the newest first. */
+/** The passing versions, and then the backups, the newest first. */
 export function listed(root: string): string[] {
   const backups = backupsIn(root);
-  const passes = restorablePasses(root).flatMap(({ name, step, time }) => [`${name}  ${describeTime(new Date(time || NaN))}, your last version that passed`, `    steps/${fileOf(step)}`]);
+  const passes = restorablePasses(root).flatMap(({ name, title, step, time }) => [`${name}  ${describeTime(new Date(time || NaN))}, ${title}`, `    steps/${fileOf(step)}`]);
   if (backups.length + passes.length === 0) return ['No backups yet. They are created by catch-up, reset, update and undo.'];
   const way = wayBack(backups);
   const rows = backups.toReversed().flatMap((backup) => {
     const cause = backup.declined === undefined ? `before ${backup.why}` : 'imported, but not taken';
     const note = backup === way[0] ? '   <- next undo' : way.includes(backup) || (backup.undid ?? backup.declined) !== undefined ? '' : '   (already restored)';
-    return [`${backup.name}  ${whenOf(backup.name)}, ${cause}${note}`, ...backup.steps.map((step) => `    steps/${fileOf(step)}`), ...backup.others.map((name) => `    ${name}`)];
+    return [`${backup.name}  ${whenOf(backup.name)}, ${cause}${note}`, ...describeSteps(root, backup), ...backup.others.map((name) => `    ${name}`)];
   });
-  return [...rows, ...passes];
+  return [...passes, ...rows];
+}
+
+function describeSteps(root: string, { name, steps }: Backup): string[] {
+  const activity = activityIn(root).read();
+  const files = lookAt(root, `${BACKUPS}/${name}`);
+  return steps.map((step) => {
+    const written = files[indexOfStep(step.number)]!;
+    const kind = written.file === 'missing' ? 'no file' : VERSION_KINDS[kindOfVersion(activity, step, written)];
+    return `    steps/${fileOf(step)}: ${kind}`;
+  });
 }
 
 /** Names are in universal time; people read the time of their own clock. */

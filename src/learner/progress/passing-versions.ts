@@ -5,10 +5,13 @@ import { passingVersions } from '../model/record/step-activity.ts';
 import { activityIn } from './folder-activity.ts';
 import { replace, type Change } from './replace-files.ts';
 import { lookAt } from './written-files.ts';
+import { namePassingVersion } from '../model/saved-version.ts';
 
 export interface PassingVersion {
   /** What `undo` takes, such as `passed-02`. Older versions from other copies are `passed-02.2` and so on. */
   readonly name: string;
+  /** Such as `your last version that passed`. */
+  readonly title: string;
   readonly step: Step;
   readonly source: string;
   /** Zero if it is unknown. */
@@ -24,6 +27,7 @@ export function restorablePasses(root: string): PassingVersion[] {
       .map((version, index) => ({
         ...version,
         step,
+        title: namePassingVersion(index),
         name: `passed-${labelOf(step.number)}${index === 0 ? '' : `.${index + 1}`}`,
       }))
       .filter(

@@ -105,7 +105,7 @@ const FAKES: Record<string, string> = {
   'generated:page': `export const lessons = ${JSON.stringify(LESSONS)}, workers = {}, release = '1.0.0';`,
   'canvas/dom.ts': `export const el = (_, __, ...children) => children, button = (label, press) => ({ label, press });
     export const confirmingButton = button;`,
-  './dom.ts': `export const byId = () => ({}), closeDialog = () => {};
+  './dom.ts': `export const byId = () => ({}), closeDialog = () => {}, isShown = () => false;
     export const showOutdatedDialog = () => { throw new Error('outdated'); };
     export const showDialog = (_, ...parts) => { host.buttons = parts.flat(9).filter((part) => part.press); };
     export const waitInDialog = async (_, run, onDone) => onDone(await run(() => true));`,
@@ -115,7 +115,8 @@ const FAKES: Record<string, string> = {
   '/late-parts.ts': 'export const textOfPart = String;',
   '/syntax-error.ts': 'export const syntaxErrorIn = () => undefined;',
 };
-const MODULES = 'page/store page/actions page/archive page/import page/testing shared/record-storage worker/intake';
+const MODULES =
+  'page/store page/actions page/undo page/archive page/import page/testing shared/record-storage worker/intake';
 
 const { outputFiles } = await build({
   stdin: { contents: MODULES.replace(/\S+/g, "export * from './packages/browser/$&.ts';"), resolveDir: ROOT },

@@ -148,13 +148,13 @@ describe('the list of backups', () => {
     const lines = listed(root).map((text) => text.replace(/Jan \d\d \d\d:\d\d:05/, 'THEN'));
     expect(lines).toEqual([
       `${names[2]}  THEN, before undo`,
-      '    steps/01-peer-selection/select-peers.ts',
-      '    steps/02-push/push.ts',
+      '    steps/01-peer-selection/select-peers.ts: the reference solution',
+      '    steps/02-push/push.ts: the reference solution',
       `${names[1]}  THEN, before catch-up to step 3   (already restored)`,
-      '    steps/01-peer-selection/select-peers.ts',
-      '    steps/02-push/push.ts',
+      '    steps/01-peer-selection/select-peers.ts: your code, with no pass on record',
+      '    steps/02-push/push.ts: the starter, with none of your code',
       `${names[0]}  THEN, before reset   <- next undo`,
-      '    steps/02-push/push.ts',
+      '    steps/02-push/push.ts: your code, with no pass on record',
     ]);
   });
 });
