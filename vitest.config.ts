@@ -88,7 +88,7 @@ const OUR_COURSE = [
   'test/unit/learner/{findings,pages,settings,record/earlier-formats}',
   'test/unit/{repository/engine-example,runner/tests/hint-choice}',
   'test/unit/watch/{applications,incidents,plain-form,session,takeaway}',
-  'packages/authoring/test/{release/command-reference,verify/{course,documents,experiments,lesson-diagrams}}',
+  'packages/authoring/test/{release/command-reference,verify/{course,documents,experiments,lesson-diagrams},wording/decision-sentences}',
   'packages/canvas/test/playground/playground',
   'packages/classroom/test/{deck/solution-excerpts,player/{agenda,concepts,decisions,talk},room/timetable}',
   'packages/grading/test/scoring/solution-styles',

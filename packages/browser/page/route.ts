@@ -31,7 +31,7 @@ export function currentRoute(): Route {
   const [page = '', ...query] = location.hash.slice(1).split('?');
   const parameters = new URLSearchParams(query.join('?'));
   const { play: args, file, view, section, watch: screen, choice, variant } = Object.fromEntries(parameters);
-  if (args !== undefined) return { page, run: { args, file, view } };
+  if (args !== undefined) return { page, run: { args, file, view }, variant };
   return {
     page,
     section,
@@ -56,7 +56,9 @@ export function linkTo({ args, file, view }: LinkedRun): string {
   const parameters = new URLSearchParams({ play: args });
   if (file !== undefined) parameters.set('file', file);
   if (view !== undefined) parameters.set('view', view);
-  return new URL(`#${currentRoute().page}?${parameters.toString().replaceAll('%40', '@')}`, location.href).href;
+  const { page, variant } = currentRoute();
+  if (variant !== undefined) parameters.set('variant', variant);
+  return new URL(`#${page}?${parameters.toString().replaceAll('%40', '@')}`, location.href).href;
 }
 
 /** The state of the current history entry. WebKit carries it over to an address that replaces the entry. */

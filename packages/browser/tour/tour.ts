@@ -194,7 +194,12 @@ function showText(screen: Screen): void {
   const pictures = playground ? [playgroundFor(playground)] : figures.slice(0, screen.figures.length);
   const table =
     decision &&
-    el('div', { class: 'decision' }, el('p', { class: 'dim' }, ruleOf(decision)), tourRuns.trialsOf(decision).history);
+    el(
+      'div',
+      { class: 'decision' },
+      el('p', { class: 'dim' }, `${decision.terms} ${ruleOf(decision)}`),
+      tourRuns.trialsOf(decision).history,
+    );
   byId('tour-figures').replaceChildren(...pictures.map(({ element }) => element), table ?? '');
   byId('tour').classList.toggle('live', playground !== undefined);
   byId('tour-text').replaceChildren(

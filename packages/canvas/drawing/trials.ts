@@ -66,7 +66,11 @@ export function trialRows(trials: Trials, options: readonly Option[]): HTMLEleme
       'td',
       {},
       renderMarks(row.marks),
-      el('b', { class: isGoal(row.goal) ? classOf(row.isMet) : '' }, row.isMet === undefined ? '' : String(row.count)),
+      el(
+        'b',
+        { class: isGoal(row.goal) ? classOf(row.isMet) : '' },
+        row.isMet === undefined ? '' : `${row.count}/${SEEDS.length}`,
+      ),
     ),
     el('td', { class: 'average' }, el('b', {}, row.marks.length === 0 ? '' : row.average)),
   ];

@@ -5,7 +5,7 @@ import { findScreen, pairsIn, parseTour, settingsOf, TOUR_FILE, TOUR_NODES, type
 import { scenarioOf } from '../run/settings.ts';
 import { trialSettings } from '../tour/trial.ts';
 import { runForArguments } from '../../../src/course/scenario/command-line.ts';
-import { describeRow, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
+import { describeTally, SEEDS, trialArguments, Trials } from '../../../src/course/claims/decision.ts';
 import { decisionsOf } from '../../../src/course/content/experiments.ts';
 import { readText } from '../../../src/course/content/material.ts';
 import { ROOT } from '../../../src/platform/fs/root.ts';
@@ -91,13 +91,11 @@ test('a decision pictures the median run that lost, or else one that won', () =>
     trials.add('5', [0, 2600]);
   }
   expect(['3', '4', '5'].map((value) => trials.describeRun(value, trials.examples(value)[0]!))).toEqual([
-    'This run missed 5 nodes, 3 over the limit.',
-    'This run missed 0 nodes and took 2,200 messages.',
-    'This run took 2,600 messages, 100 over the limit.',
+    'In this run with k = 3, the rumor missed 5 nodes (the limit is 2).',
+    'In this run with k = 4, the rumor missed no node, and the nodes sent 2,200 messages.',
+    'In this run with k = 5, the nodes sent 2,600 messages (the limit is 2,500).',
   ]);
-  expect(describeRow(trials.rows('4')[0]!)).toBe(
-    'At most 2 nodes missed: 19 runs met it; 17 must. Average, missed nodes: 0.25.',
-  );
+  expect(describeTally(trials.rows('4')[0]!)).toBe('“At most 2 nodes missed” held in 19 of 20 runs, and must in 17.');
 });
 
 test('a guess is judged, unless it was skipped', () => {

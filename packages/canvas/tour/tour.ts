@@ -54,7 +54,7 @@ export interface Screen {
   readonly from: number;
   readonly to: number | 'all';
   readonly messages: readonly FeaturedMessage[];
-  readonly options: readonly Option[];
+  readonly options: readonly Omit<Option, 'phrase'>[];
   readonly text: string;
   /** Shown once the run has played, with the run's figures in place of its placeholders. */
   readonly results: readonly string[];

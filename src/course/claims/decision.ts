@@ -1,57 +1,13 @@
 /** A decision is an experiment in which the learner picks a setting, and twenty runs judge it. */
 import { capitalized } from '../../platform/text/sentence.ts';
-import { counted } from '../../recording/story/moment.ts';
 import { labelOf } from '../content/step.ts';
 import { isMet, type Condition } from './claims.ts';
-import type { Figure, Measure } from './measures.ts';
+import { formatAmount, joinClauses, wordingOf } from './measure-wording.ts';
+import type { Figure } from './measures.ts';
+import { listText } from '../../platform/text/list.ts';
 
 /** Each value runs on these seeds. */
 export const SEEDS: readonly number[] = Array.from({ length: 20 }, (_, index) => index + 1);
-
-/** What a run did, for the measures that the lessons' goals use. */
-const PHRASES: Partial<Record<Measure, (amount: number) => string>> = {
-  missed: (amount) => `missed ${counted(amount, 'node')}`,
-  sent: (amount) => `took ${counted(amount, 'message')}`,
-  falseDeaths: (amount) => `made ${counted(amount, 'mistake')}`,
-  allAware: (amount) => `took until round ${amount}`,
-  allReached: (amount) => `took until round ${amount}`,
-  sentPerRound: (amount) => `sent ${counted(amount, 'message')} per round`,
-  syncs: (amount) => `took ${counted(amount, 'sync')}`,
-  bytes: (amount) => `sent ${counted(amount, 'byte')} per node and round`,
-  allKnown: (amount) => `healed in round ${amount}`,
-  unjoined: (amount) => `left ${counted(amount, 'newcomer')} outside`,
-  lostAfterRestart: (amount) => (amount === 0 ? 'survived the restart' : 'lost a write to the restart'),
-  lostWhenInformed: (amount) => (amount === 0 ? 'survived the skew' : 'lost a write to the fast clock'),
-};
-
-/** What their figures count. */
-const NOUNS: Partial<Record<Measure, string>> = {
-  missed: 'missed nodes',
-  sent: 'messages',
-  falseDeaths: 'false deaths',
-  allAware: 'crash known by round',
-  allReached: 'all reached by round',
-  sentPerRound: 'messages per round',
-  bytes: 'bytes per node and round',
-  allKnown: 'healed by round',
-  unjoined: 'newcomers left outside',
-  lostAfterRestart: 'writes lost after a restart',
-  lostWhenInformed: 'writes lost to a fast clock',
-  lostWhenConcurrent: 'concurrent writes lost',
-};
-
-/** The same in a word or two, for a column's heading. */
-const UNITS: Partial<Record<Measure, string>> = {
-  falseDeaths: 'mistakes',
-  allAware: 'round',
-  allReached: 'round',
-  allKnown: 'round',
-  sentPerRound: 'sent',
-  unjoined: 'left out',
-  lostAfterRestart: 'writes lost',
-  lostWhenInformed: 'writes lost',
-  lostWhenConcurrent: 'writes lost',
-};
 
 const UNKNOWN = 'n/a';
 
@@ -59,7 +15,10 @@ export interface Decision {
   /** Results are stored under it. No other decision of the course has it. */
   readonly id: string;
   readonly title: string;
+  /** The situation and the question. */
   readonly prompt: string;
+  /** What the words in the question and the goals mean. Empty if they need no explanation. */
+  readonly terms: string;
   /** It is not on the way to the takeaway. */
   readonly isOptional?: boolean;
   /** The settings and faults that every run shares. Empty if the lesson does not state them. */
@@ -71,16 +30,17 @@ export interface Decision {
   /** The value that the lesson says meets every goal. */
   readonly answer: string;
   readonly goals: readonly Goal[];
-  /** What the learner reads after meeting them. */
+  /** Why that value meets them. */
   readonly lesson: string;
-  /** Compares two values. `{value}` and each goal's `{measure}` stand for a pair, such as `13 to 6`. */
-  readonly price: string | undefined;
 }
 
 export interface Option {
   /** What follows the flag, which may include further flags. */
   readonly value: string;
+  /** For a table's row, such as `5 rounds`. */
   readonly label: string;
+  /** For a sentence, such as `a sync every 5 rounds`. */
+  readonly phrase: string;
 }
 
 /** `condition` must hold in `needed` of the runs. With 0, its column only shows what no value can achieve. */
@@ -99,8 +59,6 @@ export interface GoalRow {
   readonly count: number;
   /** Undefined until all runs have finished. */
   readonly isMet: boolean | undefined;
-  /** For example, `14 runs met it; 17 must`. */
-  readonly tally: string;
   /** The mean of the runs' figures, such as `2.4`. */
   readonly average: string;
 }
@@ -120,13 +78,9 @@ export function settingOf({ run, title }: Decision): string {
   return `${labelOf(Number(run[0]))} ${capitalized(title.replace(/^decide /, ''))}`;
 }
 
-export function nounOf(measure: Measure): string {
-  return NOUNS[measure] ?? measure;
-}
-
 /** What the figure beside a goal's marks counts. */
 export function unitOf({ condition: { measure } }: Goal): string {
-  return UNITS[measure] ?? measure;
+  return wordingOf(measure).unit;
 }
 
 export function isGoal({ needed }: Goal): boolean {
@@ -191,9 +145,7 @@ export class Trials {
       const count = marks.filter(Boolean).length;
       const isComplete = runs.length === SEEDS.length;
       const average = this.#average(value, index);
-      const demand = isGoal(goal) ? `; ${goal.needed} must` : ', which is not a goal';
-      const tally = `${counted(count, 'run')} met it${demand}`;
-      return { goal, marks, count, tally, average, isMet: isComplete ? count >= goal.needed : undefined };
+      return { goal, marks, count, average, isMet: isComplete ? count >= goal.needed : undefined };
     });
   }
 
@@ -205,7 +157,10 @@ export class Trials {
     // Code that passes its tests may miss both goals, and their advice points in opposite directions.
     return {
       isRight: false,
-      text: missed.length === 1 ? missed[0]!.goal.advice : 'This value misses more than one goal.',
+      text:
+        missed.length === 1
+          ? missed[0]!.goal.advice
+          : `This misses more than one goal: ${listText(missed.map(({ goal }) => `“${goal.label}”`))}.`,
     };
   }
 
@@ -227,29 +182,9 @@ export class Trials {
       .map((figure, index) => ({ figure, goal: this.decision.goals[index]! }))
       .filter(({ goal }) => isGoal(goal));
     const lost = results.filter(({ figure, goal }) => !isMet(goal.condition, figure));
-    const phrases = (lost.length > 0 ? lost : results).map(({ figure, goal: { condition, label } }) => {
-      const phrase = typeof figure === 'number' ? PHRASES[condition.measure]?.(figure) : undefined;
-      if (phrase === undefined) return `${lost.length > 0 ? 'missed' : 'met'} the goal “${label}” (${figure})`;
-      const limit = limitOf(condition);
-      const excess = Number(figure) - limit;
-      return limit > 0 && excess > 0 ? `${phrase}, ${formatAmount(excess)} over the limit` : phrase;
-    });
-    const { label } = this.decision.options.find((option) => option.value === value)!;
-    return phrases.length === 0 ? '' : `With “${label}”, this run ${phrases.join(' and ')}.`;
-  }
-
-  /** Compares the first value whose runs have finished with the winner, or else with the last such value. */
-  describePrice(): string | undefined {
-    const { price, goals } = this.decision;
-    const hasAverages = ({ value }: Option): boolean =>
-      this.rows(value).every(({ isMet, average }) => isMet !== undefined && average !== UNKNOWN);
-    const [first, ...others] = this.tried.filter(hasAverages);
-    const other = others.find(({ value }) => this.verdict(value)!.isRight) ?? others.at(-1);
-    if (first === undefined || other === undefined) return undefined;
-    return price?.replace(/\{(\w+)\}/g, (_, name: string) => {
-      const goal = goals.findIndex(({ condition }) => condition.measure === name);
-      return [first, other].map(({ value, label }) => (goal === -1 ? label : this.#average(value, goal))).join(' to ');
-    });
+    const clauses = (lost.length > 0 ? lost : results).map(({ figure, goal }) => describeFigure(goal, figure));
+    const { phrase } = this.decision.options.find((option) => option.value === value)!;
+    return clauses.length === 0 ? '' : `In this run with ${phrase}, ${joinClauses(clauses)}.`;
   }
 
   #run(value: string, seed: number): readonly Figure[] {
@@ -266,18 +201,35 @@ export class Trials {
 
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
-  const needed = [...new Set(goals.filter(isGoal).map((goal) => goal.needed))].join(' and ');
-  return `Figures are averages, and any mark is one run. The goals must hold in ${needed} of ${SEEDS.length} runs.`;
+  const needed = listText([...new Set(goals.filter(isGoal).map((goal) => goal.needed))], 'or');
+  return `Each dot is a run that met the goal. A goal must be met in ${needed} of ${SEEDS.length} runs.`;
 }
 
-export function describeRow({ goal, tally, average }: GoalRow): string {
-  return `${goal.label}: ${tally}. Average, ${nounOf(goal.condition.measure)}: ${average}.`;
+/** How many runs met a goal, and how many must. */
+export function describeTally({ goal, count }: GoalRow): string {
+  const tally = `“${goal.label}” held in ${count} of ${SEEDS.length} runs`;
+  return isGoal(goal) ? `${tally}, and must in ${goal.needed}.` : `${tally}, but is not a goal.`;
+}
+
+/** A sentence with a value's average for each of these goals, by index. Its runs must have finished. */
+export function describeAverages(trials: Trials, { value, phrase }: Option, goals: readonly number[]): string {
+  const clauses = goals.map((index) => {
+    const goal = trials.decision.goals[index]!;
+    const mean = trials.mean(value, index);
+    if (mean < Infinity) return wordingOf(goal.condition.measure).state(mean);
+    const failed = trials.runsOf(value).flatMap((run) => (Number.isNaN(Number(run[index])) ? run[index]! : []));
+    return `${describeFigure(goal, failed[0]!)} in ${failed.length} of ${SEEDS.length} runs`;
+  });
+  return `With ${phrase}, ${joinClauses(clauses)}.`;
+}
+
+function describeFigure({ condition, label }: Goal, figure: Figure): string {
+  const { state, never } = wordingOf(condition.measure);
+  if (typeof figure !== 'number') return never ?? `the result for “${label}” was ${figure}`;
+  const limit = limitOf(condition);
+  return limit > 0 && figure > limit ? `${state(figure)} (the limit is ${formatAmount(limit)})` : state(figure);
 }
 
 function limitOf({ expected }: Condition): number {
   return Number(expected.split('..').at(-1));
-}
-
-function formatAmount(amount: number): string {
-  return amount.toLocaleString('en-US', amount < 10 ? { maximumSignificantDigits: 2 } : { maximumFractionDigits: 0 });
 }

@@ -105,11 +105,11 @@ function parseExperiment(title: string, prompt: string, details: string): Experi
   return { id, title, question, ...kind, run, caption, round, conditions, measurements, comparison };
 }
 
-/** Reads `value: label | value: label`. A value without a label is its own. */
+/** Reads `value: label: phrase | value: label`. A missing label is the value, and a missing phrase is the label. */
 function parseLabeled(list: string): Option[] {
   return list.split(' | ').map((text) => {
-    const [value = '', label = value] = text.split(': ');
-    return { value, label };
+    const [value = '', label = value, phrase = label] = text.split(': ');
+    return { value, label, phrase };
   });
 }
 
@@ -151,21 +151,13 @@ function parseDecision(
   }
   const lesson = /^\*\*.+?\*\* (.+)/m.exec(details)?.[1];
   if (lesson === undefined) throw missing('an explanation that starts with the winning value in bold');
-  const price = /^<!-- price: (.+) -->/m.exec(details)?.[1];
-  const names = ['value', ...goals.map(({ condition }) => condition.measure)];
-  if (price?.match(/(?<=\{).*?(?=\})/g)?.some((name) => !names.includes(name))) {
-    throw missing(`a price that uses only {${names.join('}, {')}}`);
-  }
+  const [introduction = '', ...afterGoals] = prompt.split(/^- .*$/m);
+  const [question = '', ...terms] = introduction.split('\n');
   return {
-    price,
     isOptional: OPTIONAL.test(details),
-    prompt: plain(prompt.split('\n')[0]!),
-    setup: plain(
-      prompt
-        .split(/^- .*$/m)
-        .at(-1)!
-        .trim(),
-    ),
+    prompt: plain(question),
+    terms: plain(terms.join(' ').trim()),
+    setup: plain(afterGoals.at(-1)?.trim() ?? ''),
     run: words.slice(0, flagIndex),
     flag,
     options,

@@ -21,6 +21,7 @@ import { gapToHint } from '../../runner/tests/hint-choice.ts';
 import { firstFailure, isDone, type StepOutcome, type TestOutcome } from '../../runner/tests/outcome.ts';
 import { line, type Line } from '../../platform/text/line.ts';
 import { printable } from '../../platform/text/printable.ts';
+import { ENTRIES, inMenu } from '../../course/content/menu-entries.ts';
 
 /** One line per problem, most relevant first. */
 export interface ProblemLines {
@@ -88,6 +89,9 @@ export function aroundResult(
   return {
     above: [],
     shown: outcome,
-    below: summary === undefined ? [] : [line(`  ${summary} (t in watch mode to read)`, 'dim')],
+    below:
+      summary === undefined
+        ? []
+        : [line(`  ${summary}. For the details, ${inMenu(ENTRIES.tests)} in watch mode.`, 'dim')],
   };
 }

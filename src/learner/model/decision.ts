@@ -1,5 +1,13 @@
 /** The state of a decision's page: the chosen value, its runs on the learner's code, and what to say about them. */
-import { ruleOf, SEEDS, trialArguments, Trials, type Decision, type Option } from '../../course/claims/decision.ts';
+import {
+  describeTally,
+  ruleOf,
+  SEEDS,
+  trialArguments,
+  Trials,
+  type Decision,
+  type Option,
+} from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import { NO_ACTIVITY, write, type Activity, type Change } from './record/activity.ts';
 import { describeRuns, haveSameOrigin, noteRuns, storedRuns, type Runs } from './record/decision-activity.ts';
@@ -17,7 +25,8 @@ export interface Message {
   readonly tone: 'good' | 'bad' | 'dim';
 }
 
-const OUTDATED = 'These runs are from earlier code or settings. They stay until the new ones have finished.';
+const OUTDATED =
+  'Your code or this decision has changed, so the runs are being repeated. The old ones stay until then.';
 
 export class DecisionPage {
   readonly decision: Decision;
@@ -85,11 +94,14 @@ export class DecisionPage {
     return { ...choice, ...noteRuns(activity, this.decision, runs) };
   }
 
-  /** Some of the learner's runs are from other code, or from an earlier version of the decision. */
-  get hasOutdatedRuns(): boolean {
-    const hasAny = (value: string): boolean =>
-      this.#results.has(value) || storedRuns(this.#activity, this.decision, value).length > 0;
-    return this.decision.options.some(({ value }) => hasAny(value) && !this.hasRuns(value));
+  /** What has changed since the runs in the table, or since stored runs that can no longer be shown at all. */
+  get changeSinceRuns(): 'code' | 'decision' | undefined {
+    const outdated = [...this.#results].filter(([value]) => !this.hasRuns(value));
+    const isOfOtherScenario = ([value, { scenario }]: [string, Runs]): boolean =>
+      scenario !== this.#currentRuns(value).scenario;
+    if (outdated.length > 0) return outdated.some(isOfOtherScenario) ? 'decision' : 'code';
+    const hasStored = this.decision.options.some(({ value }) => storedRuns(this.#activity, this.decision, value)[0]);
+    return this.#results.size === 0 && hasStored ? 'decision' : undefined;
   }
 
   get option(): Option {
@@ -106,16 +118,11 @@ export class DecisionPage {
     if (this.#fault !== undefined) return { text: this.#fault.text, tone: 'bad' };
     if (this.#isOutdated(this.option.value)) return { text: OUTDATED, tone: 'dim' };
     const verdict = this.isTouched ? this.trials.verdict(this.option.value) : undefined;
-    if (verdict === undefined) return { text: ruleOf(this.decision), tone: 'dim' };
+    if (verdict === undefined)
+      return { text: `Choose a value that meets the goals. ${ruleOf(this.decision)}`, tone: 'dim' };
     if (verdict.isRight) return { text: verdict.text, tone: 'good' };
-    const [missed, ...others] = this.trials.rows(this.option.value).filter(({ isMet }) => !isMet);
-    return {
-      text:
-        others.length > 0
-          ? verdict.text
-          : `${verdict.text} Of its runs, ${missed!.count} met that goal; ${missed!.goal.needed} must.`,
-      tone: 'bad',
-    };
+    const missed = this.trials.rows(this.option.value).filter(({ isMet }) => !isMet);
+    return { text: missed.length === 1 ? `${verdict.text} ${describeTally(missed[0]!)}` : verdict.text, tone: 'bad' };
   }
 
   /** What `nextReplay` shows. */
@@ -198,10 +205,10 @@ export class DecisionPage {
 
   /** Each call gives another of the runs that explain the verdict. */
   nextReplay(): { readonly args: readonly string[]; readonly caption: string } {
-    const { value, label } = this.option;
+    const { value, phrase } = this.option;
     const seeds = this.#fault === undefined ? this.trials.examples(value) : [this.#fault.seed];
     const seed = seeds[this.#replays++ % seeds.length]!;
-    const caption = this.trials.describeRun(value, seed) || `Run ${seed}, with ${label}.`;
+    const caption = this.trials.describeRun(value, seed) || `This is run ${seed} with ${phrase}.`;
     return { args: trialArguments(this.decision, value, seed), caption };
   }
 }

@@ -1,15 +1,22 @@
 /** The page that ends the course: each setting that the learner decided, with their own figures. */
-import { nounOf, settingOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
+import { settingOf, type Decision, type Option, type Trials } from '../../course/claims/decision.ts';
 import { DecisionPage } from './decision.ts';
 import { NO_ACTIVITY, type Activity } from './record/activity.ts';
 import { isSkipped, keptValue } from './record/decision-activity.ts';
 import type { Written } from './standing.ts';
-import { capitalized } from '../../platform/text/sentence.ts';
+import { tradeOffOf } from '../../course/claims/trade-off.ts';
 import { indexOfStep } from '../../course/content/course-steps.ts';
 
-export const FINDINGS_TITLE = 'Your findings: what each setting bought, and what it cost';
+export const FINDINGS_TITLE = 'Your findings: what each setting gained, and what it cost';
 export const FINDINGS_METHOD =
   'Each figure is the average of 20 runs of your code, or of the solution where you caught up.';
+
+const REFRESH = 'To repeat the runs, open this decision from the list of steps.';
+const OUTDATED = {
+  code: `Your code has changed since these runs. ${REFRESH}`,
+  decision: `These runs are from an earlier version of the decision. ${REFRESH}`,
+};
+const NO_RUNS = 'No runs with this setting are saved. To get figures, open this decision once its step passes.';
 
 export interface Finding {
   readonly step: number;
@@ -20,8 +27,6 @@ export interface Finding {
   readonly choice: Option | undefined;
   /** The rest of the heading: the choice, or what is missing. */
   readonly outcome: string;
-  /** Its runs are from other code, or from an earlier version of the decision. */
-  readonly isOutdated: boolean;
   readonly points: readonly { readonly label: string; readonly text: string }[];
 }
 
@@ -46,76 +51,37 @@ export function madeDecisions(decisions: readonly Decision[], activity: Activity
 
 /** Until the learner has gone on with a value, which an older record does not say, it is the one that met the goals. */
 export function findingOf(page: DecisionPage, activity: Activity = NO_ACTIVITY): Finding {
-  const { decision, trials, isTouched, hasOutdatedRuns: isOutdated } = page;
+  const { decision, trials, isTouched, changeSinceRuns } = page;
   const step = Number(decision.run[0]);
   const setting = settingOf(decision);
   const complete = trials.tried.filter(({ value }) => trials.verdict(value) !== undefined);
   const winner = complete.find(({ value }) => trials.verdict(value)!.isRight);
   const kept = decision.options.find(({ value }) => value === keptValue(activity, decision));
   const choice = kept ?? (isTouched && !isSkipped(activity, decision) ? winner : undefined);
+  const notes = changeSinceRuns === undefined ? [] : [{ label: 'Note', text: OUTDATED[changeSinceRuns] }];
   if (choice === undefined) {
-    const outcome = isOutdated && complete.length === 0 ? 'out of date' : 'not decided yet';
-    return { step, decision, setting, choice, outcome, isOutdated, points: [] };
+    const isLost = changeSinceRuns !== undefined && complete.length === 0;
+    const outcome = isLost ? 'out of date' : 'not decided yet';
+    return { step, decision, setting, choice, outcome, points: isLost ? notes : [] };
   }
-  const points = pointsOf(
-    trials,
-    choice,
-    complete.filter((option) => option !== choice),
-  );
-  const outcome = isOutdated ? `${choice.label} (out of date)` : choice.label;
-  return { step, decision, setting, choice, outcome, isOutdated, points };
+  const outcome = changeSinceRuns === undefined ? choice.phrase : `${choice.phrase} (out of date)`;
+  const measured = pointsOf(trials, choice);
+  const points = measured.length + notes.length > 0 ? [...measured, ...notes] : [{ label: 'Note', text: NO_RUNS }];
+  return { step, decision, setting, choice, outcome, points };
 }
 
-/** A gain and a cost, in different figures. `rivals` are in the order of the options. */
-function pointsOf(trials: Trials, choice: Option, rivals: readonly Option[]): Finding['points'] {
-  const { options, lesson } = trials.decision;
+/** Empty unless the runs of `choice` have finished. */
+function pointsOf(trials: Trials, choice: Option): Finding['points'] {
   const verdict = trials.verdict(choice.value);
   if (verdict === undefined) return [];
-  if (!verdict.isRight) return [{ label: 'Cost', text: verdict.text }];
-  const comparisons = rivals.map((rival) => ({
-    isBeyond: options.indexOf(rival) > options.indexOf(choice),
-    gains: differences(trials, choice, rival),
-    costs: differences(trials, rival, choice),
-    rival,
-  }));
-  const point = (label: string, goals: readonly number[], rival: Option): Finding['points'][number] => ({
-    label,
-    text: `${capitalized(describeFigures(trials, goals, choice, rival))}.`,
-  });
-  const better = comparisons.filter(({ gains }) => gains.length > 0);
-  const tradeOff = better.find(({ costs }) => costs.length > 0);
-  const [first] = better;
-  if (first === undefined) return [{ label: 'Why', text: lesson }];
-  if (tradeOff === undefined) return [point('Bought', first.gains, first.rival), { label: 'Why', text: lesson }];
-  // Against a higher value alone, the purpose of a setting would appear as its cost.
-  const purpose = first.gains.filter((goal) => tradeOff.costs.includes(goal));
-  const hasAmounts = tradeOff.gains.every((goal) => trials.mean(tradeOff.rival.value, goal) < Infinity);
-  if (tradeOff.isBeyond && !first.isBeyond && purpose.length > 0 && hasAmounts) {
-    const excess = describeFigures(trials, tradeOff.gains, tradeOff.rival, choice);
-    return [point('Bought', purpose, first.rival), { label: 'Cost', text: `With ${tradeOff.rival.label}, ${excess}.` }];
-  }
-  return [point('Bought', tradeOff.gains, tradeOff.rival), point('Cost', tradeOff.costs, tradeOff.rival)];
-}
-
-function averageOf(trials: Trials, { value }: Option, goal: number): string {
-  return trials.mean(value, goal) === Infinity ? 'never' : trials.rows(value)[goal]!.average;
-}
-
-/** The indexes of the goals on which `winner` visibly beats `loser`. Less is better for every goal. */
-function differences(trials: Trials, winner: Option, loser: Option): number[] {
-  return [...trials.decision.goals.keys()].filter(
-    (goal) =>
-      trials.mean(winner.value, goal) < trials.mean(loser.value, goal) &&
-      averageOf(trials, winner, goal) !== averageOf(trials, loser, goal),
-  );
-}
-
-function describeFigures(trials: Trials, goals: readonly number[], choice: Option, rival: Option): string {
-  const phrases = goals.map((goal) => {
-    const noun = nounOf(trials.decision.goals[goal]!.condition.measure);
-    return `${noun} ${averageOf(trials, choice, goal)}, against ${averageOf(trials, rival, goal)} (${rival.label})`;
-  });
-  return phrases.join('; ');
+  const { gain, cost, rest } = tradeOffOf(trials, choice);
+  const points = [
+    { label: 'Gain', text: gain },
+    { label: 'Cost', text: cost },
+    { label: 'Result', text: rest },
+    verdict.isRight ? { label: 'Why', text: trials.decision.lesson } : { label: 'Missed', text: verdict.text },
+  ];
+  return points.flatMap(({ label, text }) => (text === undefined ? [] : { label, text }));
 }
 
 export function findingsMarkdown(findings: readonly Finding[], sizing: readonly string[] = []): string {

@@ -5,6 +5,7 @@ import type { Recording } from '../../recording/recording.ts';
 import { describeGrowth } from '../../recording/story/gain.ts';
 import { pendingExperiment, type Flow } from './flow.ts';
 import type { Phase } from './phase.ts';
+import { describeChoice } from '../../course/claims/trade-off.ts';
 
 export interface Achievement {
   readonly phase: Phase['kind'];
@@ -21,10 +22,16 @@ export function takeawayFor({ phase, flow, ofLesson, application, recording }: A
   const ofMilestone = application ? { headline: `Your ${application.name} passes.`, points: [] } : ofLesson?.milestone;
   const takeaway = phase === 'milestone' ? ofMilestone : ofLesson;
   if (takeaway === undefined || pendingExperiment(flow) !== undefined) return undefined;
-  const price = flow.decisions[0]?.trials.describePrice();
-  const points = takeaway.points.map((point) =>
-    point.label === 'Price' && price !== undefined ? { ...point, text: `${point.text} ${price}` } : point,
-  );
   const result = recording && (application ? describeCost(application, recording) : describeGrowth(recording));
-  return { ...takeaway, points: result === undefined ? points : [...points, { label: 'Result', text: result }] };
+  const measured = [
+    { label: 'Yours', text: describeDecision(flow) },
+    { label: 'Result', text: result },
+  ].flatMap(({ label, text }) => (text === undefined ? [] : { label, text }));
+  return { ...takeaway, points: [...takeaway.points, ...measured] };
+}
+
+/** What the step's own decision did, unless the learner has skipped it. */
+function describeDecision({ decisions: [page], finished }: Flow): string | undefined {
+  if (page?.isTouched !== true || !finished.includes(page.decision.id)) return undefined;
+  return describeChoice(page.trials, page.option);
 }

@@ -39,43 +39,60 @@ export function decisionPage(model: DecisionPage, { offersToKeep = false } = {})
       if (model.select(chosen)) host.restart();
     }
 
-    function blocks(): Block[] {
+    /** The selected value is not the learner's setting. */
+    function isOtherValue(): boolean {
+      return model.option.value !== findingOf(model, host.activity()).choice?.value;
+    }
+
+    function isReference(): boolean {
+      return host.files()[index]!.file === 'starter';
+    }
+
+    function answer(): Block {
       const { text, tone } = model.message;
-      const isReference = host.files()[index]!.file === 'starter';
-      const replay: Action = {
-        label: `Watch ${model.replayLabel}`,
-        key: ['v', model.isTouched ? `view ${model.replayLabel}` : undefined],
-        run() {
-          const { args, caption } = model.nextReplay();
-          host.watch(args, caption);
-        },
-      };
-      const { value, label } = model.option;
-      const isOther = value !== findingOf(model, host.activity()).choice?.value;
-      const keep: Action = {
-        label: `Make “${label}” your setting`,
-        isPrimary: true,
-        run() {
-          host.addActivity(noteKept(host.activity(), decision, model.option.value));
-          host.restart();
-          host.notify(`Your setting is now “${model.option.label}”.`);
-        },
-      };
-      const isKeptByGoingOn = !offersToKeep && isOther && hasWon(host.activity(), decision);
-      const warning = `If you go on now, “${label}” becomes your setting.`;
-      const usual = tone === 'dim' && isReference ? `${text} This is the reference solution.` : text;
-      // A low window leaves out a dim answer, so the warning takes its place while the runs are under way.
-      const warned = tone === 'dim' ? ({ tone: 'bad', text: warning } as const) : { tone, text: `${text} ${warning}` };
+      if (!offersToKeep && isOtherValue() && hasWon(host.activity(), decision)) {
+        const warning = `If you go on now, your setting becomes ${model.option.phrase}.`;
+        // A low window leaves out a dim answer, so the warning takes its place while the runs are under way.
+        if (tone === 'dim') return { kind: 'answer', tone: 'bad', text: warning };
+        return { kind: 'answer', tone, text: `${warning} ${text}` };
+      }
+      const source = tone === 'dim' && isReference() ? ' These runs use the reference solution.' : '';
+      return { kind: 'answer', tone, text: text + source };
+    }
+
+    function replay(): void {
+      const { args, caption } = model.nextReplay();
+      host.watch(args, caption);
+    }
+
+    function keep(): void {
+      host.addActivity(noteKept(host.activity(), decision, model.option.value));
+      host.restart();
+      host.notify(`Your setting is now ${model.option.phrase}.`);
+    }
+
+    function actions(): Action[] {
+      const offered: Action[] = [];
+      const { isTouched, option, replayLabel } = model;
+      // A withheld solution has published results, but no code to replay.
+      if (!isReference() || host.hasSolution(ALL_STEPS[index]!)) {
+        const name = isTouched ? `view ${replayLabel}` : undefined;
+        offered.push({ label: `Watch ${replayLabel}`, key: ['v', name], run: replay });
+      }
+      if (offersToKeep && isOtherValue() && isTouched && model.hasRuns(option.value)) {
+        offered.push({ label: `Make ${option.phrase} your setting`, isPrimary: true, run: keep });
+      }
+      return offered;
+    }
+
+    function blocks(): Block[] {
+      const { title, prompt, terms, setup } = decision;
       return [
-        { kind: 'question', title: capitalized(decision.title), text: decision.prompt },
+        { kind: 'question', title: capitalized(title), text: prompt, terms },
         { kind: 'trials', model, select },
-        { kind: 'answer', ...(isKeptByGoingOn ? warned : { tone, text: usual }) },
-        ...(decision.setup === '' ? [] : [{ kind: 'footnote', text: decision.setup } as const]),
-        // A withheld solution has published results, but no code to replay.
-        { kind: 'buttons', actions: isReference && !host.hasSolution(ALL_STEPS[index]!) ? [] : [replay] },
-        ...(offersToKeep && isOther && model.isTouched && model.hasRuns(value)
-          ? [{ kind: 'buttons', actions: [keep] } as const]
-          : []),
+        answer(),
+        ...(setup === '' ? [] : [{ kind: 'footnote', text: setup } as const]),
+        { kind: 'buttons', actions: actions() },
       ];
     }
 

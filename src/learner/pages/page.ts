@@ -48,7 +48,8 @@ export interface Action {
 
 /** Text may come from a learner's code, so it is never Markdown. */
 export type Block =
-  | { readonly kind: 'question'; readonly title: string; readonly text: string }
+  /** `terms` explains its words. A low window shows that last. */
+  | { readonly kind: 'question'; readonly title: string; readonly text: string; readonly terms?: string }
   /** Where there is no room for both, it takes the question's place. A dim one is only a note. */
   | { readonly kind: 'answer'; readonly text: string; readonly tone: 'good' | 'bad' | 'dim' }
   /** A low window leaves out an extra. */

@@ -54,7 +54,7 @@ function drawBlock(block: Block, all: readonly Block[], details: Details, viewpo
     case 'answer': {
       const answer = line(`  ${block.text}`, block.tone);
       if (plain) return block.tone === 'dim' ? [] : [answer];
-      return compact ? [] : [textBlock([[], answer, []])];
+      return compact ? overflowOf(block, all, columns) : [textBlock([[], answer, []])];
     }
     case 'text':
       if (block.tone === 'warning') return [...gap, line(` ${block.text}`, 'suspect'), ...gap];
@@ -106,7 +106,7 @@ function extra(...lines: Line[]): Drawn {
 }
 
 function drawQuestion(
-  { title, text }: Extract<Block, { kind: 'question' }>,
+  { title, text, terms = '' }: Extract<Block, { kind: 'question' }>,
   all: readonly Block[],
   { run, isRepeat }: Details,
   { columns, compact, plain }: Viewport,
@@ -124,12 +124,39 @@ function drawQuestion(
     const rows = compact && whole.length > QUESTION_ROWS ? [`  ${text.split(/(?<=\.) /).at(-1)}`] : whole;
     return [...rows.map((row) => line(row, 'good')), ...(compact ? [] : [line(`  ${played.caption}`)])];
   }
-  if (plain) return isRepeat ? [] : [question];
-  if (!compact) return [question, []];
+  const explained = terms === '' ? [question] : [question, line(`  ${terms}`)];
+  if (plain) return isRepeat ? [] : explained;
+  if (!compact) return [...explained, []];
   // The answer takes the question's place, and what follows stays where it is.
   const answer = all.find((block) => block.kind === 'answer');
-  const rows = wrapLine(answer && answer.tone !== 'dim' ? line(`  ${answer.text}`, answer.tone) : question, columns);
+  const isAnswered = answer !== undefined && answer.tone !== 'dim';
+  const rows = wrapLine(
+    isAnswered ? line(`  ${splitAnswer(answer.text, columns).head}`, answer.tone) : question,
+    columns,
+  );
   return rows.length < QUESTION_ROWS ? [...rows, []] : rows;
+}
+
+/** `head` has the first sentences, as many as fit in the question's place. */
+function splitAnswer(text: string, columns: number): { readonly head: string; readonly tail: string } {
+  const sentences = text.split(/(?<=\.) /);
+  let count = sentences.length;
+  while (count > 1 && wrap(`  ${sentences.slice(0, count).join(' ')}`, columns).length > QUESTION_ROWS) count--;
+  return { head: sentences.slice(0, count).join(' '), tail: sentences.slice(count).join(' ') };
+}
+
+/** What a low window has no room for above its table: the end of the answer, and the question's terms. */
+function overflowOf(
+  { text, tone }: Extract<Block, { kind: 'answer' }>,
+  all: readonly Block[],
+  columns: number,
+): Drawn[] {
+  const tail = tone === 'dim' ? '' : splitAnswer(text, columns).tail;
+  const terms = all.find((block) => block.kind === 'question')?.terms ?? '';
+  const lines: Line[] = [];
+  if (tail !== '') lines.push(line(` ${tail}`, tone));
+  if (terms !== '') lines.push(line(` ${terms}`));
+  return [{ priority: 'normal', lines }];
 }
 
 function itemLine(item: string): Line {

@@ -1,6 +1,14 @@
 /** The blocks of a page that the terminal draws in its own way: answers, replicas, and tables of runs. */
 import type { ComparisonTable } from '../../course/claims/comparison.ts';
-import { describeRow, isGoal, SEEDS, unitOf, type Goal, type GoalRow } from '../../course/claims/decision.ts';
+import {
+  describeAverages,
+  describeTally,
+  isGoal,
+  SEEDS,
+  unitOf,
+  type Goal,
+  type GoalRow,
+} from '../../course/claims/decision.ts';
 import { LETTERS } from '../../course/content/questions.ts';
 import type { DecisionPage } from '../../learner/model/decision.ts';
 import { inline, join, line, type Line, type Style } from '../../platform/text/line.ts';
@@ -49,12 +57,11 @@ export function comparisonLines({ designs, columns, rows }: ComparisonTable, vie
 /** One row for each value, with a mark for each run of the learner's code. Plain mode has only the chosen value. */
 export function trialLines(model: DecisionPage, viewport: Viewport): Line[] {
   if (!viewport.plain) return tableOf(model, viewport);
-  const { option, trials, message } = model;
-  const texts =
-    message.tone !== 'dim' || model.hasRuns(option.value)
-      ? [`With ${option.label}:`, ...trials.rows(option.value).map(describeRow), trials.describePrice()]
-      : [`Trying ${option.label}, in ${SEEDS.length} runs.`];
-  return texts.filter(Boolean).map((text) => line(`  ${text}`));
+  const { option, trials, decision } = model;
+  if (trials.pendingSeeds(option.value).length > 0) return [line(`  Trying ${option.phrase} in ${SEEDS.length} runs.`)];
+  const averages = describeAverages(trials, option, [...decision.goals.keys()]);
+  const tallies = trials.rows(option.value).map(describeTally);
+  return [`${averages} These are averages.`, ...tallies].map((text) => line(`  ${text}`));
 }
 
 function tableOf({ decision: { options, goals }, trials, option }: DecisionPage, viewport: Viewport): Line[] {

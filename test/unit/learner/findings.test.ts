@@ -40,9 +40,9 @@ function reloaded(page: DecisionPage, decision = DECISION, code = 'first'): Deci
 }
 
 test.each([
-  ['the title', { title: 'decide when to forget' }, 'first', '30 rounds'],
-  ['the code', {}, 'second', '30 rounds (out of date)'],
-  ['the scenario', { run: [...DECISION.run, '--loss', '0.1'] }, 'first', '30 rounds (out of date)'],
+  ['the title', { title: 'decide when to forget' }, 'first', 'a 30-round memory'],
+  ['the code', {}, 'second', 'a 30-round memory (out of date)'],
+  ['the scenario', { run: [...DECISION.run, '--loss', '0.1'] }, 'first', 'a 30-round memory (out of date)'],
   ['what is measured', { goals: DECISION.goals.toReversed() }, 'first', 'out of date'],
 ])('a finding says whether a change to %s has outdated it', async (_, change, code, outcome) => {
   expect(findingOf(reloaded(await afterTrying(2), { ...DECISION, ...change }, code)).outcome).toBe(outcome);
@@ -51,22 +51,51 @@ test.each([
 test('a finding has a gain and a cost in different figures, after a reload', async () => {
   expect(findingOf(reloaded(await afterTrying(2, 3)))).toMatchObject({
     setting: '08 How long to remember the dead',
-    outcome: '30 rounds',
+    outcome: 'a 30-round memory',
     points: [
-      { label: 'Bought', text: 'Healed by round 68, against never (10 rounds).' },
-      { label: 'Cost', text: 'Bytes per node and round 350, against 310 (10 rounds).' },
+      {
+        label: 'Gain',
+        text:
+          "Choosing a 30-round memory over an unlimited memory cut each node's traffic " +
+          "from 480 to 350 bytes a round, and moved the cluster's recovery from round 86 to round 68.",
+      },
+      {
+        label: 'Cost',
+        text:
+          "Choosing a 30-round memory over a 10-round memory raised each node's traffic " +
+          'from 310 to 350 bytes a round.',
+      },
+      { label: 'Why', text: DECISION.lesson },
     ],
   });
 });
 
-test('if lower values are worse in every figure, the gain is over them, and the cost is that of more', async () => {
+test('if lower values are worse in every figure, the cost is what the choice loses against a higher one', async () => {
   const page = new DecisionPage(decisionsOf(ROOT)[5]!);
   for (const index of [0, 3]) page.select(index);
   await page.run(runnerOf({ 0: [38, 9000], 3: [1, 3000], 8: [0, 4300] }), new AbortController().signal, () => {});
-  expect(findingOf(page).points).toEqual([
-    { label: 'Bought', text: 'False deaths 1, against 38 (0 proxies).' },
-    { label: 'Cost', text: 'With 8 proxies, messages 4,300, against 3,000 (3 proxies).' },
-  ]);
+  expect(findingOf(page).points[1]).toEqual({
+    label: 'Cost',
+    text: 'Choosing 3 proxies over 8 proxies raised the number of live nodes declared dead from 0 to 1.',
+  });
+});
+
+test('a finding has figures although no other value has finished its runs', async () => {
+  const page = new DecisionPage(DECISION);
+  page.select(2);
+  const leaving = new AbortController();
+  await page.run(runnerOf(), leaving.signal, () => page.isWon && leaving.abort());
+  expect(findingOf(reloaded(page, DECISION, '')).points[0]).toEqual({
+    label: 'Result',
+    text: 'With a 30-round memory, each node sent 350 bytes a round, and the cluster was whole again by round 68.',
+  });
+});
+
+test('a finding that is out of date says why, until its runs have been repeated', async () => {
+  const page = reloaded(await afterTrying(2), DECISION, 'second');
+  expect(findingOf(page).points.at(-1)!.text).toMatch(/^Your code has changed .* open this decision/);
+  await page.run(runnerOf(), new AbortController().signal, () => {});
+  expect(findingOf(page).points.at(-1)!.label).toBe('Why');
 });
 
 test('a value with a further flag runs both, and a column that is no goal cannot fail it', async () => {
@@ -77,7 +106,9 @@ test('a value with a further flag runs both, and a column that is no goal cannot
   page.select(2);
   await page.run(runnerOf({ counter: [1, 0, 1], hybrid: [0, 0, 1] }), new AbortController().signal, () => {});
   expect([page.isWon, page.trials.rows('hybrid')[2]!.count]).toEqual([true, 0]);
-  expect(page.nextReplay().caption).toBe('With “a hybrid”, this run survived the restart and survived the skew.');
+  expect(page.nextReplay().caption).toBe(
+    'In this run with a hybrid, no write was lost after the restart, and no write was lost to the fast clock.',
+  );
 });
 
 test('a decision that was not won says so, and the file has the command of one that was', async () => {
@@ -87,7 +118,7 @@ test('a decision that was not won says so, and the file has the command of one t
 });
 
 test('a win also runs the value beyond it, so that the cost on that side shows', async () => {
-  expect(findingOf(await afterTrying(2)).points.map(({ label }) => label)).toEqual(['Bought', 'Cost']);
+  expect(findingOf(await afterTrying(2)).points.map(({ label }) => label)).toEqual(['Gain', 'Cost', 'Why']);
 });
 
 test('after an edit, the runs stay until they have been repeated', async () => {
@@ -97,7 +128,7 @@ test('after an edit, the runs stay until they have been repeated', async () => {
 
   page.useCode('second');
   expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([true, false, '350']);
-  expect(page.message.text).toContain('earlier code');
+  expect(page.message.text).toContain('the runs are being repeated');
 
   await page.run(runnerOf({ ...FIGURES, 30: [360, 70] }), new AbortController().signal, () => {});
   expect([page.isPending, page.isWon, page.trials.rows('30')[0]!.average]).toEqual([false, true, '360']);

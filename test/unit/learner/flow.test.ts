@@ -46,7 +46,6 @@ node rumor play 2 --loss 0.5
 
 node rumor play 4 --k 2
 <!-- values of --k: 1: k = 1 | 2: k = 2 | 3: k = 3 -->
-<!-- price: From {value}: {missed} missed, {sent} sent. -->
 
 **Two.** It is a trade-off.
 
@@ -186,29 +185,33 @@ describe('a decision', () => {
     return page;
   }
 
-  function priceAfter(decision: DecisionPage): string | undefined {
-    const ofLesson = { headline: '', points: [{ label: 'Price', text: 'Residue.' }] };
-    return takeawayFor({ phase: 'passed', flow: { ...AT_REST, decisions: [decision] }, ofLesson })?.points[0]?.text;
+  function measuredPoints(decision: DecisionPage, finished = [DECISION.id]): string[] {
+    const flow = { ...AT_REST, finished, skipped: [DECISION.id], decisions: [decision] };
+    const { points } = takeawayFor({ phase: 'passed', flow, ofLesson: { headline: '', points: [] } })!;
+    return points.map(({ text }) => text);
   }
 
   test('judges no value until the learner has chosen one', async () => {
     const page = await tryValues([]);
-    expect(page.message).toEqual({ text: ruleOf(DECISION), tone: 'dim' });
-    expect(priceAfter(page)).toBe('Residue.');
+    expect(page.message).toEqual({ text: `Choose a value that meets the goals. ${ruleOf(DECISION)}`, tone: 'dim' });
+    expect(measuredPoints(page)).toEqual([]);
     expect([page.select(-1), page.select(3), page.isTouched]).toEqual([false, false, false]);
   });
 
   test.each([
-    [0, false, { text: 'Too soon. Of its runs, 2 met that goal; 17 must.', tone: 'bad' }],
+    [0, false, { text: 'Too soon. “Few missed” held in 2 of 20 runs, and must in 17.', tone: 'bad' }],
     [1, true, { text: 'This meets the goals. It is a trade-off.', tone: 'good' }],
-    [2, false, { text: 'Too late. Of its runs, 0 met that goal; 17 must.', tone: 'bad' }],
+    [2, false, { text: 'Too late. “Few sent” held in 0 of 20 runs, and must in 17.', tone: 'bad' }],
   ])('judges value %i', async (index, isWon, message) => {
     expect(await tryValues([index])).toMatchObject({ isWon, message });
   });
 
-  test('gives the takeaway a price: from the first value to the winner, or else to the last one', async () => {
-    expect(priceAfter(await tryValues([2]))).toBe('Residue. From k = 1 to k = 3: 11 to 0 missed, 100 to 300 sent.');
-    expect(priceAfter(await tryValues([1, 2]))).toBe('Residue. From k = 1 to k = 2: 11 to 0 missed, 100 to 200 sent.');
+  test('tells the takeaway what the selected value did, unless the decision was skipped', async () => {
+    expect(measuredPoints(await tryValues([1, 2]))).toEqual([
+      'Choosing k = 3 over k = 1 cut the number of missed nodes from 11 to 0, ' +
+        'and raised the number of messages from 100 to 300.',
+    ]);
+    expect(measuredPoints(await tryValues([2]), [])).toEqual([]);
   });
 
   test('completes the values that were left early, after the current one', async () => {
@@ -230,7 +233,7 @@ describe('a decision', () => {
     expect(page.replayLabel).toBe('a failed run');
     expect(page.nextReplay()).toEqual({
       args: ['4', '--k', '1', '--seed', '12'],
-      caption: 'With “k = 1”, this run missed 12 nodes, 10 over the limit.',
+      caption: 'In this run with k = 1, the rumor missed 12 nodes (the limit is 2).',
     });
     expect(page.nextReplay().args.at(-1)).toBe('13');
   });
@@ -242,7 +245,7 @@ describe('a decision', () => {
     };
     const page = await tryValues([], undefined, { ...runner, measure });
     expect(page.message).toEqual({ text: 'Run 2 failed: boom in 4 --k 1 --seed 2', tone: 'bad' });
-    expect(page.nextReplay().caption).toBe('Run 2, with k = 1.');
+    expect(page.nextReplay().caption).toBe('This is run 2 with k = 1.');
   });
 
   test('drops the runs that arrive after it was canceled', async () => {

@@ -245,7 +245,7 @@ test('a won decision warns before another value becomes the setting, even before
   await settled();
   host.measure.mockImplementation(async () => []);
   block('trials').select(3);
-  expect(block('answer')).toMatchObject({ tone: 'bad', text: 'If you go on now, “fanout 6” becomes your setting.' });
+  expect(block('answer')).toMatchObject({ tone: 'bad', text: 'If you go on now, your setting becomes fanout 6.' });
 });
 
 test('the ending claims no gain without a decision, or with bad ones', async () => {
@@ -282,7 +282,7 @@ test('a decision that is opened from the map can change the setting', async () =
   await settled();
   press(
     model.blocks().flatMap((each) => (each.kind === 'buttons' ? each.actions : [])),
-    'Make “fanout 3” your setting',
+    'Make fanout 3 your setting',
   );
   expect(keptValue(host.activity(), DECISION)).toBe('3');
 });

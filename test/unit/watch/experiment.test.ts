@@ -198,17 +198,21 @@ describe('a decision', () => {
     return watch;
   }
 
-  test.each([2, 4, 5, 6, 7])('of step %i fits 81x10 with every value, and so does its takeaway', (step) => {
-    const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
-    const { decision, trials } = watch.session.state.flow.decision!;
-    expect(watch.words()).toContain(decision.prompt);
-    for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
-    for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
-    expect(watch.screen()).not.toContain('more line');
-    expect(watch.after('pagedown', 'pagedown').words()).toContain(decision.setup);
-    expect(watch.after(entry(ENTRIES.bypass)).words()).toMatch(/Price .*7,758 to 7,758.* In use/);
-    expect(watch.screen()).not.toContain('more line');
-  });
+  test.each([2, 4, 5, 6, 7])(
+    'of step %i fits 81x10 with every value, with its terms below, and so does its takeaway',
+    (step) => {
+      const watch = openDecision(step, { lesson: { takeaways: takeawaysOf(ROOT) } });
+      const { decision, trials } = watch.session.state.flow.decision!;
+      expect(watch.words()).toContain(decision.prompt);
+      for (const { value } of decision.options) SEEDS.forEach(() => trials.add(value, [25, 7758]));
+      for (const text of [...decision.options, ...decision.goals]) expect(watch.screen()).toContain(text.label);
+      expect(watch.screen()).not.toContain('more line');
+      const below = [1, 2].map(() => watch.after('pagedown').words()).join(' ');
+      for (const text of [decision.terms, decision.setup]) expect(below).toContain(text);
+      expect(watch.after(entry(ENTRIES.bypass)).words()).toMatch(/Price .* In use/);
+      expect(watch.screen()).not.toContain('more line');
+    },
+  );
 
   test('runs the chosen value first, keeps the others on screen, and is finished by a win', async () => {
     const watch = openDecision(4);
@@ -244,7 +248,7 @@ describe('a decision', () => {
     const before = watch.after('+').session.view;
     await watch.finish();
     expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
-      /With k = 2.*17 must. Average.*Too soon/,
+      /With k = 2.*averages.*must in 17.*stop too soon/,
     );
   });
 });

@@ -66,7 +66,7 @@ test.each(commitsOf('findings'))('a folder from %s has its decision, estimate an
   const root = temporaryFolder();
   unpackInto(root, 'findings', commit);
   const store = activityIn(root);
-  expect(findingsOf([decisionsOf(ROOT)[8]!], store.read(), [])[0]!.choice?.label).toBe(choiceIn(commit));
+  expect(findingsOf([decisionsOf(ROOT)[8]!], store.read(), [])[0]!.choice?.phrase).toBe(choiceIn(commit));
   expect(estimateIn(store.read(), [])[0]).toContain(`With ${CLUSTER_NODES} nodes`);
   expect(incidentStorage(store).load('bad-routes')).toMatchObject({ variant: 1, hints: 1 });
 });

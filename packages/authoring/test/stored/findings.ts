@@ -15,10 +15,10 @@ export async function recordFindings(copy: ReleaseCopy): Promise<Files> {
   const watch = copy.terminal('start 8 --no-open');
   await watch.press('', /all \d+ pass/);
   await watch.choose('l', 'Decide how long to remember the dead', /> forever.*[◉✘ox]{20}/);
-  for (const label of ['120 rounds', '30 rounds', '10 rounds', CHOICE]) {
+  for (const label of ['120 rounds', '30 rounds', '10 rounds', CHOICE.label]) {
     await watch.press('\x1b[B', new RegExp(`> ${label}.*[◉✘ox]{20}`));
   }
-  await watch.choose('l', 'Your findings', new RegExp(`remember the dead: ${CHOICE}`));
+  await watch.choose('l', 'Your findings', new RegExp(`remember the dead: ${CHOICE.phrase}`));
   await watch.choose('?', 'Size a cluster', /nodes.*:/i);
   await watch.press(`${CLUSTER_NODES}\r`, /writes.*:/i);
   await watch.press('5\r', /kB.*:/i);
@@ -70,7 +70,7 @@ async function decide(page: Page, url: string, source: string): Promise<void> {
   await replaceCode(page, source);
   await page.click('#tests button:text("Skip to the decision")');
   await page.waitForSelector('#guide .decision tr:nth-child(2) b.missed');
-  await page.click(`#guide .decision tr:has-text("${CHOICE}")`);
+  await page.click(`#guide .decision tr:has-text("${CHOICE.label}")`);
   await page.waitForSelector('#guide .decision >> text=This meets the goals');
   await page.reload();
   await choose(page, '#steps :text("Your findings")');

@@ -1,5 +1,5 @@
 /** Checks that a lesson's answer to a decision meets the goals, and that the values on both sides of it do not. */
-import { describeRow, isDecision, Trials } from '../../../../src/course/claims/decision.ts';
+import { describeTally, isDecision, Trials } from '../../../../src/course/claims/decision.ts';
 import { experimentsOf } from '../../../../src/course/content/experiments.ts';
 import type { Step } from '../../../../src/course/content/step.ts';
 import { measureRuns, trialRuns } from '../../../../src/runner/claims/measure-runs.ts';
@@ -15,7 +15,7 @@ export async function checkDecisions(root: string, step: Step, code: string): Pr
       for (const each of await measureRuns(code, runs)) if ('figures' in each) trials.add(value, each.figures);
       const shouldWin = value === decision.answer;
       if (trials.verdict(value)?.isRight === shouldWin) continue;
-      const results = trials.rows(value).map(describeRow);
+      const results = trials.rows(value).map(describeTally);
       problems.push(`has a decision in which ${label} should ${shouldWin ? 'win' : 'lose'}: ${results.join(' ')}`);
     }
   }

@@ -37,7 +37,7 @@ export function viewOf(block: Block): BlockView {
 function render(block: Block): HTMLElement[] {
   switch (block.kind) {
     case 'question':
-      return [el('p', {}, el('strong', {}, `${block.title}.`), ` ${block.text}`)];
+      return [el('p', {}, el('strong', {}, `${block.title}.`), ` ${block.text} ${block.terms ?? ''}`.trimEnd())];
     case 'text':
       return [
         el('p', { class: block.tone ?? '' }, block.tone === 'warning' ? el('strong', {}, block.text) : block.text),
@@ -60,9 +60,8 @@ function render(block: Block): HTMLElement[] {
       return [el('div', { class: 'answers', role: 'group', 'aria-label': block.label }, ...buttons)];
     }
     case 'offers':
-      return [el('p', { class: 'offers row wrap' }, ...block.actions.flatMap(renderAction))];
     case 'buttons':
-      return block.actions.flatMap(renderAction);
+      return [el('p', { class: 'offers row wrap' }, ...block.actions.flatMap(renderAction))];
     case 'reading': {
       const present = block.documents.filter(({ path }) => path in documents);
       const links = present.map(({ label, path }) => button(label, () => showDocument(path), 'link'));

@@ -6,8 +6,9 @@ import { labelOf } from '../../../../src/course/content/step.ts';
 import { notReleased } from '../model/code.ts';
 
 /**
- * The debrief of a lesson's decision: the runs of every value, on the reference solution. It shows the step's first
- * decision, unless the attribute `decision` has another one's ID.
+ * A lesson's decision, for an audience that has not read the lesson: its question, the reference solution's runs for
+ * every value, and the answer. It shows the step's first decision, unless the attribute `decision` has another
+ * one's ID.
  */
 export class GossipDecision extends HTMLElement {
   #finished: Promise<void> | undefined;
@@ -36,12 +37,14 @@ export class GossipDecision extends HTMLElement {
     if (loadRecording === undefined) throw notReleased(`the solution for step ${labelOf(step)}`);
     const trials = new Trials(decision);
     const table = el('table', { class: 'trial-history' }, ...trialRows(trials, decision.options));
-    this.prepend(el('p', { class: 'source' }, `${decision.setup} ${ruleOf(decision)}`));
-    this.#results.append(table);
+    const terms = el('span', { class: 'source' }, decision.terms);
+    this.prepend(el('p', { class: 'situation' }, decision.prompt, ' ', terms));
+    this.#results.append(table, el('p', { class: 'source' }, ruleOf(decision)));
     const { default: recorded } = await loadRecording();
     if ('fault' in recorded) throw new Error(recorded.fault);
     decision.options.forEach(({ value }, index) => trials.replace(value, recorded.figures[index]!));
     table.replaceChildren(...trialRows(trials, decision.options));
-    this.#conclusion.append(decision.lesson);
+    const { phrase } = decision.options.find(({ value }) => value === decision.answer)!;
+    this.#conclusion.append(el('b', {}, `The answer is ${phrase}.`), ` ${decision.lesson}`);
   }
 }

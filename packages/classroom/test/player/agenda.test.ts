@@ -74,6 +74,7 @@ test('all slides are those of the full day and the talk, the breaks, and the eve
     ['cluster', 'exercise'],
     ['cluster', ''],
     ['cluster', ''],
+    ['cluster', ''],
   ]);
   const box = new RegExp(`\\| \\[08 Cluster\\].*\\| ${minutesOf(more[2]!, 'all')} min \\|`);
   expect(workshop).toMatch(box);

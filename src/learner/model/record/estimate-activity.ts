@@ -8,7 +8,10 @@ import { write, type Activity, type Change } from './activity.ts';
 export function estimateIn({ estimates: { cluster } }: Activity, files: readonly Written[]): readonly string[] {
   if (cluster === undefined) return [];
   if (cluster.code === codeIn(files)) return cluster.paragraphs;
-  return [...cluster.paragraphs, 'This estimate is out of date. Make it again.'];
+  return [
+    ...cluster.paragraphs,
+    'This estimate is out of date, because your code has changed since. To refresh it, submit the same figures again.',
+  ];
 }
 
 export function noteEstimate(

@@ -1,0 +1,74 @@
+/** Says what a decision's value gained and cost, against the other values whose runs have finished. */
+import { describeAverages, type Option, type Trials } from './decision.ts';
+import { joinClauses, rounded, wordingOf } from './measure-wording.ts';
+
+export interface TradeOff {
+  readonly gain: string | undefined;
+  readonly cost: string | undefined;
+  /** The choice's own figures that neither of them has. */
+  readonly rest: string | undefined;
+}
+
+/** The goals, by index, on which the choice differs from a rival in one direction. */
+interface Difference {
+  readonly rival: Option;
+  readonly goals: readonly number[];
+}
+
+/** The runs of `choice` must have finished. */
+export function tradeOffOf(trials: Trials, choice: Option): TradeOff {
+  const rivals = rivalsOf(trials, choice);
+  const gains = rivals.map((rival) => ({ rival, goals: betterGoals(trials, choice, rival) }));
+  const costs = rivals.map((rival) => ({ rival, goals: betterGoals(trials, rival, choice) }));
+  const gain = gains.find(hasGoals);
+  // A gain and a cost are easiest to weigh against the same rival.
+  const cost = costs.find((each) => each.rival === gain?.rival && hasGoals(each)) ?? costs.find(hasGoals);
+  const stated = [...(gain?.goals ?? []), ...(cost?.goals ?? [])];
+  const rest = [...trials.decision.goals.keys()].filter((goal) => !stated.includes(goal));
+  const isSequel = gain !== undefined && gain.rival === cost?.rival && hasAmounts(trials, choice, gain);
+  return {
+    gain: gain && describe(trials, choice, gain),
+    cost: cost && describe(trials, choice, cost, isSequel ? 'It also' : undefined),
+    rest: rest.length === 0 ? undefined : describeAverages(trials, choice, rest),
+  };
+}
+
+/** One sentence about `choice` and the first value that it can be compared with. */
+export function describeChoice(trials: Trials, choice: Option): string | undefined {
+  if (trials.pendingSeeds(choice.value).length > 0) return undefined;
+  const difference = rivalsOf(trials, choice)
+    .map((rival) => ({ rival, goals: [...betterGoals(trials, choice, rival), ...betterGoals(trials, rival, choice)] }))
+    .find(hasGoals);
+  return difference && describe(trials, choice, difference);
+}
+
+function rivalsOf(trials: Trials, choice: Option): Option[] {
+  return trials.tried.filter(({ value }) => value !== choice.value && trials.pendingSeeds(value).length === 0);
+}
+
+function hasGoals({ goals }: Difference): boolean {
+  return goals.length > 0;
+}
+
+function betterGoals(trials: Trials, one: Option, other: Option): number[] {
+  return [...trials.decision.goals.keys()].filter(
+    (goal) => rounded(trials.mean(one.value, goal)) < rounded(trials.mean(other.value, goal)),
+  );
+}
+
+/** An event that did not happen in some run has no average. */
+function hasAmounts(trials: Trials, choice: Option, { rival, goals }: Difference): boolean {
+  return goals.every((goal) => [choice, rival].every(({ value }) => trials.mean(value, goal) < Infinity));
+}
+
+function describe(trials: Trials, choice: Option, difference: Difference, subject?: string): string {
+  const { rival, goals } = difference;
+  if (!hasAmounts(trials, choice, difference)) {
+    return [choice, rival].map((option) => describeAverages(trials, option, goals)).join(' ');
+  }
+  const changes = goals.map((goal) => {
+    const { change } = wordingOf(trials.decision.goals[goal]!.condition.measure);
+    return change(trials.mean(rival.value, goal), trials.mean(choice.value, goal));
+  });
+  return `${subject ?? `Choosing ${choice.phrase} over ${rival.phrase}`} ${joinClauses(changes)}.`;
+}
