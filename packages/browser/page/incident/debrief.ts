@@ -29,6 +29,7 @@ import { linkTo } from '../destination-link.ts';
 export function renderDebrief(investigation: Investigation, lesson: Lesson, signal: AbortSignal): HTMLElement {
   const { incident, symptom, swap, isReference } = investigation.attempt;
   const comparison = el('div');
+  const invitation = el('span', {}, ' Try one.');
   const outcome = el('div', { role: 'status' });
 
   function watch(tried?: RemedyResult): void {
@@ -54,6 +55,7 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
     return whileSimulating(outcome, signal, async () => {
       const tried = await investigation.tryRemedy(remedy);
       if (tried === undefined) throw new Error(NOT_PUBLISHED);
+      invitation.remove();
       showComparison();
       showCharts(tried);
       const charts = button('Show the charts', () => showCharts(tried, true), 'to-evidence primary');
@@ -95,8 +97,8 @@ export function renderDebrief(investigation: Investigation, lesson: Lesson, sign
   const library = linkTo({ kind: 'library' }, 'Go on to your library');
   library.className = 'primary';
   const toNext = next === undefined ? '' : el('a', { href: `#${next.id}` }, `Next incident: ${next.incident!.title}`);
-  const onward = el('p', { class: 'row wrap' }, library, toNext);
-  return el('div', {}, el('h3', {}, `${HEADINGS.remedies} Try one.`), comparison, outcome, story, sizing, onward);
+  const onward = el('p', { class: 'offers row wrap' }, library, toNext);
+  return el('div', {}, el('h3', {}, HEADINGS.remedies, invitation), comparison, outcome, story, sizing, onward);
 }
 
 interface Exercise {

@@ -137,7 +137,8 @@ function renderQuestion(lead: HTMLElement, { title, choices = [] }: IncidentPage
     el('label', {}, el('input', { type: 'radio', name: 'choice', value: String(index), required: '' }), text),
   );
   const group = el('div', { role: 'radiogroup', 'aria-label': title }, ...options);
-  const form = el('form', {}, lead, group, el('button', { class: 'primary' }, answering.action));
+  const commit = el('p', { class: 'commit' }, el('button', { class: 'primary' }, answering.action));
+  const form = el('form', {}, lead, group, commit);
   const response = el('div', { role: 'status' });
   form.onsubmit = (event) => {
     event.preventDefault();

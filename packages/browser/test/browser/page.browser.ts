@@ -119,7 +119,7 @@ test('a learner solves five steps, catches up, and takes the work elsewhere', as
 
   await choose(page, 'nav [href="#6"]');
   await choose(page, '#undo');
-  await page.click('button:text-is("Restore")');
+  await page.click('.backups button');
   await expectText(page, '#editor', '// my attempt');
   await page.setInputFiles('#file', { name: 'bad.zip', mimeType: 'application/zip', buffer: Buffer.from('no') });
   await expectText(page, 'dialog', 'not a readable zip file');
@@ -264,7 +264,7 @@ test('helper files and step 09 survive Import and Download, and Undo removes the
   for (const [name, text] of Object.entries(files)) expect(readText(join(folder, 'bo'), name)).toBe(text);
 
   await choose(page, '#undo');
-  await page.click('button:text-is("Restore")');
+  await page.click('.backups button');
   await unpackSteps(await downloadAs(page, 'cy'), join(folder, 'cy'));
   expect(readText(join(folder, 'cy'), `steps/${fileOf(CHALLENGE)}`)).toContain('TODO step 09');
 });
@@ -306,7 +306,8 @@ test('the browser keeps own work through a catch-up, a rewrite and an older zip'
   await expectText(page, '#editor', 'return []');
   expect(await page.textContent('#caught-up')).toBe('');
   await choose(page, '#undo');
-  await page.click('p:has-text("The last version of select-peers.ts that passed") button');
+  await expectText(page, '.backups', 'select-peers.ts: your code, which fails its tests');
+  await page.click('.passing .row:has-text("your last version that passed") button');
   await expectText(page, '#tests', 'Step 1 is done');
 
   const other = await open();
@@ -587,5 +588,15 @@ test("an incident's address opens its variant for another learner", async () => 
   await page.keyboard.press('Enter');
   await page.waitForURL(/variant=3$/);
   await other.goto(page.url());
+  expect(await other.getByLabel('Variant').inputValue()).toBe('3');
+});
+
+test("a link to an incident's run keeps its variant", async () => {
+  const [page, other] = [await open(), await open()];
+  await page.evaluate(() => (location.hash = '#incidents/1-bad-routes?play=7&variant=3'));
+  await page.waitForSelector('#simulation[aria-busy=false] .stage:not(.empty)');
+  await page.click('#more');
+  await page.click('#share');
+  await other.goto(await page.inputValue('dialog input'));
   expect(await other.getByLabel('Variant').inputValue()).toBe('3');
 });

@@ -13,6 +13,7 @@ import type { PageRecording, Reply, RunnerApi } from '../../shared/protocol.ts';
 import { chromium, testBrowser, type Browser, type Page } from '../../../classroom/test/browser/driver.ts';
 import { withTimeLimits } from '../../../classroom/test/browser/time-limits.ts';
 import { releasedUpTo } from '../../../../src/course/content/released-steps.ts';
+import { withErrorsCollected } from '../../../classroom/test/browser/uncaught-errors.ts';
 
 /** The page's text, with its compressed parts unpacked. */
 export function contentsOf(page: string): string {
@@ -21,7 +22,10 @@ export function contentsOf(page: string): string {
 }
 
 export function launch(): Promise<Browser> {
-  return chromium.launch({ executablePath: testBrowser(), args: browserFlags() }).then(withTimeLimits);
+  return chromium
+    .launch({ executablePath: testBrowser(), args: browserFlags() })
+    .then(withTimeLimits)
+    .then(withErrorsCollected);
 }
 
 export function releasedThrough(last: number): Handout {

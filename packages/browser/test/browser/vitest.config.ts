@@ -11,6 +11,7 @@ export default defineConfig({
     // The authors' tests compare the page with what `verify` expects.
     include: ['*.browser.ts', '../../../authoring/test/browser/*.browser.ts'],
     globalSetup: ['build-page.ts'],
+    setupFiles: ['../../../classroom/test/browser/fail-on-errors.ts'],
     fileParallelism: false,
     isolate: false,
     ...TIME_LIMITS,

@@ -3,6 +3,7 @@ import type { GossipSim } from '../../player/element/gossip-sim.ts';
 import type { GossipWalkthrough } from '../../player/element/gossip-walkthrough.ts';
 import { browserFlags, findBrowser } from '../../deck/browser.ts';
 import { withTimeLimits } from './time-limits.ts';
+import { withErrorsCollected } from './uncaught-errors.ts';
 
 const browserPath = findBrowser();
 
@@ -14,7 +15,7 @@ if (SKIP) console.warn('SKIPPED: no Chromium, Chrome or Edge was found. Install 
 export async function openBrowser(endpoint?: string): Promise<Browser> {
   if (browserPath === undefined) throw new Error('No Chromium, Chrome or Edge was found, and in CI these tests must run.');
   const opening = endpoint === undefined ? chromium.launch({ executablePath: browserPath, args: browserFlags() }) : chromium.connect(endpoint);
-  return withTimeLimits(await opening);
+  return withErrorsCollected(withTimeLimits(await opening));
 }
 
 export const SIZES = [{ width: 1280, height: 720 }, { width: 1920, height: 1080 }] as const;

@@ -10,6 +10,7 @@ export default defineConfig({
     sequence: { groupOrder: 2 },
     include: ['*.browser.ts'],
     globalSetup: ['build.ts'],
+    setupFiles: ['fail-on-errors.ts'],
     fileParallelism: false,
     // Each file puts back what it changes; a process for each takes a second.
     isolate: false,
