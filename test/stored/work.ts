@@ -13,7 +13,7 @@ export const ATTEMPT = "return []; // Zoë's attempt, before catching up";
 export const HALF_DONE = "return true; // Zoë's unfinished answer";
 
 /** The value that meets the goals of step 08's decision about the dead. */
-export const CHOICE = { label: '10 + retries', phrase: 'a 10-round memory and retries' };
+export const CHOICE = { label: '10 + retries', phrase: '10-round retention and retries' };
 export const CLUSTER_NODES = 500;
 export const LEARNER = 'Zoë';
 export const ROOM_SECRET = 'k7f3-9qmx-2wtb';
@@ -22,7 +22,7 @@ export const ROOT_PLACEHOLDER = '<root>';
 export const RUN_FLAGS = '1 --nodes 17 --seed 4';
 
 export function choiceIn(commit: string): string {
-  return commit === '805260d0' ? 'a 30-round memory' : CHOICE.phrase;
+  return commit === '805260d0' ? '30-round retention' : CHOICE.phrase;
 }
 
 export function withFirstGap(starter: string, code: string): string {

@@ -10,7 +10,7 @@ import { withFinished } from '../../../src/learner/model/flow.ts';
 import type { OpenPage } from '../../../src/learner/pages/page.ts';
 import { advanceFlow, currentVisit } from './guide/visit.ts';
 import { decisionPageOf } from './lesson/decision-store.ts';
-import { byId, showDialog } from './dom.ts';
+import { byId, showChildren, showDialog } from './dom.ts';
 import { currentRoute } from './route.ts';
 import { pageHost } from './shared/page-host.ts';
 import { renderPage } from './shared/shared-page.ts';
@@ -37,8 +37,12 @@ function finishInOpenStep({ id }: Experiment): void {
   if (own !== undefined) advanceFlow((flow) => withFinished(flow, own));
 }
 
+/** Test results arrive while the map is open. A click on a row that was replaced meanwhile would be lost. */
 export function showCourseMap(): void {
-  byId('steps').replaceChildren(...courseMap(pageHost(lessons[0]!, () => undefined)).map(renderRow));
+  const list = byId('steps');
+  const rows = courseMap(pageHost(lessons[0]!, () => undefined)).map(renderRow);
+  const kept = rows.map((row, index) => (list.children[index]?.isEqualNode(row) === true ? list.children[index] : row));
+  showChildren(list, kept);
 }
 
 function renderRow({ title, note, isNested, to }: MapRow): HTMLElement {

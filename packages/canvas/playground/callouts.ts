@@ -4,7 +4,7 @@ import { capitalized } from '../../../src/platform/text/sentence.ts';
 import { counted } from '../../../src/recording/story/moment.ts';
 import { believersOf } from './beliefs.ts';
 import { NODE_IDS } from './cluster.ts';
-import { diedWithHolders } from './outcome.ts';
+import { diedWithHolders, survivorsOf } from './outcome.ts';
 import { holdersOf, missedBy } from './spread.ts';
 import { workingNodes, type PlaygroundState } from './state.ts';
 
@@ -62,11 +62,13 @@ function describeReach(holders: number, working: number): string {
   return `${holders} of ${working} nodes ${holders === 1 ? 'has' : 'have'} it`;
 }
 
-function aboutMissed({ spread, writes, nodes, down }: PlaygroundState): Callout[] {
-  if (spread?.isOver !== true || writes.length > 0) return [];
-  const missed = missedBy(spread.contenders, nodes, down).filter((node) => nodes[node]!.update === undefined);
+function aboutMissed(state: PlaygroundState): Callout[] {
+  const { spread, writes, nodes, down } = state;
+  // With two rumors left, each has its own count.
+  if (spread?.isOver !== true || writes.length > 0 || survivorsOf(state).length > 1) return [];
+  const missed = missedBy(spread.contenders, nodes, down);
   if (missed.length === 0 || missed.length === NODE_IDS.length - down.length) return [];
-  const title = `${counted(missed.length, 'node')} never heard`;
+  const title = `${counted(missed.length, 'node')} never heard it`;
   return [{ nodes: missed.length > MAX_RINGS ? missed.slice(0, 1) : missed, title, detail: 'The gossip has stopped' }];
 }
 

@@ -133,10 +133,10 @@ function judgedBy(flawOf: (row: Row) => string | undefined): Pick<Definition, 'i
 
 function flawOfRace(state: PlaygroundState, { writes }: Row): string | undefined {
   if (state.spread?.isScripted === true) return undefined;
-  if (survivorsOf(state).length > 1) return 'Both rumors still exist, because they have not met everywhere.';
+  if (survivorsOf(state).length > 1) return 'The gossip stopped while each rumor still had a node.';
   return writes > 1
     ? 'The second node had already heard the first rumor, so the two did not race.'
-    : 'That rumor spread alone. A race needs a second one while the first is still spreading.';
+    : 'The last rumor had no rival. Tap two nodes in quick succession.';
 }
 
 function flawOfFastSpread(row: Row): string | undefined {

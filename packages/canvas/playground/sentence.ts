@@ -114,7 +114,9 @@ function aboutDefeat({ code }: PlaygroundState, { winner, loser, wasByChance }: 
       ? `“${winner.value}” wins by coming later in the alphabet`
       : `node ${winner.writer}’s “${winner.value}” beats node ${loser.writer}’s`;
   const order =
-    code.isStandIn === true ? '' : `, as the ${winner.writer > loser.writer ? 'higher' : 'lower'} number wins`;
+    code.isStandIn === true
+      ? ''
+      : `, because the ${winner.writer > loser.writer ? 'higher' : 'lower'} node ID breaks the tie`;
   return `${lost}. Both were version ${winner.version}, and ${rule}${order}.`;
 }
 
@@ -162,7 +164,7 @@ function aboutHealing(state: PlaygroundState): string {
   const news = aboutUnfinishedSpread(state);
   const mistake = describeMistake(state);
   if (news !== undefined) return `The network is whole. ${news} ${adviceAfterHealing(state)}`.trimEnd();
-  if (mistake !== undefined) return `The network is whole, but ${mistake}.`;
+  if (mistake !== undefined) return `The network is whole, but ${mistake}. ${adviceOnMistakes(state)}`.trimEnd();
   const hasProbes = state.code.features.includes('probes');
   return hasProbes ? 'The network is whole, and no working node is thought to be down.' : 'The network is whole.';
 }
@@ -173,6 +175,14 @@ function adviceAfterHealing(state: PlaygroundState): string {
   return revealedControls(state).includes('repair')
     ? 'To make them all agree, turn on Repair.'
     : 'To make them all agree, start a new rumor on a node that has the latest one.';
+}
+
+/** Without repair, a refutation may cool before it has reached every node. */
+function adviceOnMistakes(state: PlaygroundState): string {
+  if (state.hasRepair) return '';
+  return revealedControls(state).includes('repair')
+    ? 'If that lasts, turn on Repair.'
+    : 'Rumors alone may never correct that.';
 }
 
 function aboutLoss(state: PlaygroundState): string {

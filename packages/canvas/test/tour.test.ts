@@ -95,7 +95,7 @@ test('a decision pictures the median run that lost, or else one that won', () =>
     'In this run with k = 4, the rumor missed no node, and the nodes sent 2,200 messages.',
     'In this run with k = 5, the nodes sent 2,600 messages (the limit is 2,500).',
   ]);
-  expect(describeTally(trials.rows('4')[0]!)).toBe('“At most 2 nodes missed” held in 19 of 20 runs, and must in 17.');
+  expect(describeTally(trials.rows('4')[0]!)).toBe('“At most 2 nodes missed” held in 19 of 20 runs, and needs 17.');
 });
 
 test('a guess is judged, unless it was skipped', () => {

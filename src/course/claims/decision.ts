@@ -155,13 +155,8 @@ export class Trials {
     const missed = this.rows(value).filter((row) => !row.isMet);
     if (missed.length === 0) return { isRight: true, text: `This meets the goals. ${this.decision.lesson}` };
     // Code that passes its tests may miss both goals, and their advice points in opposite directions.
-    return {
-      isRight: false,
-      text:
-        missed.length === 1
-          ? missed[0]!.goal.advice
-          : `This misses more than one goal: ${listText(missed.map(({ goal }) => `“${goal.label}”`))}.`,
-    };
+    const advice = missed.length === 1 ? missed[0]!.goal.advice : 'This value misses more than one goal.';
+    return { isRight: false, text: [advice, ...missed.map(describeTally)].join(' ') };
   }
 
   /** The seeds of the runs that lost if the value loses, and else of those that won. The median run comes first. */
@@ -202,13 +197,13 @@ export class Trials {
 /** Explains the marks in a table of runs. */
 export function ruleOf({ goals }: Decision): string {
   const needed = listText([...new Set(goals.filter(isGoal).map((goal) => goal.needed))], 'or');
-  return `Each dot is a run that met the goal. A goal must be met in ${needed} of ${SEEDS.length} runs.`;
+  return `Each large dot is a run that met the goal. A goal must be met in ${needed} of ${SEEDS.length} runs.`;
 }
 
 /** How many runs met a goal, and how many must. */
 export function describeTally({ goal, count }: GoalRow): string {
   const tally = `“${goal.label}” held in ${count} of ${SEEDS.length} runs`;
-  return isGoal(goal) ? `${tally}, and must in ${goal.needed}.` : `${tally}, but is not a goal.`;
+  return isGoal(goal) ? `${tally}, and needs ${goal.needed}.` : `${tally}, but is not a goal.`;
 }
 
 /** A sentence with a value's average for each of these goals, by index. Its runs must have finished. */

@@ -48,7 +48,7 @@ const WORDINGS: Partial<Record<Measure, Wording>> = {
     unit: 'round',
     state: (round) => `every node knew of the crash by round ${formatAmount(round)}`,
     never: 'some node never learned of the crash',
-    change: timeOf("the last node's discovery of the crash"),
+    change: timeOf('the detection of the crash by all nodes'),
   },
   allReached: {
     unit: 'round',
@@ -112,7 +112,8 @@ function changeOf(noun: string, unit = ''): Wording['change'] {
 }
 
 function timeOf(event: string): Wording['change'] {
-  return (from, to) => `moved ${event} from round ${formatAmount(from)} to round ${formatAmount(to)}`;
+  return (from, to) =>
+    `${to < from ? 'sped up' : 'delayed'} ${event} from round ${formatAmount(from)} to round ${formatAmount(to)}`;
 }
 
 function lostWrites(cause: string): Wording {

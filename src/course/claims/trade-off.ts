@@ -28,7 +28,10 @@ export function tradeOffOf(trials: Trials, choice: Option): TradeOff {
   const isSequel = gain !== undefined && gain.rival === cost?.rival && hasAmounts(trials, choice, gain);
   return {
     gain: gain && describe(trials, choice, gain),
-    cost: cost && describe(trials, choice, cost, isSequel ? 'It also' : undefined),
+    cost:
+      cost &&
+      describe(trials, choice, cost, isSequel ? 'It also' : undefined) +
+        (isSequel ? '' : describeFlaw(trials, choice, cost.rival)),
     rest: rest.length === 0 ? undefined : describeAverages(trials, choice, rest),
   };
 }
@@ -39,7 +42,15 @@ export function describeChoice(trials: Trials, choice: Option): string | undefin
   const difference = rivalsOf(trials, choice)
     .map((rival) => ({ rival, goals: [...betterGoals(trials, choice, rival), ...betterGoals(trials, rival, choice)] }))
     .find(hasGoals);
-  return difference && describe(trials, choice, difference);
+  const subject = difference && `On average, choosing ${choice.phrase} over ${difference.rival.phrase}`;
+  return difference && describe(trials, choice, difference, subject);
+}
+
+/** A rival that is better in one figure may be no real alternative. The result continues a paragraph, or is empty. */
+function describeFlaw(trials: Trials, choice: Option, rival: Option): string {
+  const own = trials.rows(choice.value);
+  const missed = trials.rows(rival.value).find(({ isMet }, goal) => !isMet && own[goal]!.isMet);
+  return missed === undefined ? '' : ` But with ${rival.phrase}, the goal “${missed.goal.label}” was missed.`;
 }
 
 function rivalsOf(trials: Trials, choice: Option): Option[] {

@@ -1,13 +1,5 @@
 /** The state of a decision's page: the chosen value, its runs on the learner's code, and what to say about them. */
-import {
-  describeTally,
-  ruleOf,
-  SEEDS,
-  trialArguments,
-  Trials,
-  type Decision,
-  type Option,
-} from '../../course/claims/decision.ts';
+import { ruleOf, SEEDS, trialArguments, Trials, type Decision, type Option } from '../../course/claims/decision.ts';
 import type { Figure } from '../../course/claims/measures.ts';
 import { NO_ACTIVITY, write, type Activity, type Change } from './record/activity.ts';
 import { describeRuns, haveSameOrigin, noteRuns, storedRuns, type Runs } from './record/decision-activity.ts';
@@ -120,9 +112,7 @@ export class DecisionPage {
     const verdict = this.isTouched ? this.trials.verdict(this.option.value) : undefined;
     if (verdict === undefined)
       return { text: `Choose a value that meets the goals. ${ruleOf(this.decision)}`, tone: 'dim' };
-    if (verdict.isRight) return { text: verdict.text, tone: 'good' };
-    const missed = this.trials.rows(this.option.value).filter(({ isMet }) => !isMet);
-    return { text: missed.length === 1 ? `${verdict.text} ${describeTally(missed[0]!)}` : verdict.text, tone: 'bad' };
+    return { text: verdict.text, tone: verdict.isRight ? 'good' : 'bad' };
   }
 
   /** What `nextReplay` shows. */

@@ -16,6 +16,7 @@ const OUTDATED = {
   code: `Your code has changed since these runs. ${REFRESH}`,
   decision: `These runs are from an earlier version of the decision. ${REFRESH}`,
 };
+const NO_COMPARISON = 'To see what it gains and costs, open this decision and try another value.';
 const NO_RUNS = 'No runs with this setting are saved. To get figures, open this decision once its step passes.';
 
 export interface Finding {
@@ -78,7 +79,7 @@ function pointsOf(trials: Trials, choice: Option): Finding['points'] {
   const points = [
     { label: 'Gain', text: gain },
     { label: 'Cost', text: cost },
-    { label: 'Result', text: rest },
+    { label: 'Result', text: (gain ?? cost) === undefined ? `${rest} ${NO_COMPARISON}` : rest },
     verdict.isRight ? { label: 'Why', text: trials.decision.lesson } : { label: 'Missed', text: verdict.text },
   ];
   return points.flatMap(({ label, text }) => (text === undefined ? [] : { label, text }));

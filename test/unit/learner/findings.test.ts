@@ -40,9 +40,9 @@ function reloaded(page: DecisionPage, decision = DECISION, code = 'first'): Deci
 }
 
 test.each([
-  ['the title', { title: 'decide when to forget' }, 'first', 'a 30-round memory'],
-  ['the code', {}, 'second', 'a 30-round memory (out of date)'],
-  ['the scenario', { run: [...DECISION.run, '--loss', '0.1'] }, 'first', 'a 30-round memory (out of date)'],
+  ['the title', { title: 'decide when to forget' }, 'first', '30-round retention'],
+  ['the code', {}, 'second', '30-round retention (out of date)'],
+  ['the scenario', { run: [...DECISION.run, '--loss', '0.1'] }, 'first', '30-round retention (out of date)'],
   ['what is measured', { goals: DECISION.goals.toReversed() }, 'first', 'out of date'],
 ])('a finding says whether a change to %s has outdated it', async (_, change, code, outcome) => {
   expect(findingOf(reloaded(await afterTrying(2), { ...DECISION, ...change }, code)).outcome).toBe(outcome);
@@ -51,19 +51,19 @@ test.each([
 test('a finding has a gain and a cost in different figures, after a reload', async () => {
   expect(findingOf(reloaded(await afterTrying(2, 3)))).toMatchObject({
     setting: '08 How long to remember the dead',
-    outcome: 'a 30-round memory',
+    outcome: '30-round retention',
     points: [
       {
         label: 'Gain',
         text:
-          "Choosing a 30-round memory over an unlimited memory cut each node's traffic " +
-          "from 480 to 350 bytes a round, and moved the cluster's recovery from round 86 to round 68.",
+          "Choosing 30-round retention over unlimited retention cut each node's traffic " +
+          "from 480 to 350 bytes a round, and sped up the cluster's recovery from round 86 to round 68.",
       },
       {
         label: 'Cost',
         text:
-          "Choosing a 30-round memory over a 10-round memory raised each node's traffic " +
-          'from 310 to 350 bytes a round.',
+          "Choosing 30-round retention over 10-round retention raised each node's traffic " +
+          'from 310 to 350 bytes a round. But with 10-round retention, the goal “The cluster heals” was missed.',
       },
       { label: 'Why', text: DECISION.lesson },
     ],
@@ -76,7 +76,9 @@ test('if lower values are worse in every figure, the cost is what the choice los
   await page.run(runnerOf({ 0: [38, 9000], 3: [1, 3000], 8: [0, 4300] }), new AbortController().signal, () => {});
   expect(findingOf(page).points[1]).toEqual({
     label: 'Cost',
-    text: 'Choosing 3 proxies over 8 proxies raised the number of live nodes declared dead from 0 to 1.',
+    text:
+      'Choosing 3 proxies over 8 proxies raised the number of live nodes declared dead from 0 to 1. ' +
+      'But with 8 proxies, the goal “At most 3,900 messages” was missed.',
   });
 });
 
@@ -87,7 +89,7 @@ test('a finding has figures although no other value has finished its runs', asyn
   await page.run(runnerOf(), leaving.signal, () => page.isWon && leaving.abort());
   expect(findingOf(reloaded(page, DECISION, '')).points[0]).toEqual({
     label: 'Result',
-    text: 'With a 30-round memory, each node sent 350 bytes a round, and the cluster was whole again by round 68.',
+    text: expect.stringContaining('each node sent 350 bytes a round, and the cluster was whole again by round 68.'),
   });
 });
 

@@ -199,16 +199,16 @@ describe('a decision', () => {
   });
 
   test.each([
-    [0, false, { text: 'Too soon. “Few missed” held in 2 of 20 runs, and must in 17.', tone: 'bad' }],
+    [0, false, { text: 'Too soon. “Few missed” held in 2 of 20 runs, and needs 17.', tone: 'bad' }],
     [1, true, { text: 'This meets the goals. It is a trade-off.', tone: 'good' }],
-    [2, false, { text: 'Too late. “Few sent” held in 0 of 20 runs, and must in 17.', tone: 'bad' }],
+    [2, false, { text: 'Too late. “Few sent” held in 0 of 20 runs, and needs 17.', tone: 'bad' }],
   ])('judges value %i', async (index, isWon, message) => {
     expect(await tryValues([index])).toMatchObject({ isWon, message });
   });
 
   test('tells the takeaway what the selected value did, unless the decision was skipped', async () => {
     expect(measuredPoints(await tryValues([1, 2]))).toEqual([
-      'Choosing k = 3 over k = 1 cut the number of missed nodes from 11 to 0, ' +
+      'On average, choosing k = 3 over k = 1 cut the number of missed nodes from 11 to 0, ' +
         'and raised the number of messages from 100 to 300.',
     ]);
     expect(measuredPoints(await tryValues([2]), [])).toEqual([]);

@@ -49,7 +49,7 @@ test('a skip in another copy does not undo a decision', async () => {
 test('a finding names the goal that its setting misses', async () => {
   const [{ points }] = findingsOf(DECISIONS, await decide([3, 6], 'onward'), []) as [ReturnType<typeof findingsOf>[0]];
   expect(points.map(({ label }) => label)).toEqual(['Gain', 'Cost', 'Missed']);
-  expect(points[2]!.text).toBe(FANOUT.goals[1]!.advice);
+  expect(points[2]!.text).toContain(FANOUT.goals[1]!.advice);
 });
 
 test('each later decision says that it ignores the earlier ones', () => {

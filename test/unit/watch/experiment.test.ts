@@ -248,7 +248,7 @@ describe('a decision', () => {
     const before = watch.after('+').session.view;
     await watch.finish();
     expect(describeChanges(before, watch.session.view).map(textOf).join()).toMatch(
-      /With k = 2.*averages.*must in 17.*stop too soon/,
+      /With k = 2.*averages.*needs 17.*stop too soon/,
     );
   });
 });

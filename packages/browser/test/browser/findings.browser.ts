@@ -39,11 +39,7 @@ test('the decision and its price outlast a reload and an edit, and the lesson sh
   await press('Add a field');
   await press('Deploy in two stages');
   await press('See the takeaway');
-  await expectText(
-    page,
-    '#tests .takeaway',
-    "Choosing a 10-round memory and retries over an unlimited memory cut each node's traffic",
-  );
+  await expectText(page, '#tests .takeaway', 'choosing 10-round retention and retries over unlimited retention');
   await page.click('[data-panel=lesson]');
   const table = page.locator('#lesson .decision').first();
   expect(await table.locator('tr[aria-current]').innerText()).toMatch(/^10 \+ retries\s+20\/20\s/);
@@ -55,7 +51,7 @@ test('the findings size a cluster, outlast a reload, and can be saved', async ()
     await choose(page, '#steps :text("Your findings")');
   }
   await openFindings();
-  await expectText(page, '#dialog .findings', 'How long to remember the dead: a 10-round memory and retries');
+  await expectText(page, '#dialog .findings', 'How long to remember the dead: 10-round retention and retries');
   await page.fill('.cluster-size input >> nth=0', '500');
   await page.click('.cluster-size button');
   await expectText(page, '.cluster-size', 'With 500 nodes and 5 writes per second');

@@ -131,7 +131,7 @@ test('the guide goes from the walkthrough to the example, the harmed run, a pass
   await page.click('#guide .answers button');
   await expectText(page, '#guide .conclusion', 'server');
   await page.click('#tests button:text("See the takeaway")');
-  await expectText(page, '#tests .takeaway', 'the messages per round from 200 to 600');
+  await expectText(page, '#tests .takeaway', 'from 200 to 600 messages a round');
 });
 
 test('the guide holds still for half-typed code, and while the learner uses it', async () => {

@@ -173,10 +173,10 @@ test("a lesson's decision runs the learner's code, and says where that fails", a
   await expect.poll(() => page.innerText('.decision > [role=status]')).toMatch(/Run 1 failed: .*five.*rumor-decay.ts:/);
 });
 
-test('the tour runs on the first 310 kB of the page, and offers a reload if the rest never comes', async () => {
+test('the tour runs on the first 320 kB of the page, and offers a reload if the rest never comes', async () => {
   const page = await openPhone('');
   await page.route('http://localhost/', (route) =>
-    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 310_000) }),
+    route.fulfill({ contentType: 'text/html', body: readFileSync(new URL(inject('page'))).subarray(0, 320_000) }),
   );
   await page.goto('http://localhost/');
   await expectText(page, '#demo .legend', 'pizza');

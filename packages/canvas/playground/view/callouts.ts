@@ -5,7 +5,7 @@ import type { Point } from '../../run/place.ts';
 import type { Callout } from '../callouts.ts';
 import { PLACES } from '../cluster.ts';
 
-interface Box extends Point {
+export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
@@ -14,10 +14,12 @@ interface Box extends Point {
 const PADDING = 0.4;
 const LINE_HEIGHT = 1.25;
 
+/** `covered` has the parts of the picture that other text lies on. */
 export function paintCallouts(
   context: CanvasRenderingContext2D,
   view: Viewport,
   callouts: readonly (Callout & { readonly color: string })[],
+  covered: readonly Box[],
 ): void {
   const size = view.labelSize;
   const fonts = { title: `bold ${size}px system-ui, sans-serif`, detail: `${size}px system-ui, sans-serif` };
@@ -26,6 +28,7 @@ export function paintCallouts(
   // A label hides neither another label nor a node that one points at.
   const taken: Box[] = anchors.map(({ x, y }) => ({ x: x - ring, y: y - ring, width: 2 * ring, height: 2 * ring }));
   const widthOf = (text: string, font: string): number => Object.assign(context, { font }).measureText(text).width;
+  taken.push(...covered);
   context.save();
   context.textAlign = 'left';
   context.textBaseline = 'middle';
@@ -63,7 +66,9 @@ function placesFor({ centerX, centerY, scale, radius }: Viewport, anchor: Point,
   const gap = choiceRadius(radius) + 6;
   const beside = anchor.x < centerX ? centerX - scale - gap - width : centerX + scale + gap;
   const hasMargin = centerX - scale - gap > 0.8 * width;
-  const outside = hasMargin ? [-0.5, 0.7, -1.7].map((rows) => ({ x: beside, y: anchor.y + rows * height })) : [];
+  const outside = hasMargin
+    ? [-0.5, 0.7, -1.7, -2.9, 1.9].map((rows) => ({ x: beside, y: anchor.y + rows * height }))
+    : [];
   const vertical = [anchor.y - gap - height, anchor.y + gap];
   const adjacent = (anchor.y < centerY ? vertical : vertical.toReversed()).flatMap((y) =>
     (anchor.x < centerX ? [-1, -0.5, 0] : [0, -0.5, -1]).map((share) => ({ x: anchor.x + share * width, y })),

@@ -14,7 +14,7 @@ import { PLACES, type Transfer } from '../cluster.ts';
 import { shownValues, VALUES, type PlaygroundState } from '../state.ts';
 import { labelSizeOf } from '../../drawing/surface.ts';
 import { calloutsOf } from '../callouts.ts';
-import { paintCallouts } from './callouts.ts';
+import { paintCallouts, type Box } from './callouts.ts';
 
 /** Role 2 is a triangle, which means a suspicion. */
 const VALUE_ROLES: readonly Role[] = [0, 1, 3];
@@ -33,6 +33,8 @@ export interface Overlay {
   readonly dragged: Across | undefined;
   /** The node that the keyboard points at. */
   readonly cursor: NodeId | undefined;
+  /** Where text or a button lies on the picture. */
+  readonly covered: readonly Box[];
 }
 
 export function looksOf(state: PlaygroundState): Look[] {
@@ -66,7 +68,7 @@ export function paintCluster(
   width: number,
   height: number,
   state: PlaygroundState,
-  { progress, dragged, cursor }: Overlay,
+  { progress, dragged, cursor, covered }: Overlay,
 ): void {
   const usual = viewOf(width, height, PLACES.length, labelSizeOf(context));
   const view = { ...usual, radius: NODE_SIZE * usual.scale };
@@ -85,6 +87,7 @@ export function paintCluster(
       context,
       view,
       calloutsOf(state).map((callout) => ({ ...callout, color: colorOf(callout.value) })),
+      covered,
     );
   } else {
     paintBeliefs(context, view, state, state.viewer);

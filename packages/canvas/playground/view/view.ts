@@ -15,6 +15,7 @@ import { INITIAL_STATE, type Action, type PlaygroundState } from '../state.ts';
 import { Controls } from './controls.ts';
 import { DarePanel, showResults, showSides } from './panels.ts';
 import { legendOf, looksOf, paintCluster } from './picture.ts';
+import type { Box } from './callouts.ts';
 
 /** A little more than the distance between neighbors. */
 const CURSOR_STEP = 0.24;
@@ -152,9 +153,20 @@ export class PlaygroundView {
     this.#paint();
   }
 
+  /** In the canvas's own pixels, which a slide scales. */
+  #coveredBoxes(): Box[] {
+    const { canvas } = this.#network;
+    const origin = canvas.getBoundingClientRect();
+    const scale = canvas.offsetWidth / origin.width;
+    return [...this.element.querySelectorAll('.key li, .cluster button')].map((part) => {
+      const { x, y, width, height } = part.getBoundingClientRect();
+      return { x: (x - origin.x) * scale, y: (y - origin.y) * scale, width: width * scale, height: height * scale };
+    });
+  }
+
   #paint(): void {
     const cursor = this.#network.canvas.matches(':focus-visible') ? this.#cursor : undefined;
-    const overlay = { progress: this.#progress, dragged: this.#dragged, cursor };
+    const overlay = { progress: this.#progress, dragged: this.#dragged, cursor, covered: this.#coveredBoxes() };
     this.#network.paint((context, width, height) => paintCluster(context, width, height, this.#state, overlay));
   }
 }

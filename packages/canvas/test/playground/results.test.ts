@@ -106,7 +106,7 @@ test.each([
 });
 
 test.each([
-  ['lost', {}, 'That rumor spread alone.'],
+  ['lost', {}, 'The last rumor had no rival.'],
   ['fast', { rounds: 5 }, 'That took 5 rounds, which is too slow.'],
   ['fast', { rounds: 3, messages: 1101 }, 'That was fast enough, but took 1,101 messages.'],
   ['fast', { rounds: 4, missed: 1 }, 'The rumor stopped with 1 node still to reach.'],

@@ -44,8 +44,13 @@ test('two values race until the spread is over', () => {
 
 test.each([
   ['a higher version', write('sushi', 2, 1), false, '“sushi” is version 2, which beats version 1.'],
-  ['a higher writer', sushi, false, 'node 9’s “sushi” beats node 4’s, as the higher number wins.'],
-  ['a lower writer', write('sushi', 1, 2), false, 'node 2’s “sushi” beats node 4’s, as the lower number wins.'],
+  ['a higher writer', sushi, false, 'node 9’s “sushi” beats node 4’s, because the higher node ID breaks the tie.'],
+  [
+    'a lower writer',
+    write('sushi', 1, 2),
+    false,
+    'node 2’s “sushi” beats node 4’s, because the lower node ID breaks the tie.',
+  ],
   ["the stand-in's rule", sushi, true, '“sushi” wins by coming later in the alphabet.'],
 ])('a value that won by %s says so', (_, winner, isStandIn, reason) => {
   const spread = spreadWith({ contenders: [pizza, winner], switches: [[pizza, winner]] });
@@ -136,7 +141,10 @@ test.each([
     'The network loses 30% of all messages. Now 1 node thinks that a working node is down.',
   ],
   [{ topic: 'heal' }, 'The network is whole, and no working node is thought to be down.'],
-  [{ topic: 'heal', nodes: oneMistake }, 'The network is whole, but 1 node thinks that a working node is down.'],
+  [
+    { topic: 'heal', nodes: oneMistake },
+    'The network is whole, but 1 node thinks that a working node is down. If that lasts, turn on Repair.',
+  ],
   [
     { topic: 'repair', hasRepair: true },
     'Repair is on: every other round, each node compares notes with a random one.',

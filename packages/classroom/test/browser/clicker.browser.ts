@@ -97,7 +97,8 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     }
     const { captions, answers } = await seen.jsonValue();
     expect(await title(page)).toBe('Credits');
-    expect([...new Set(captions)].filter((text) => expected.includes(text))).toEqual(expected);
+    // Of two runs side by side, the shorter may reach its caption a press earlier.
+    expect(expected.filter((text) => !captions.includes(text))).toEqual([]);
     expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
   });
 

@@ -9,6 +9,7 @@ import type { GossipSim } from '../../player/element/gossip-sim.ts';
 import { goTo, openBrowser, openDeck, SKIP, slideCalled, watch } from './open.ts';
 import { copyPackages } from '../../../../test/unit/support/code-folder.ts';
 import { ROOT } from '../../../../src/platform/fs/root.ts';
+import { uncaughtErrors } from './uncaught-errors.ts';
 
 const COPIED = ['course-order.txt', 'generated', 'slides', 'src', 'solutions', 'steps', 'test/mistakes', 'rumor.js', 'package.json', 'package-lock.json', 'tsconfig.json'];
 
@@ -236,6 +237,8 @@ describe.skipIf(SKIP)('the served deck', () => {
       const course = async (): Promise<string> => (await fetch(`${url}@id/__x00__virtual:course`)).text();
       await expect.poll(course).toContain('just saved');
     });
+    // The deck shows this error, and throws it to stop its script.
+    expect(uncaughtErrors.splice(0).filter((error) => !error.includes('ours, slide 1'))).toEqual([]);
   });
 });
 
