@@ -54,6 +54,6 @@ test.each([
   expect([await page.isVisible('dialog'), await page.locator('html.dark').count()]).toEqual([false, 0]);
 
   await choose(page, '#undo');
-  await page.click(`dialog p:has-text("${row}") button`);
+  await page.click(`dialog .row:has-text("${row}") button`);
   await expect.poll(source).toContain(`// from the ${other}`);
 });
