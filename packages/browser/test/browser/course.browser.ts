@@ -85,7 +85,7 @@ test('a correction of one operator reaches a begun step, and can be undone', asy
   await page.reload();
   expect(await page.textContent('#update')).toBe('');
   await choose(page, '#undo');
-  await page.click('dialog p:has-text("Before update") button');
+  await page.click('.backups .row:has-text("Before update") button');
   expect(await savedSource(page, 5)).toBe(source);
 });
 

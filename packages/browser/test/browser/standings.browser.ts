@@ -73,7 +73,7 @@ test('the same edits and catch-ups give the same standings and files in both edi
     expect(saved).toBe(terminal.read(path));
   }
   await choose(page, '#undo');
-  await page.click('dialog p:has-text("merge.ts"):has-text("Before catch-up") button');
+  await page.click('.backups .row:has-text("merge.ts"):has-text("Before catch-up") button');
   await expect.poll(() => standingsIn(page)).toEqual(['done', 'done', 'open', 'open']);
 });
 

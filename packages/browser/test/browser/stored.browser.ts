@@ -38,7 +38,7 @@ async function expectWork(page: Page, { hasTheme } = { hasTheme: true }) {
   expect(await workOn(SECOND_STEP)).toMatchObject({ caughtUp: true, attempt: expect.stringContaining(ATTEMPT) });
 
   await choose(page, '#undo');
-  await page.click('dialog p:has-text("catch-up") button');
+  await page.click('.backups .row:has-text("catch-up") button');
   await expect.poll(async () => (await workOn(SECOND_STEP)).source).toContain(ATTEMPT);
   expect(await page.textContent('#warning')).toBe('');
 }
