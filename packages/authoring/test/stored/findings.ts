@@ -8,6 +8,7 @@ import { choose, launch, replaceCode } from '../../../browser/test/browser/suppo
 import type { Files } from '../../../../test/stored/archives.ts';
 import { CHOICE, CLUSTER_NODES, LAST_STEP } from '../../../../test/stored/work.ts';
 import type { ReleaseCopy } from './release-copy.ts';
+import { escapeRegExp } from '../../../../src/course/content/declared-tests.ts';
 
 export async function recordFindings(copy: ReleaseCopy): Promise<Files> {
   copy.run('catch-up', '8');
@@ -16,7 +17,7 @@ export async function recordFindings(copy: ReleaseCopy): Promise<Files> {
   await watch.press('', /all \d+ pass/);
   await watch.choose('l', 'Decide how long to remember the dead', /> forever.*[◉✘ox]{20}/);
   for (const label of ['120 rounds', '30 rounds', '10 rounds', CHOICE.label]) {
-    await watch.press('\x1b[B', new RegExp(`> ${label}.*[◉✘ox]{20}`));
+    await watch.press('\x1b[B', new RegExp(`> ${escapeRegExp(label)}.*[◉✘ox]{20}`));
   }
   await watch.choose('l', 'Your findings', new RegExp(`remember the dead: ${CHOICE.phrase}`));
   await watch.choose('?', 'Size a cluster', /nodes.*:/i);
@@ -53,7 +54,7 @@ async function playAndGuess(page: Page, url: string): Promise<void> {
   await page.goto(`${url}#home`);
   await page.waitForTimeout(15_000);
   await page.click('#demo .cluster canvas');
-  await page.waitForSelector('#demo tbody tr:not(.running):not(:has-text("opening"))');
+  await page.waitForSelector('#demo tbody tr:not(.running):not(:has-text("opening"))', { state: 'attached' });
   await page.click('#demo >> text=Show all controls');
   await page.goto(`${url}#2`);
   await page.click('[data-panel=lesson]');

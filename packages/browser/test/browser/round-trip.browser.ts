@@ -112,10 +112,11 @@ test('a reload keeps the row of a rumor, a second tab follows, and erasing asks 
   const rows = (tab: Page) => tab.locator('#demo tbody tr:not(.running):not(:has-text("opening"))').count();
   for (const tab of [other, page]) await tab.goto(`${inject('lightPage')}#home`);
   await page.click(CANVAS);
-  await page.waitForSelector('#demo tbody tr.running');
+  await page.waitForSelector('#demo tbody tr.running', { state: 'attached' });
   await page.reload();
   await expect.poll(() => Promise.all([rows(page), rows(other)])).toEqual([1, 1]);
 
+  await page.click('#demo >> text=Show all controls');
   await page.click('#demo >> text=Erase these results');
   await page.click('#demo button:text-is("Keep")');
   expect(await rows(page)).toBe(1);
