@@ -5,6 +5,9 @@ import { inline, line, type Line } from '../../platform/text/line.ts';
 import { wrap } from '../../platform/text/wrap.ts';
 import { drawDashboard, type Layout } from './charts.ts';
 
+/** In a table that is too wide, a heading wraps at about this width, and the first column keeps at least as much. */
+const NARROW_COLUMN = 14;
+
 /** Everything but the title. */
 export function pageLines(page: IncidentPage, layout: Layout): Line[] {
   const { paragraphs = [], choices = [], dashboard, table, lines = [], notes = [] } = page;
@@ -12,7 +15,7 @@ export function pageLines(page: IncidentPage, layout: Layout): Line[] {
     dashboard === undefined ? [] : drawDashboard(dashboard, layout),
     proseLines(paragraphs, layout.columns),
     choices.map((text, index) => line(`  ${index + 1}  ${text}`)),
-    table === undefined ? [] : tableLines(table),
+    table === undefined ? [] : tableLines(table, layout.columns),
     lines.map((text) => line(` ${inline(text)}`)),
     notes.filter((text) => text !== '').map((text) => line(` ${text}`, 'dim')),
   ];
@@ -31,9 +34,29 @@ function proseLines(paragraphs: readonly string[], columns: number): Line[] {
 }
 
 /** The first column is aligned left, and the others right. */
-function tableLines({ headings, rows }: Table): Line[] {
+function tableLines({ headings, rows }: Table, columns: number): Line[] {
   const cells = [headings, ...rows].map((row) => row.map(inline));
-  const widths = headings.map((_, column) => Math.max(...cells.map((row) => row[column]!.length)));
+  const widths = columnWidths(cells, columns);
   const pad = (cell: string, column: number): string => cell[column === 0 ? 'padEnd' : 'padStart'](widths[column]!);
-  return cells.map((row, index) => line(` ${row.map(pad).join('  ')}`, index === 0 ? 'bold' : 'plain'));
+  return cells.flatMap((row, index) => {
+    const wrapped = row.map((cell, column) => wrap(cell, widths[column]!));
+    const height = Math.max(...wrapped.map(({ length }) => length));
+    return Array.from({ length: height }, (_, at) => {
+      const text = wrapped.map((parts, column) => pad(parts[at] ?? '', column)).join('  ');
+      return line(` ${text}`.trimEnd(), index === 0 ? 'bold' : 'plain');
+    });
+  });
+}
+
+/** The first row has the headings. A figure is never wrapped. */
+function columnWidths([headings = [], ...rows]: readonly (readonly string[])[], columns: number): number[] {
+  const totalOf = (widths: readonly number[]): number => widths.reduce((sum, width) => sum + width + 2, -1);
+  const figures = headings.map((_, column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
+  const natural = headings.map(({ length }, column) => Math.max(length, figures[column]!));
+  if (totalOf(natural) <= columns) return natural;
+  const [first = 0, ...others] = natural.map((width, column) =>
+    Math.max(Math.min(width, NARROW_COLUMN), figures[column]!),
+  );
+  const room = columns - totalOf([0, ...others]);
+  return [Math.min(first, Math.max(NARROW_COLUMN, room)), ...others];
 }
