@@ -24,7 +24,7 @@ test.runIf(HAS_TERMINAL)("a decision's runs and its price outlast a restart and 
     await watch.shows(action);
     watch.press('\r');
   }
-  const price = /From fanout 1 to\s+fanout 3, your\s+rounds\s+went/;
+  const price = /choosing\s+fanout\s+3\s+over\s+fanout\s+1\s+sped\s+up/;
   await watch.shows(price);
   watch.press('\x03');
   expect(await watch.ended).toBe(0);
