@@ -28,7 +28,7 @@ export function tableOf({ rows, spread, isTouched, code }: PlaygroundState): Tab
   const all = [...(running ? [running] : []), ...rows.toReversed()];
   const [latest, ...earlier] = rows.filter(({ isUnfinished }) => isUnfinished !== true).toReversed();
   const partner = earlier.find((row) => row.step === latest!.step && differencesOf(latest!, row).length === 1);
-  const noteOf = (row: Row): string => describeCircumstances(row, row !== running && otherCodeOf(row, code));
+  const noteOf = (row: Row): string => describeRow(row, row === running ? undefined : otherCodeOf(row, code));
   const figure = (row: Row, value: number): string => (row.isUnfinished === true ? '–' : value.toLocaleString('en'));
   const columns: [heading: string, isShown: boolean, cell: (row: Row) => string][] = [
     ['Fanout', code.ignoresFanout !== true, (row) => String(row.fanout)],
@@ -86,23 +86,34 @@ function showsCostOfFanout(one: Row, other: Row): boolean {
   return high.messages > low.messages * CHANCE;
 }
 
-function otherCodeOf(row: Row, { id, step }: Code): string | false {
+/** Names the code that a row ran on, unless it is the current code. */
+function otherCodeOf(row: Row, { id, step }: Code): string | undefined {
   if (row.step !== undefined && row.step !== step) return `the code of step ${String(row.step).padStart(2, '0')}`;
-  return row.code !== id && 'earlier code';
+  return row.code === id ? undefined : 'earlier code';
 }
 
-function describeCircumstances(row: Row, otherCode: string | false): string {
-  const { writes, loss, wasCut, crashed, hasRepair, repaired, isOpening, isUnfinished } = row;
-  if (isUnfinished === true) return 'Unfinished, because the page was closed';
-  const circumstances = [
-    otherCode,
+/** Empty for a single rumor of the visitor's, on the current code and a healthy network. */
+function describeRow(row: Row, otherCode: string | undefined): string {
+  if (row.isUnfinished === true) return 'Unfinished, because the page was closed';
+  const subject = subjectOf(row);
+  const circumstances = circumstancesOf(row);
+  if (otherCode !== undefined) circumstances.unshift(otherCode);
+  if (circumstances.length === 0) return subject ?? '';
+  return subject === undefined ? `With ${listText(circumstances)}` : `${subject}, with ${listText(circumstances)}`;
+}
+
+/** Names a rumor that the visitor did not start for this row. */
+function subjectOf({ isOpening, writes }: Row): string | undefined {
+  if (isOpening === true) return 'The opening rumor';
+  return writes === 0 ? 'An earlier rumor' : undefined;
+}
+
+function circumstancesOf({ writes, loss, wasCut, crashed, hasRepair, repaired }: Row): string[] {
+  return [
     writes > 1 && `${writes} rumors`,
     loss > 0 && `${percent(loss)} loss`,
     wasCut && 'a cut',
     crashed > 0 && counted(crashed, 'crashed node'),
     hasRepair && (repaired === 0 ? 'repair' : `repair, which reached ${counted(repaired, 'node')}`),
   ].filter((each) => each !== false);
-  const subject = (isOpening === true && 'The opening rumor') || (writes === 0 && 'An earlier rumor');
-  if (circumstances.length === 0) return subject || '';
-  return `${subject === false ? 'With' : `${subject}, with`} ${listText(circumstances)}`;
 }

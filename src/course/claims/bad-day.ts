@@ -1,5 +1,4 @@
 /** The runs that end the course: all settings together, through one day with several faults. */
-import { listText } from '../../platform/text/list.ts';
 import { capitalized } from '../../platform/text/sentence.ts';
 import { counted } from '../../recording/story/moment.ts';
 import { STORE_STEP } from '../content/course-steps.ts';
@@ -7,6 +6,7 @@ import type { Reading } from './claims.ts';
 import { SEEDS } from './decision.ts';
 import type { Figure } from './measures.ts';
 import { flagsOf, type Tuning } from './tuning.ts';
+import { joinClauses } from './measure-wording.ts';
 
 const [ROUNDS, CRASH_ROUND, WRITE_ROUND] = [40, 5, 20];
 const FAULTS = `--rounds ${ROUNDS} --loss 0.05 --kill 5@${CRASH_ROUND} --slow 3@10-25:600 --write 0=a@${WRITE_ROUND}`;
@@ -145,7 +145,7 @@ export function compareDays(row: DayRow, baseline: DayRow): { readonly gain: str
       return differs(figure, other) ? compare(figure, other) : [];
     });
     if (clauses.length === 0) return otherwise;
-    return `${capitalized(clauses.length === 2 ? clauses.join(', and ') : listText(clauses))}.`;
+    return `${capitalized(joinClauses(clauses))}.`;
   }
   return {
     gain: sentence((figure, other) => figure < other, 'No figure is better than with untuned settings.'),

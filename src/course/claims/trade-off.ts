@@ -18,20 +18,16 @@ interface Difference {
 /** The runs of `choice` must have finished. */
 export function tradeOffOf(trials: Trials, choice: Option): TradeOff {
   const rivals = rivalsOf(trials, choice);
-  const gains = rivals.map((rival) => ({ rival, goals: betterGoals(trials, choice, rival) }));
-  const costs = rivals.map((rival) => ({ rival, goals: betterGoals(trials, rival, choice) }));
-  const gain = gains.find(hasGoals);
+  const gains = rivals.map((rival) => ({ rival, goals: betterGoals(trials, choice, rival) })).filter(hasGoals);
+  const costs = rivals.map((rival) => ({ rival, goals: betterGoals(trials, rival, choice) })).filter(hasGoals);
+  const gain = gains[0];
   // A gain and a cost are easiest to weigh against the same rival.
-  const cost = costs.find((each) => each.rival === gain?.rival && hasGoals(each)) ?? costs.find(hasGoals);
+  const cost = costs.find(({ rival }) => rival === gain?.rival) ?? costs[0];
   const stated = [...(gain?.goals ?? []), ...(cost?.goals ?? [])];
   const rest = [...trials.decision.goals.keys()].filter((goal) => !stated.includes(goal));
-  const isSequel = gain !== undefined && gain.rival === cost?.rival && hasAmounts(trials, choice, gain);
   return {
     gain: gain && describe(trials, choice, gain),
-    cost:
-      cost &&
-      describe(trials, choice, cost, isSequel ? 'It also' : undefined) +
-        (isSequel ? '' : describeFlaw(trials, choice, cost.rival)),
+    cost: cost && describeCost(trials, choice, cost, gain),
     rest: rest.length === 0 ? undefined : describeAverages(trials, choice, rest),
   };
 }
@@ -44,6 +40,12 @@ export function describeChoice(trials: Trials, choice: Option): string | undefin
     .find(hasGoals);
   const subject = difference && `On average, choosing ${choice.phrase} over ${difference.rival.phrase}`;
   return difference && describe(trials, choice, difference, subject);
+}
+
+/** The cost is read after the gain, so it does not repeat a comparison that the gain has just named. */
+function describeCost(trials: Trials, choice: Option, cost: Difference, gain: Difference | undefined): string {
+  if (gain?.rival === cost.rival && hasAmounts(trials, choice, gain)) return describe(trials, choice, cost, 'It also');
+  return describe(trials, choice, cost) + describeFlaw(trials, choice, cost.rival);
 }
 
 /** A rival that is better in one figure may be no real alternative. The result continues a paragraph, or is empty. */

@@ -37,7 +37,7 @@ export class DarePanel {
   }
 
   show(state: PlaygroundState): void {
-    const { dares, met, won, miss } = state;
+    const { dares, met, won } = state;
     const dare = currentDare(state);
     const count = dares.filter((each) => met.includes(each)).length;
     const isHinted = dare !== undefined && dare === this.#hinted;
@@ -50,14 +50,16 @@ export class DarePanel {
     const task = dare && `${won ? 'Next dare' : 'Dare'}: ${DARES[dare].text} ${isHinted ? DARES[dare].hint : ''}`;
     setText(this.#text, task ?? ending);
     this.#feedback.className = won === undefined ? 'miss' : 'won';
-    setText(
-      this.#feedback,
-      won === undefined ? (miss ? `Not yet. ${miss}` : '') : `★ You did it! ${DARES[won].praise}`,
-    );
+    setText(this.#feedback, describeAttempt(state));
     this.#hint.hidden = dare === undefined || isHinted;
     this.#skip.hidden = !isHinted || dares.length === 1;
     this.#retry.hidden = dare !== undefined || count === dares.length;
   }
+}
+
+function describeAttempt({ won, miss }: PlaygroundState): string {
+  if (won !== undefined) return `★ You did it! ${DARES[won].praise}`;
+  return miss ? `Not yet. ${miss}` : '';
 }
 
 /** They stay after a cut has healed, for as long as one side doubts the other. */
