@@ -214,6 +214,18 @@ describe('a decision', () => {
     },
   );
 
+  test("that is won adds the learner's figures to the takeaway, which scrolls at 81x10 to show all of it", async () => {
+    const watch = openDecision(4, { lesson: { takeaways: takeawaysOf(ROOT) } });
+    await watch.finish();
+    watch.after('down', 'down', 'down');
+    await watch.finish();
+    expect(watch.after('return').words()).toMatch(/Rumor mongering.* Yours .* Press enter .* 2 more lines/);
+    expect(watch.after('pagedown').words()).toContain(
+      'choosing k = 4 over k = 1 cut the number of missed nodes from 35 to 0.45, ' +
+        'and raised the number of messages from 697 to 2,267.',
+    );
+  });
+
   test('runs the chosen value first, keeps the others on screen, and is finished by a win', async () => {
     const watch = openDecision(4);
     await watch.finish();
