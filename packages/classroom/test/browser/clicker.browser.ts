@@ -68,22 +68,15 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
 
   test('PageDown alone shows every caption and answer of the talk, however fast it is pressed', async () => {
     const page = await open(undefined, { viewport: SIZES[1] });
-    const written = await page.$$eval('section', (slides) =>
-      slides.flatMap((slide) => {
-        const sims = [...slide.querySelectorAll<GossipSim>('gossip-sim[stops]')];
-        // Runs that are side by side advance together.
-        const beats = sims.flatMap((sim) => [...sim.beats.entries()]);
-        return beats.toSorted(([a], [b]) => a - b).map(([, { words }]) => words);
-      }),
-    );
-    const expected = [...new Set(written)];
+    const runs = await page.evaluateHandle(() => [...document.querySelectorAll<GossipSim>('gossip-sim[stops]')]);
+    const written = await runs.evaluate((sims) => sims.map((sim) => [...new Set(sim.beats.map(({ words }) => words))]));
     // Look at the moment of each press. A short run could end between an earlier look and the press.
-    const seen = await page.evaluateHandle(() => {
-      const texts = { captions: [] as string[], answers: [] as string[] };
+    const seen = await runs.evaluateHandle((sims) => {
+      const texts = { captions: sims.map((): string[] => []), answers: [] as string[] };
       function look(): void {
-        for (const sim of document.querySelectorAll('section.present gossip-sim')) {
-          const said = sim.shadowRoot?.querySelector('.said');
-          if (said?.checkVisibility({ visibilityProperty: true })) texts.captions.push(said.textContent);
+        for (const [index, sim] of sims.entries()) {
+          const said = sim.closest('section.present') && sim.shadowRoot?.querySelector('.said');
+          if (said?.checkVisibility({ visibilityProperty: true })) texts.captions[index]!.push(said.textContent);
         }
         const answer = document.querySelector('section.present.guess:has([data-moment=told]) .right');
         if (answer !== null) texts.answers.push(answer.textContent);
@@ -97,8 +90,9 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     }
     const { captions, answers } = await seen.jsonValue();
     expect(await title(page)).toBe('Credits');
-    // Of two runs side by side, the shorter may reach its caption a press earlier.
-    expect(expected.filter((text) => !captions.includes(text))).toEqual([]);
+    // The order is checked for each run. Of two runs side by side, the shorter may reach its caption a press earlier.
+    const shown = captions.map((texts, index) => [...new Set(texts)].filter((text) => written[index]!.includes(text)));
+    expect(shown).toEqual(written);
     expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
   });
 
