@@ -1,7 +1,7 @@
 /** Visits every page and dialog that the course lists, at each common size, and checks that it can be read and used. */
 import { afterAll, expect, inject, onTestFinished, test } from 'vitest';
 import { isDecision } from '../../../../src/course/claims/decision.ts';
-import { COURSE_STEPS, REQUIRED_STEPS } from '../../../../src/course/content/course-steps.ts';
+import { COURSE_STEPS, REQUIRED_STEPS, stepAt } from '../../../../src/course/content/course-steps.ts';
 import { decisionsOf, experimentsOf } from '../../../../src/course/content/experiments.ts';
 import { readText, solutionOf } from '../../../../src/course/content/material.ts';
 import { fileOf, type Step } from '../../../../src/course/content/step.ts';
@@ -20,7 +20,7 @@ import {
 import { Handout } from '../../../publishing/handout/handout.ts';
 import { articlesIn } from '../../build/content.ts';
 import { expectText } from './expect-text.ts';
-import { choose, launch, seedStorage } from './support.ts';
+import { choose, launch, replaceCode, seedStorage } from './support.ts';
 
 /** Code and tables of figures scroll sideways, and a bar shortens its title with an ellipsis. */
 const SCROLLING = 'pre, .cm-editor, .figures, .prose table, .sequence, .bar, #panes, #skip, select';
@@ -98,6 +98,27 @@ test.each(COURSE_STEPS)('step $number before it is begun, with each of its panel
     await tab.click();
     await page.waitForSelector('#simulation[aria-busy=true]', { state: 'hidden' });
     await check(page, await tab.innerText());
+  }
+});
+
+test('a step whose code is wrong, throws, never returns or does not parse', async () => {
+  const step = stepAt(3);
+  const page = await open('#3', [1, 2].map(stepAt));
+  await page
+    .locator('#guide')
+    .getByText(/^(Skip to the task|Your turn)$/)
+    .first()
+    .click();
+  const mistakes = [
+    ['return update.writer < current.writer;', 'returned false'],
+    ['return update.writer.id.length > current.writer;', 'TypeError'],
+    ['while (true) {}', 'infinite loop'],
+    ['return (update.writer > current.writer;', 'does not compile'],
+  ] as const;
+  for (const [line, message] of mistakes) {
+    await replaceCode(page, solutionOf(ROOT, step).replace('return update.writer > current.writer;', line));
+    await expectText(page, '#tests', message);
+    await check(page, line);
   }
 });
 
