@@ -9,7 +9,7 @@ import { ROOT, rumor, rumorHere, COMMANDS } from '../../../../test/unit/support/
 import { temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
 import { Workshop } from '../../../../test/journeys/workshop.ts';
 
-const RELEASE = 'b41020be';
+const RELEASE = '63e74378';
 /** The first library with application stores, whose keys a running cluster may still hold. */
 const FIRST_STORES = 'ee62a0a2';
 
@@ -104,7 +104,7 @@ async function exportLibrary(workshop: Workshop) {
   };
 }
 
-test.each([RELEASE, '805260d0', FIRST_STORES])(
+test.each([RELEASE, 'b41020be', '805260d0', FIRST_STORES])(
   'a cluster of the library of %s is upgraded one member at a time',
   async (commit) => {
     const [startOld, startNew] = await Promise.all([Workshop.at(commit), Workshop.fresh()].map(exportLibrary));
