@@ -92,7 +92,7 @@ export class DayRuns {
   }
 }
 
-/** The two rows that are compared take turns, so that each has figures from the start. Those left early follow. */
+/** The two compared rows take turns, so that each has figures from the start. Interrupted rows are finished last. */
 function missingRuns({ baseline, latest, own, rows }: DayView): { cluster: Cluster; seed: number }[] {
   const compared = new Set([baseline, latest]);
   const others = new Set([...own, ...rows].filter((row) => !compared.has(row)));
