@@ -7,7 +7,7 @@ import { axeIn, contrastIn, faultsIn } from '../../../classroom/test/browser/axe
 import { expectText } from './expect-text.ts';
 import { choose, launch, replaceCode } from './support.ts';
 
-const url = inject('page');
+const url = inject('lightPage');
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
 const errors: string[] = [];

@@ -19,7 +19,7 @@ function press(label: string): Promise<void> {
 }
 
 test('a wrong join leaves the newcomer outside, below its failing test', async () => {
-  await page.goto(`${inject('page')}#8`);
+  await page.goto(`${inject('lightPage')}#8`);
   await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await replaceCode(page, SOURCE.replace(/seeds\[.*?\]/, 'seeds[0]'));

@@ -21,7 +21,7 @@ function hiddenPixels(selector: string): Promise<number> {
 test("a pass offers the lesson's experiment, which reports on the learner's code", async () => {
   const ANSWER = 'The other side serves stale reads';
   const source = styledSolution(ROOT, ALL_STEPS[2]!, 'plain')!;
-  await page.goto(`${inject('page')}#3`);
+  await page.goto(`${inject('lightPage')}#3`);
   await choose(page, '#catch-up');
   await page.click('text=Use the solutions');
   await replaceCode(page, source);
@@ -64,7 +64,7 @@ test('a click on a node changes the experiment', async () => {
 });
 
 test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter moves on', async () => {
-  await page.goto(`${inject('page')}#1`);
+  await page.goto(`${inject('lightPage')}#1`);
   await page.click('#guide :text("How it works")');
   await expectText(page, '#guide .scene', '1,560 messages');
   await page.keyboard.press('Enter');
@@ -74,7 +74,7 @@ test('step 01 opens on 40 nodes, whose fanout the learner can move, and Enter mo
 });
 
 test('a skip counts even before the run has been recorded', async () => {
-  await page.goto(`${inject('page')}#2`);
+  await page.goto(`${inject('lightPage')}#2`);
   await page.click('[data-panel=lesson]');
   const prediction = '.experiment:has(.conclusion):has-text("drop packets")';
   await expectText(page, prediction, 'drop packets');
@@ -168,7 +168,7 @@ test('the lesson stays in front during a failure, keeps its place, and opens at 
   const topOf = (heading: string) =>
     page.locator(`#lesson h2:text-is("${heading}")`).evaluate((each) => Math.round(each.getBoundingClientRect().top));
   await page.goto('about:blank');
-  await page.goto(`${inject('page')}#2?section=your-task`);
+  await page.goto(`${inject('lightPage')}#2?section=your-task`);
   await expectText(page, '#status', 'Next: write');
   const top = await topOf('Your task');
   expect(top).toBeGreaterThan(70);

@@ -58,6 +58,14 @@ async function check(page: Page, screen: string): Promise<void> {
   expect.soft([...faults, ...(await deadFields(page, root))], screen).toEqual([]);
 }
 
+function skipToTask(page: Page): Promise<void> {
+  return page
+    .locator('#guide')
+    .getByText(/^(Skip to the task|Your turn)$/)
+    .first()
+    .click();
+}
+
 async function checkDialog(page: Page, screen: string): Promise<void> {
   await page.waitForSelector('#dialog[open]:not(:has-text("To cancel, close this dialog"))');
   await check(page, screen);
@@ -89,11 +97,7 @@ test.each(COURSE_STEPS)('step $number before it is begun, with each of its panel
   const page = await open(`#${step.number}`, COURSE_STEPS.slice(0, COURSE_STEPS.indexOf(step)));
   await page.waitForSelector('#tests > *');
   await check(page, 'opening');
-  await page
-    .locator('#guide')
-    .getByText(/^(Skip to the task|Your turn)$/)
-    .first()
-    .click();
+  await skipToTask(page);
   for (const tab of await page.locator('button[data-panel]:not([data-panel=tests]):visible').all()) {
     await tab.click();
     await page.waitForSelector('#simulation[aria-busy=true]', { state: 'hidden' });
@@ -104,11 +108,7 @@ test.each(COURSE_STEPS)('step $number before it is begun, with each of its panel
 test('a step whose code is wrong, throws, never returns or does not parse', async () => {
   const step = stepAt(3);
   const page = await open('#3', [1, 2].map(stepAt));
-  await page
-    .locator('#guide')
-    .getByText(/^(Skip to the task|Your turn)$/)
-    .first()
-    .click();
+  await skipToTask(page);
   const mistakes = [
     ['return update.writer < current.writer;', 'returned false'],
     ['return update.writer.id.length > current.writer;', 'TypeError'],
