@@ -122,6 +122,7 @@ export default defineConfig({
   plugins: [uiPage()],
   test: {
     maxWorkers: '100%',
+    tags: [{ name: 'thorough', description: 'A long test that `.ci/run` leaves out, unless it is given --thorough' }],
     reporters: ['default', ...annotations, ...(learnerFiles ? [nextActionReporter] : hangReporter)],
     projects: learnerFiles ? [steps] : [
       { test: { name: 'rooms', include: ROOMS, exclude: [...NOT_OURS, ...JOURNEYS, ...INSTRUCTOR, ...PROGRAMS, ...EXHAUSTIVE, ...OUR_COURSE], env: ORIGINAL_COURSE, ...SHARED, ...PATIENT } },

@@ -68,7 +68,7 @@ test('an import refuses to leave the points of an earlier release behind', async
   expect(imported).toMatchObject({ code: 2, stderr: expect.stringContaining(rubrics) });
 });
 
-test('the quick tests and the type check pass', async () => {
+test('the quick tests and the type check pass', { tags: 'thorough' }, async () => {
   const workshop = withoutPackages();
   for (const command of ['typecheck', 'test']) {
     const { code, stdout, stderr } = await workshop.run(command);

@@ -71,14 +71,13 @@ async function openPage() {
 
 const withGap = (lines: string[]) => fillGaps(instructor.read(`solutions/${OWN_FILE}`), () => lines);
 
-test('the four changes of the page give a course that check and npm test accept', async () => {
+test('the four changes of the page give a course that check accepts', async () => {
   instructor.git('init', '--quiet');
   for (const [, kind, file, text] of instructor.read('docs/adapting.md').matchAll(INSTRUCTION)) {
     if (kind === 'run') await shell(text!);
     else if (kind === 'file') instructor.write(file!, text!);
     else instructor.write(file!, instructor.read(file!).replace(/^## 1\.[^]*?(?=\n## )/m, text!));
   }
-  expect(await shell('npm test')).toMatch(/Test Files +\d+ passed/);
   expect(await succeed(instructor, 'hint', '3')).toContain('like our release numbers');
   const checked = await shell('node rumor check');
   expect(checked).toMatch(/rumor decay\n.*one screen\n +2:45 +13 min +step 11, flooding\n.*\n.*our company\n/);
@@ -87,7 +86,11 @@ test('the four changes of the page give a course that check and npm test accept'
   instructor.git('commit', '--quiet', '--message', 'Adapt the course');
 });
 
-test('verify accepts it', async () => {
+test('npm test passes on it', { tags: 'thorough' }, async () => {
+  expect(await shell('npm test')).toMatch(/Test Files +\d+ passed/);
+});
+
+test('verify accepts it', { tags: 'thorough' }, async () => {
   expect(await shell('node rumor verify')).toMatch(/11  Flooding +ok[^]*All checks passed/);
 });
 

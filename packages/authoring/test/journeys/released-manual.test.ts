@@ -2,12 +2,14 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { gitOutput } from '../../../../src/platform/process/git-output.ts';
 import type { Gossip } from '../../../library/template/index.ts';
 import { ROOT, rumor, rumorHere, COMMANDS } from '../../../../test/unit/support/cli.ts';
 import { temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
 import { Workshop } from '../../../../test/journeys/workshop.ts';
+import { readDocument } from '../../../../src/course/content/read-document.ts';
+import { quotesIn } from '../../verify/quotes/quotes.ts';
 
 const RELEASE = '63e74378';
 /** The first library with application stores, whose keys a running cluster may still hold. */
@@ -16,10 +18,18 @@ const FIRST_STORES = 'ee62a0a2';
 const released = (file: string) => gitOutput(ROOT, ['show', `${RELEASE}:${file}`])!;
 const captures = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map((match) => match[1]!);
 
+const isInManual = (name: string) => /^(README|WORKSHOP|(docs|incidents|steps)\/.*)\.md$/.test(name);
+
 function manual() {
   const files = gitOutput(ROOT, ['ls-tree', '-r', '--name-only', RELEASE])!.split('\n');
-  const pages = files.filter((name) => /^(README|WORKSHOP|(docs|incidents|steps)\/.*)\.md$/.test(name));
-  return pages.map(released).join('\n');
+  return files.filter(isInManual).map(released).join('\n');
+}
+
+/** The commands whose output today's manual quotes. `verify` runs them, and compares that output. */
+function quotedCommands() {
+  const pages = gitOutput(ROOT, ['ls-files'])!.split('\n').filter(isInManual);
+  const quotes = pages.flatMap((page) => quotesIn(readDocument(ROOT, page)));
+  return new Set(quotes.map(({ lines }) => lines[0]!.replace('$ node rumor ', '')));
 }
 
 /** The examples of these commands, except for usage lines, and those that need a shell or a file of the reader's. */
@@ -51,16 +61,28 @@ test('every command, flag and npm script of that manual exists', async () => {
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(shown));
 });
 
-test("that manual's simulations, puzzles and incidents run", async () => {
+async function expectToRun(examples: readonly string[]) {
   const workshop = Workshop.fresh();
-  const examples = examplesOf('play|liar|incident');
-  expect(examples.length).toBeGreaterThan(70);
   for (const line of examples) {
     const onSolutions = line.startsWith('play') && !line.includes('--code') ? ['--code', 'solutions'] : [];
     const { code, stderr } = await workshop.run(...line.split(' '), ...onSolutions);
     // A wrong answer to a puzzle exits with 1.
     expect(code, `${line}\n${stderr}`).toBeLessThan(line.startsWith('play') ? 1 : 2);
   }
+}
+
+describe("that manual's simulations, puzzles and incidents run", () => {
+  const examples = examplesOf('play|liar|incident');
+  const quoted = quotedCommands();
+
+  test('if verify does not run them', async () => {
+    expect(examples.length).toBeGreaterThan(70);
+    await expectToRun(examples.filter((line) => !quoted.has(line)));
+  });
+
+  test('if verify runs them too', { tags: 'thorough' }, async () => {
+    await expectToRun(examples.filter((line) => quoted.has(line)));
+  });
 });
 
 test('JSON output has every key that the release prints', async () => {

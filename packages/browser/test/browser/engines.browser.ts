@@ -22,7 +22,7 @@ for (const [engine, programs] of Object.entries(PROGRAMS)) {
   const canRun = spawnSync('unshare', [...ISOLATED, 'which', ...programs]).status === 0;
   const skip = !canRun && !process.env.REQUIRE_BROWSERS;
 
-  test(`${engine}: edit, fail, fix, simulate, reload`, { skip }, async () => {
+  test(`${engine}: edit, fail, fix, simulate, reload`, { skip, tags: 'thorough' }, async () => {
     expect(canRun, `needs ${programs.join(', ')}, ip, and the right to create a network namespace`).toBe(true);
     const journey = [
       '--import',

@@ -83,7 +83,7 @@ const pages = [
   })),
 ];
 
-test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, query }) => {
+test.each(pages)('nothing overlaps or is clipped in $id', { tags: 'thorough' }, async ({ id, title, query }) => {
   await page.setViewportSize(ZOOMED);
   await page.goto(`${url}#${id}${query}`);
   await expectText(page, '#page-title', title);
@@ -105,6 +105,7 @@ test.each(pages)('nothing overlaps or is clipped in $id', async ({ id, title, qu
 
 test.each(articlesIn(new Handout(ROOT)))(
   'the evidence of $id fits, and several of its lines are in view',
+  { tags: 'thorough' },
   async ({ id, title }) => {
     await page.setViewportSize(ZOOMED);
     await page.goto(`${url}#${id}`);
@@ -160,29 +161,33 @@ test.each([1, 2, 3, 4])('the task of step %i fits together with its example', as
   await fresh.close();
 });
 
-test.each(ALL_STEPS)('the longest known failure of step $number is readable whole beside every panel', async (step) => {
-  const [longest] = mistakesOf(ROOT, step).sort((a, b) => b.reads!.lines.length - a.reads!.lines.length);
-  await page.setViewportSize(LAPTOP);
-  await page.goto(`${url}#${pages.at(-1)!.id}`);
-  await expectText(page, '#page-title', pages.at(-1)!.title);
-  await page.evaluate(
-    (items) => void Object.assign(localStorage, items),
-    Object.fromEntries(
-      ALL_STEPS.slice(0, step.number).map((each) => {
-        const source = each === step ? longest!.source : solutionOf(ROOT, each);
-        return [`rumor-has-it:steps/${fileOf(each)}`, JSON.stringify({ version: 1, value: { source } })];
-      }),
-    ),
-  );
-  await page.goto(`${url}#${step.number}`);
-  if (/^level [45]/.test(longest!.reads!.lines[0]!)) {
-    // The run may already have ended by itself.
-    await page.locator('#tests .success').evaluate((pass) => pass.querySelector<HTMLElement>('button.link')?.click());
-    await page.click('#tests button:has-text("Go on to level")');
-  }
-  await expectText(page, '.failure', longest!.reads!.lines[0]!);
-  for (const panel of ['guide', 'lesson', 'simulation']) {
-    await page.click(`[data-panel=${panel}]`);
-    expect.soft(await page.evaluate(failureFaults), panel).toEqual([]);
-  }
-});
+test.each(ALL_STEPS)(
+  'the longest known failure of step $number is readable whole beside every panel',
+  { tags: 'thorough' },
+  async (step) => {
+    const [longest] = mistakesOf(ROOT, step).sort((a, b) => b.reads!.lines.length - a.reads!.lines.length);
+    await page.setViewportSize(LAPTOP);
+    await page.goto(`${url}#${pages.at(-1)!.id}`);
+    await expectText(page, '#page-title', pages.at(-1)!.title);
+    await page.evaluate(
+      (items) => void Object.assign(localStorage, items),
+      Object.fromEntries(
+        ALL_STEPS.slice(0, step.number).map((each) => {
+          const source = each === step ? longest!.source : solutionOf(ROOT, each);
+          return [`rumor-has-it:steps/${fileOf(each)}`, JSON.stringify({ version: 1, value: { source } })];
+        }),
+      ),
+    );
+    await page.goto(`${url}#${step.number}`);
+    if (/^level [45]/.test(longest!.reads!.lines[0]!)) {
+      // The run may already have ended by itself.
+      await page.locator('#tests .success').evaluate((pass) => pass.querySelector<HTMLElement>('button.link')?.click());
+      await page.click('#tests button:has-text("Go on to level")');
+    }
+    await expectText(page, '.failure', longest!.reads!.lines[0]!);
+    for (const panel of ['guide', 'lesson', 'simulation']) {
+      await page.click(`[data-panel=${panel}]`);
+      expect.soft(await page.evaluate(failureFaults), panel).toEqual([]);
+    }
+  },
+);

@@ -14,6 +14,7 @@ export default defineConfig({
     setupFiles: ['../../../classroom/test/browser/fail-on-errors.ts'],
     fileParallelism: false,
     isolate: false,
+    tags: [{ name: 'thorough' }],
     ...TIME_LIMITS,
   },
 });

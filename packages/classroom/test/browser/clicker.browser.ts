@@ -66,35 +66,43 @@ describe.skipIf(SKIP)('presenting with a clicker', () => {
     await page.locator('section.present .said', { hasText: 'tells two peers' }).waitFor();
   });
 
-  test('PageDown alone shows every caption and answer of the talk, however fast it is pressed', async () => {
-    const page = await open(undefined, { viewport: SIZES[1] });
-    const runs = await page.evaluateHandle(() => [...document.querySelectorAll<GossipSim>('gossip-sim[stops]')]);
-    const written = await runs.evaluate((sims) => sims.map((sim) => [...new Set(sim.beats.map(({ words }) => words))]));
-    // Look at the moment of each press. A short run could end between an earlier look and the press.
-    const seen = await runs.evaluateHandle((sims) => {
-      const texts = { captions: sims.map((): string[] => []), answers: [] as string[] };
-      function look(): void {
-        for (const [index, sim] of sims.entries()) {
-          const said = sim.closest('section.present') && sim.shadowRoot?.querySelector('.said');
-          if (said?.checkVisibility({ visibilityProperty: true })) texts.captions[index]!.push(said.textContent);
+  test(
+    'PageDown alone shows every caption and answer of the talk, however fast it is pressed',
+    { tags: 'thorough' },
+    async () => {
+      const page = await open(undefined, { viewport: SIZES[1] });
+      const runs = await page.evaluateHandle(() => [...document.querySelectorAll<GossipSim>('gossip-sim[stops]')]);
+      const written = await runs.evaluate((sims) =>
+        sims.map((sim) => [...new Set(sim.beats.map(({ words }) => words))]),
+      );
+      // Look at the moment of each press. A short run could end between an earlier look and the press.
+      const seen = await runs.evaluateHandle((sims) => {
+        const texts = { captions: sims.map((): string[] => []), answers: [] as string[] };
+        function look(): void {
+          for (const [index, sim] of sims.entries()) {
+            const said = sim.closest('section.present') && sim.shadowRoot?.querySelector('.said');
+            if (said?.checkVisibility({ visibilityProperty: true })) texts.captions[index]!.push(said.textContent);
+          }
+          const answer = document.querySelector('section.present.guess:has([data-moment=told]) .right');
+          if (answer !== null) texts.answers.push(answer.textContent);
         }
-        const answer = document.querySelector('section.present.guess:has([data-moment=told]) .right');
-        if (answer !== null) texts.answers.push(answer.textContent);
+        addEventListener('keydown', look, { capture: true });
+        return texts;
+      });
+      for (let presses = 0; presses < 200 && (await title(page)) !== 'Credits'; presses++) {
+        await page.keyboard.press('PageDown');
+        await settled(page);
       }
-      addEventListener('keydown', look, { capture: true });
-      return texts;
-    });
-    for (let presses = 0; presses < 200 && (await title(page)) !== 'Credits'; presses++) {
-      await page.keyboard.press('PageDown');
-      await settled(page);
-    }
-    const { captions, answers } = await seen.jsonValue();
-    expect(await title(page)).toBe('Credits');
-    // The order is checked for each run. Of two runs side by side, the shorter may reach its caption a press earlier.
-    const shown = captions.map((texts, index) => [...new Set(texts)].filter((text) => written[index]!.includes(text)));
-    expect(shown).toEqual(written);
-    expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
-  });
+      const { captions, answers } = await seen.jsonValue();
+      expect(await title(page)).toBe('Credits');
+      // The order is checked for each run. Of two runs side by side, the shorter may reach its caption a press earlier.
+      const shown = captions.map((texts, index) =>
+        [...new Set(texts)].filter((text) => written[index]!.includes(text)),
+      );
+      expect(shown).toEqual(written);
+      expect(new Set(answers).size).toBe(await page.locator('section.guess').count());
+    },
+  );
 
   test('the talk mentions no workshop step, on a slide or in its notes', async () => {
     const page = await open();

@@ -35,7 +35,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
     expect(page).not.toMatch(/@import|url\(['"]?(https?:)?\/\//);
   });
 
-  test('shows every slide without an error, a request, an overflow, a shifting layout, or a word that the last row cannot read', async () => {
+  test('shows every slide without an error, a request, an overflow, a shifting layout, or a word that the last row cannot read', { tags: 'thorough' }, async () => {
     const page = await browser.newPage(STILL);
     const seen = watch(page, url);
     await openDeck(page, `${url}?path=all`);
@@ -120,7 +120,7 @@ describe.skipIf(SKIP)('the built deck, opened from the disk', () => {
 });
 
 describe.skipIf(SKIP)('the PDF', () => {
-  test('has a page for every slide and one for its notes', async () => {
+  test('has a page for every slide and one for its notes', { tags: 'thorough' }, async () => {
     const built = fileURLToPath(inject('deck'));
     const folder = fileURLToPath(new URL('../../../../slides/content/', import.meta.url));
     const texts = Object.fromEntries(await Promise.all(SECTIONS.map(async ({ name }) => [name, await readFile(`${folder}${name}.md`, 'utf8')] as const)));

@@ -87,7 +87,7 @@ describe.skipIf(SKIP)('explanatory slides', () => {
     expect(after).not.toBe(before);
   });
 
-  test('the print view shows every row and answer, and no legend squeezes a chart', async () => {
+  test('the print view shows every row and answer, and no legend squeezes a chart', { tags: 'thorough' }, async () => {
     await page.goto(`${inject('deck')}?view=print&path=all`);
     await page.waitForSelector('body[data-printable]');
     await settled(page);

@@ -14,6 +14,7 @@ export default defineConfig({
     fileParallelism: false,
     // Each file puts back what it changes; a process for each takes a second.
     isolate: false,
+    tags: [{ name: 'thorough' }],
     ...TIME_LIMITS,
   },
 });

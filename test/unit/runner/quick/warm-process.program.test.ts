@@ -146,14 +146,18 @@ test.each(['misspelled()', 'selectPeers.pick()', '[...selectPeers]'])('an error 
 });
 
 // `verify` runs every known mistake in warm processes, and compares it with its recorded message.
-test.each(STEPS)('two known mistakes of step $number get the results that Vitest gives', async (step) => {
-  for (const { source } of mistakesOf(ROOT, step).slice(0, 2)) {
-    replaceFile(join(code, fileOf(step)), source!);
-    const outcome = await quick.run(step);
-    expect(isDone(outcome)).toBe(false);
-    expect(outcome).toEqual(await vitest.run(step));
-  }
-});
+test.each(STEPS)(
+  'two known mistakes of step $number get the results that Vitest gives',
+  { tags: 'thorough' },
+  async (step) => {
+    for (const { source } of mistakesOf(ROOT, step).slice(0, 2)) {
+      replaceFile(join(code, fileOf(step)), source!);
+      const outcome = await quick.run(step);
+      expect(isDone(outcome)).toBe(false);
+      expect(outcome).toEqual(await vitest.run(step));
+    }
+  },
+);
 
 test.each(['Math.random();', 'Temporal.Now.instant();', 'const { random } = Math; random();'])(
   'neither the tests nor the run can use %s while the step loads, and the next save is unaffected',
