@@ -24,6 +24,7 @@ export const verify: Command = {
   flags: {
     step: { type: 'string', value: 'N', help: 'check only this step' },
     static: { type: 'boolean', help: 'run only the checks that take seconds: starters, lessons, docs and links' },
+    'reference-only': { type: 'boolean', help: 'check stated outcomes only on the reference solution' },
     seeds: { type: 'string', value: 'N', help: 'run all tests with N additional seeds' },
     soak: { type: 'string', value: 'N', help: 'test only the solutions, with N seeds' },
     claims: { type: 'string', value: 'N', help: 'check only the outcomes that lessons, slides and incidents state, with N seeds' },
@@ -64,6 +65,10 @@ function reportsFor(args: Arguments, commands: Commands, progress: Progress): As
   if (isStatic && (args.text('claims') ?? args.text('seeds') ?? args.text('soak')) !== undefined) {
     throw new UsageError('--static cannot be combined with --claims, --seeds or --soak');
   }
+  const referenceOnly = args.on('reference-only');
+  if (referenceOnly && (isStatic || (args.text('claims') ?? args.text('soak')) !== undefined)) {
+    throw new UsageError('--reference-only cannot be combined with --static, --claims or --soak');
+  }
   const seeds = args.wholeNumber('claims', 1, MOST_CLAIM_SEEDS);
   if (seeds !== undefined) {
     if (args.on('update') || (args.text('seeds') ?? args.text('soak')) !== undefined) throw new UsageError('--claims cannot be combined with --update, --seeds or --soak');
@@ -82,6 +87,7 @@ function reportsFor(args: Arguments, commands: Commands, progress: Progress): As
     outerSeeds: args.wholeNumber('seeds', 1, MOST_SEEDS) ?? 0,
     update: args.on('update'),
     quotes: !isStatic,
+    referenceOnly,
     ...(isStatic && { runners: 0 }),
     commands,
     onProgress: isStatic ? undefined : (done, total, next) => progress.show(done, total, `checking ${next}`),

@@ -53,6 +53,8 @@ export interface VerifyOptions {
   readonly compareSteps?: boolean;
   /** Play what the lessons quote or claim, and what the picture shows. */
   readonly quotes: boolean;
+  /** Check what the lessons claim on the reference solution, and not on the plain and unusual ones. */
+  readonly referenceOnly?: boolean;
   readonly wanted?: RunsOptions['wanted'];
   /** How many processes run tests at most; as many as the machine has use for unless told. With 0, no test is run. */
   readonly runners?: number;
@@ -154,7 +156,7 @@ async function withHintShare(whole: Promise<Report>, steps: readonly Promise<Rep
 }
 
 async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Promise<Report> {
-  const { root, update } = options;
+  const { root, update, referenceOnly } = options;
   const { inSteps } = staff;
   if (update) archiveSolution(root, step);
   if (update && inSteps) updateStarter(root, step);
@@ -166,7 +168,7 @@ async function verifyStep(step: Step, staff: Staff, options: VerifyOptions): Pro
     track('lesson', drawn.then(() => verifyLesson(step, staff, options))),
     track('tests', drawn.then(() => verifyTests(step, staff, options))),
   ]);
-  const claimed = parts.then(() => (options.quotes ? checkClaims(root, step) : { findings: [], checked: [] }));
+  const claimed = parts.then(() => (options.quotes ? checkClaims(root, step, { referenceOnly }) : { findings: [], checked: [] }));
   const [diagram, [lesson, tests], claims] = await Promise.all([drawn, parts, track('claims', claimed)]);
   return {
     ...tests,

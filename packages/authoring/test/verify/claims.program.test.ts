@@ -9,6 +9,7 @@ import { styledFolder } from '../../../../src/course/source/code-folder.ts';
 import { replaceFile } from '../../../../src/platform/fs/replace-file.ts';
 import { ROOT } from '../../../../test/unit/support/cli.ts';
 import { solutionsWith, temporaryFolder } from '../../../../test/unit/support/code-folder.ts';
+import { treeWith } from './copied-tree.ts';
 
 async function problemsWith(claims: readonly string[], folder = join(ROOT, 'solutions')) {
   const root = temporaryFolder();
@@ -61,4 +62,14 @@ test.each(pagesWithClaims(ROOT))('%s has claims for what it shows', (page) => {
   const captioned = text.match(/^<gossip-sim (?!.*(?:chooser=|standalone )).* stops=.*\n.*/gm) ?? [];
   const sections = text.split(/^#+ /m).filter((part) => /^(What you should see|The symptom|[a-c]\))/.test(part));
   expect([...captioned, ...sections].filter((part) => !part.includes('<!-- claim'))).toEqual([]);
+});
+
+test.each([
+  [false, ['solutions', 'plain', 'unusual']],
+  [true, ['solutions']],
+])('with referenceOnly %s, a false claim is reported for %j', async (referenceOnly, names) => {
+  const root = treeWith();
+  replaceFile(join(root, 'incidents/7-new/README.md'), '<!-- claim play 1 --nodes 5: median hot = 99 -->');
+  const { findings } = await checkClaims(root, STEPS[0]!, { referenceOnly, seeds: 1 });
+  expect(findings.map(({ problem }) => /--code (\w+)/.exec(problem)?.[1])).toEqual(names);
 });

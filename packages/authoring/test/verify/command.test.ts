@@ -10,6 +10,7 @@ test.each([
   [['--code', 'steps'], '--code needs --claims N'],
   [['--claims', '2', '--update'], '--claims cannot be combined'],
   [['--static', '--seeds', '2'], '--static cannot be combined'],
+  [['--reference-only', '--static'], '--reference-only cannot be combined'],
   [['--soak', '2', '--update'], '--soak cannot be combined with --update or --seeds'],
 ])('verify %j is refused with a sentence', async (flags, sentence) => {
   await expect(verify.run(parse(verify, flags), { commands: {}, packages: [] })).rejects.toThrow(sentence);

@@ -19,6 +19,8 @@ export interface ClaimOptions {
   readonly seeds?: number | undefined;
   /** Code folders by name. The default is the reference, plain and unusual solutions. */
   readonly code?: Readonly<Record<string, string>> | undefined;
+  /** Leaves the plain and unusual solutions out of that default. */
+  readonly referenceOnly?: boolean | undefined;
 }
 
 const DEFAULT_SEEDS = 3;
@@ -31,7 +33,10 @@ export async function checkClaims(
   step: Step,
   options: ClaimOptions = {},
 ): Promise<{ findings: Finding[]; checked: string[] }> {
-  const { seeds = DEFAULT_SEEDS, code = keptSolutions(root) } = options;
+  const {
+    seeds = DEFAULT_SEEDS,
+    code = options.referenceOnly === true ? referenceSolution(root) : keptSolutions(root),
+  } = options;
   const found = pagesWithClaims(root).flatMap((page) => claimsIn(root, page));
   const findings = found.filter((each) => 'problem' in each);
   const claims = found.filter((each) => 'step' in each).filter((claim) => claim.step.number === step.number);
@@ -45,9 +50,13 @@ export async function checkClaims(
   return { findings, checked: [`${claims.length} ${claims.length === 1 ? 'claim' : 'claims'}`] };
 }
 
+function referenceSolution(root: string): Record<string, string> {
+  return { solutions: join(root, 'solutions') };
+}
+
 export function keptSolutions(root: string): Record<string, string> {
   const styled = SOLUTION_STYLES.map((style) => [style, styledFolder(root, style)] as const);
-  return { solutions: join(root, 'solutions'), ...Object.fromEntries(styled) };
+  return { ...referenceSolution(root), ...Object.fromEntries(styled) };
 }
 
 /** `folder` is a disposable copy. Each known mistake is written into it, to import that code's earlier steps. */
