@@ -62,6 +62,7 @@ test('every command, flag and npm script of that manual exists', async () => {
 });
 
 async function expectToRun(examples: readonly string[]) {
+  expect(examples).not.toEqual([]);
   const workshop = Workshop.fresh();
   for (const line of examples) {
     const onSolutions = line.startsWith('play') && !line.includes('--code') ? ['--code', 'solutions'] : [];
@@ -71,16 +72,16 @@ async function expectToRun(examples: readonly string[]) {
   }
 }
 
-describe("that manual's simulations, puzzles and incidents run", () => {
+describe("that manual's simulations, puzzles and incidents", () => {
   const examples = examplesOf('play|liar|incident');
   const quoted = quotedCommands();
 
-  test('if verify does not run them', async () => {
+  test("the examples that today's manual does not quote run", async () => {
     expect(examples.length).toBeGreaterThan(70);
     await expectToRun(examples.filter((line) => !quoted.has(line)));
   });
 
-  test('if verify runs them too', { tags: 'thorough' }, async () => {
+  test("the examples that today's manual quotes run", { tags: 'thorough' }, async () => {
     await expectToRun(examples.filter((line) => quoted.has(line)));
   });
 });
